@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a task needs an executor for. This is the one rule for which executor runs a task: the scheduler chooses nodes by it, and
@@ -17,6 +18,10 @@ public record ExecutorNeed(boolean generic, String name) {
 
     /** Kind of the tasks that stand for containers that somebody else has made. Clients cannot use it for generic tasks. */
     public static final String ATTACHMENT = "attachment";
+
+    private static final Comparator<ExecutorClaims> BY_KIND = Comparator.comparing(ExecutorClaims::kind);
+    private static final Comparator<ExecutorClaims> AVAILABLE_FIRST =
+            Comparator.comparing(ExecutorClaims::available).reversed().thenComparing(BY_KIND);
 
     public static ExecutorNeed of(TaskSpec task) {
         if (task.hasAttachment()) {
@@ -41,13 +46,21 @@ public record ExecutorNeed(boolean generic, String name) {
      * work.
      */
     public Optional<ExecutorClaims> choose(Collection<ExecutorClaims> executors) {
-        Comparator<ExecutorClaims> byKind = Comparator.comparing(ExecutorClaims::kind);
-        return executors.stream()
-                .filter(executor -> (generic ? executor.genericKinds() : executor.images()).contains(name))
-                .min(Comparator.comparing(ExecutorClaims::available).reversed().thenComparing(byKind))
-                .or(() -> executors.stream()
-                        .filter(executor -> !generic && !hostProcess())
-                        .filter(executor -> executor.images().contains(ExecutorClaims.ANY_IMAGE))
-                        .min(byKind));
+        // the scheduler asks for each task: a loop takes a fraction of a stream's time
+        @Nullable ExecutorClaims named = null;
+        @Nullable ExecutorClaims any = null;
+        for (ExecutorClaims executor : executors) {
+            if ((generic ? executor.genericKinds() : executor.images()).contains(name)) {
+                named = first(named, executor, AVAILABLE_FIRST);
+            } else if (!generic && !hostProcess() && executor.images().contains(ExecutorClaims.ANY_IMAGE)) {
+                any = first(any, executor, BY_KIND);
+            }
+        }
+        return Optional.ofNullable(named != null ? named : any);
+    }
+
+    private static ExecutorClaims first(
+            @Nullable ExecutorClaims soFar, ExecutorClaims next, Comparator<ExecutorClaims> order) {
+        return soFar == null || order.compare(next, soFar) < 0 ? next : soFar;
     }
 }

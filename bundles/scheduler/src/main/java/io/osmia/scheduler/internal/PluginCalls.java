@@ -4,6 +4,7 @@ import io.osmia.api.scheduling.Candidate;
 import io.osmia.api.scheduling.SchedulingStrategy;
 import io.osmia.scheduler.internal.cluster.NodeState;
 import io.osmia.scheduler.internal.cluster.Trial;
+import io.osmia.scheduler.internal.filter.ExecutorNeeds;
 import io.osmia.scheduler.internal.filter.Pipeline;
 import io.osmia.scheduler.internal.plugin.Attempts;
 import io.osmia.scheduler.internal.plugin.ConstraintCompiler;
@@ -11,6 +12,7 @@ import io.osmia.scheduler.internal.plugin.Containment;
 import io.osmia.scheduler.internal.plugin.InstalledPlugin;
 import io.osmia.scheduler.internal.plugin.Lifeline;
 import io.osmia.scheduler.internal.plugin.PluginFault;
+import io.osmia.wire.swarmkit.Task;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +32,7 @@ final class PluginCalls {
     private final Supplier<ConstraintCompiler> plugins;
     private final Attempts attempts;
     private final String reasons;
+    private final ExecutorNeeds needs = new ExecutorNeeds();
 
     /**
      * @param plugins those installed now
@@ -50,7 +53,9 @@ final class PluginCalls {
 
     /** The filters for a group. */
     Pipeline pipeline(Group group, Function<NodeState, Candidate> candidates, Lifeline lifeline) {
-        return Pipeline.of(group.sample(), group.forPlugins(), plugins.get(), containment, candidates, lifeline);
+        Task task = group.sample();
+        return Pipeline.of(
+                task, needs.of(task.getSpec()), group.forPlugins(), plugins.get(), containment, candidates, lifeline);
     }
 
     /** The chosen strategy, if it is installed. Another call may find it replaced or gone. */

@@ -52,6 +52,12 @@ public final class Scheduler implements Reconciler {
 
     static final Duration SPACING = Duration.ofMillis(10);
 
+    /**
+     * So many groups are placed and written together. The first tasks of a long queue start without waiting for the last ones,
+     * and those are placed with the knowledge of what has happened meanwhile.
+     */
+    static final int GROUPS_AT_ONCE = 2_000;
+
     private final FailureMemory failures = new FailureMemory();
     private final TaskQueue queue = new TaskQueue();
     private final Map<String, Task> preassigned = new LinkedHashMap<>();
@@ -223,13 +229,13 @@ public final class Scheduler implements Reconciler {
         if (!due || now.isBefore(notBefore)) {
             return Result.REST;
         }
-        notBefore = now.plus(SPACING);
         // decisions that were never written do not count
         trial.undo();
         forgetReport();
         decisions = confirm(view, now);
         confirmed = decisions.size();
-        List<List<Task>> groups = queue.takeDue();
+        List<List<Task>> groups = queue.takeDue(GROUPS_AT_ONCE);
+        notBefore = queue.anyDue() ? now : now.plus(SPACING);
         List<GroupOutcome> outcomes = placer.place(view, trial, groups, now);
         for (int i = 0; i < groups.size(); i++) {
             decisions.addAll(outcomes.get(i).decisions());
@@ -321,27 +327,27 @@ public final class Scheduler implements Reconciler {
      * @param missed those that have not after all
      */
     private void report(int placed, Set<String> missed) {
-        for (GroupOutcome outcome : reported) {
-            long own = outcome.decisions().stream()
-                    .filter(Decision.Assign.class::isInstance)
-                    .filter(decision -> !missed.contains(decision.task().getId()))
-                    .count();
-            if (own > 0) {
-                LOG.info(
-                        "service {} ({}): {} placed {} of its tasks",
-                        outcome.serviceName(),
-                        outcome.serviceId(),
-                        outcome.strategy() == null ? "the built-in order" : outcome.strategy().label(),
-                        own);
-            }
-        }
         if (servicesPlaced > REPORTED) {
-            LOG.info(
-                    "placed {} tasks of {} services at once, those above and others",
-                    placed,
-                    servicesPlaced);
+            LOG.info("placed {} tasks of {} services at once", placed, servicesPlaced);
+        } else {
+            reported.forEach(outcome -> report(outcome, missed));
         }
         forgetReport();
+    }
+
+    private static void report(GroupOutcome outcome, Set<String> missed) {
+        long own = outcome.decisions().stream()
+                .filter(Decision.Assign.class::isInstance)
+                .filter(decision -> !missed.contains(decision.task().getId()))
+                .count();
+        if (own > 0) {
+            LOG.info(
+                    "service {} ({}): {} placed {} of its tasks",
+                    outcome.serviceName(),
+                    outcome.serviceId(),
+                    outcome.strategy() == null ? "the built-in order" : outcome.strategy().label(),
+                    own);
+        }
     }
 
     private void forgetReport() {

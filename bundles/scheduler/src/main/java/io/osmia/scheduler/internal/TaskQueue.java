@@ -1,11 +1,13 @@
 package io.osmia.scheduler.internal;
 
 import io.osmia.wire.swarmkit.Task;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,7 +78,7 @@ final class TaskQueue {
     private final Map<String, Waiting> tasks = new HashMap<>();
     private final Map<GroupKey, Members> groups = new LinkedHashMap<>();
     /** Those that are due, and some that were until they lost their last task. */
-    private final List<Members> marked = new ArrayList<>();
+    private final Queue<Members> marked = new ArrayDeque<>();
     private int due;
 
     @Nullable
@@ -141,7 +143,9 @@ final class TaskQueue {
 
     /** Every group is due. */
     void allDue() {
-        groups.values().forEach(this::mark);
+        if (due < groups.size()) { // each task that ends calls this, and thousands may end at once
+            groups.values().forEach(this::mark);
+        }
     }
 
     /** The groups of a service are due. */
@@ -153,27 +157,24 @@ final class TaskQueue {
         return due > 0;
     }
 
-    /** The groups that are due, each with all its tasks; they are not due any more. */
-    List<List<Task>> takeDue() {
-        List<List<Task>> taken = new ArrayList<>(due);
-        for (Members group : marked) {
+    /** The groups that have been due for the longest time, each with all its tasks; they are not due any more. */
+    List<List<Task>> takeDue(int most) {
+        List<List<Task>> taken = new ArrayList<>(Math.min(due, most));
+        while (taken.size() < most && !marked.isEmpty()) {
+            Members group = marked.remove();
             if (group.due) {
                 group.due = false;
+                due--;
                 taken.add(group.tasks());
             }
         }
-        unmark();
         return taken;
-    }
-
-    private void unmark() {
-        marked.clear();
-        due = 0;
     }
 
     void clear() {
         tasks.clear();
         groups.clear();
-        unmark();
+        marked.clear();
+        due = 0;
     }
 }

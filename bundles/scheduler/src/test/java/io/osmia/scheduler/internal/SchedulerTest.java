@@ -309,6 +309,41 @@ class SchedulerTest {
         assertThat(scene.nodeOf(task)).isEqualTo("n1");
     }
 
+    @Test // rule 4.1.5
+    void theRestOfALongQueueIsPlacedWithWhatHappenedMeanwhile() throws InterruptedException {
+        nodes("n1");
+        List<String> tasks = scene.tasks("s", Scheduler.GROUPS_AT_ONCE + 1, builder -> {});
+        LocalStore store = scene.simulation.store();
+        Scheduler scheduler = scene.scheduler();
+        scheduler.start(store.view(), START);
+        write(scheduler.decide(store.view(), START));
+        scheduler.written(store.view(), START);
+        assertThat(scene.spread("s")).isEqualTo(Map.of("n1", (long) Scheduler.GROUPS_AT_ONCE, "", 1L));
+        assertThat(scheduler.deadline()).isEqualTo(START);
+
+        Subscription commits = store.subscribe("test", 10);
+        nodes("n2");
+        scheduler.commit(((Subscription.Committed) commits.poll(Duration.ZERO)).commit(), START);
+        write(scheduler.decide(store.view(), START));
+
+        assertThat(scene.nodeOf(tasks.getLast())).isEqualTo("n2");
+    }
+
+    @Test
+    void manyTasksThatFitNowhereDoNotHoldUpTheOneBehindThem() {
+        nodes("n1");
+        scene.start();
+        scene.tasks("", 2 * Scheduler.GROUPS_AT_ONCE, builder -> reserve(builder, Long.MAX_VALUE));
+        String last = scene.task("", builder -> reserve(builder, 1L << 41));
+        scene.run();
+        assertThat(scene.error(last)).contains("insufficient resources");
+
+        scene.node("n2", builder -> builder.getDescriptionBuilder().getResourcesBuilder().setMemoryBytes(1L << 41));
+        scene.run();
+
+        assertThat(scene.nodeOf(last)).isEqualTo("n2");
+    }
+
     private void write(Result result) {
         scene.simulation.store().batch(1, result.edits().stream().<Consumer<Tx>>map(edit -> edit::apply).toList());
     }

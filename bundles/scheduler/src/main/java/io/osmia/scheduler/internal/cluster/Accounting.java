@@ -25,13 +25,22 @@ public final class Accounting {
     private final Neighbours neighbours = new Neighbours(placed.values());
     private final Hosts hosts = new Hosts();
     private final Rankings rankings = new Rankings();
+    private final Map<NodeExecutors, NodeExecutors> executors = new HashMap<>();
     private long changes;
 
     public void put(Node node) {
         NodeState state = nodes.computeIfAbsent(node.getId(), id -> new NodeState(hosts, neighbours));
-        state.update(node);
+        state.update(node, shared(NodeExecutors.of(node)));
         known.put(node.getId(), state);
         changed(state);
+    }
+
+    /** Most nodes have equal executors. One copy for all saves memory, and stays in the processor's caches. */
+    private NodeExecutors shared(NodeExecutors described) {
+        if (executors.size() > known.size()) {
+            executors.clear(); // some are of no node any more
+        }
+        return executors.computeIfAbsent(described, first -> first);
     }
 
     public void removeNode(String nodeId) {

@@ -56,11 +56,15 @@ public final class NodeState {
         executors = NodeExecutors.of(node);
     }
 
-    /** Takes over a new description; what is reserved stays (rule 4.2.2). */
-    void update(Node newest) {
+    /**
+     * Takes over a new description; what is reserved stays (rule 4.2.2).
+     *
+     * @param described the executors in it
+     */
+    void update(Node newest, NodeExecutors described) {
         node = newest;
         facts = Facts.of(newest);
-        executors = NodeExecutors.of(newest);
+        executors = described;
         id = newest.getId();
         idStart = start(id);
         version = newest.getMeta().getVersion().getIndex();

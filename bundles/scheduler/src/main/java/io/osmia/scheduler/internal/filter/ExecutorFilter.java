@@ -14,20 +14,18 @@ import java.util.Set;
 /**
  * The node must have an executor that takes the task now.
  *
- * @param what what is to be run, for people
+ * @param what the image or the generic kind, as the user wrote it
  */
 record ExecutorFilter(String what, ExecutorNeed need) implements Filter {
 
     private static final String PROCESS = "process";
     private static final Set<String> ENGINES = Set.of("docker", "podman");
 
-    static Optional<Filter> of(Task task) {
+    static Optional<Filter> of(Task task, ExecutorNeed need) {
         TaskSpec spec = task.getSpec();
         return switch (spec.getRuntimeCase()) {
-            case CONTAINER ->
-                Optional.of(new ExecutorFilter("image " + spec.getContainer().getImage(), ExecutorNeed.of(spec)));
-            case GENERIC ->
-                Optional.of(new ExecutorFilter("generic kind " + spec.getGeneric().getKind(), ExecutorNeed.of(spec)));
+            case CONTAINER -> Optional.of(new ExecutorFilter(spec.getContainer().getImage(), need));
+            case GENERIC -> Optional.of(new ExecutorFilter(spec.getGeneric().getKind(), need));
             case ATTACHMENT, RUNTIME_NOT_SET -> Optional.empty();
         };
     }
@@ -44,7 +42,8 @@ record ExecutorFilter(String what, ExecutorNeed need) implements Filter {
 
     @Override
     public String explain(List<NodeState> failing) {
-        StringBuilder text = new StringBuilder(Filter.on("no executor for " + what, failing));
+        String kind = need.generic() ? "generic kind " : "image ";
+        StringBuilder text = new StringBuilder(Filter.on("no executor for " + kind + what, failing));
         reasons(failing)
                 .forEach((why, nodes) -> text.append("; ").append(Filter.count(nodes)).append(": ").append(why));
         return text.toString();

@@ -15,11 +15,11 @@ import java.util.Optional;
  */
 record NetworkFilter(ExecutorNeed need, boolean encrypted) implements Filter {
 
-    static Optional<Filter> of(Task task) {
+    static Optional<Filter> of(Task task, ExecutorNeed need) {
         return task.getNetworksCount() == 0
                 ? Optional.empty()
                 : Optional.of(new NetworkFilter(
-                        ExecutorNeed.of(task.getSpec()),
+                        need,
                         task.getNetworksList().stream().anyMatch(it -> NetworkUse.isEncrypted(it.getNetwork()))));
     }
 

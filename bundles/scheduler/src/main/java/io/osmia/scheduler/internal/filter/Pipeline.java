@@ -6,12 +6,13 @@ import io.osmia.api.scheduling.TaskGroup;
 import io.osmia.scheduler.internal.cluster.Label;
 import io.osmia.scheduler.internal.cluster.NodeState;
 import io.osmia.scheduler.internal.cluster.Shortlist;
+import io.osmia.scheduler.internal.filter.Filter.Scope;
+import io.osmia.scheduler.internal.plugin.ConstraintCompiler;
+import io.osmia.scheduler.internal.plugin.Constraints;
 import io.osmia.scheduler.internal.plugin.Containment;
 import io.osmia.scheduler.internal.plugin.InstalledPlugin;
 import io.osmia.scheduler.internal.plugin.Lifeline;
-import io.osmia.scheduler.internal.plugin.ConstraintCompiler;
-import io.osmia.scheduler.internal.plugin.Constraints;
-import io.osmia.scheduler.internal.filter.Filter.Scope;
+import io.osmia.wire.ExecutorNeed;
 import io.osmia.wire.swarmkit.Resources;
 import io.osmia.wire.swarmkit.Task;
 import java.util.ArrayList;
@@ -55,6 +56,7 @@ public final class Pipeline {
      */
     public static Pipeline of(
             Task task,
+            ExecutorNeed need,
             TaskGroup group,
             ConstraintCompiler compiler,
             Containment containment,
@@ -63,8 +65,8 @@ public final class Pipeline {
         filters.add(new ReadyFilter());
         ResourceFilter.of(task).ifPresent(filters::add);
         PluginFilter.of(task).ifPresent(filters::add);
-        ExecutorFilter.of(task).ifPresent(filters::add);
-        NetworkFilter.of(task).ifPresent(filters::add);
+        ExecutorFilter.of(task, need).ifPresent(filters::add);
+        NetworkFilter.of(task, need).ifPresent(filters::add);
         ConstraintFilter.of(task, compiler).ifPresent(filters::add);
         PlatformFilter.of(task).ifPresent(filters::add);
         HostPortFilter.of(task).ifPresent(filters::add);
@@ -79,8 +81,10 @@ public final class Pipeline {
 
     /** What a node does not have that the task needs, whatever else runs there; constraints and resources are left out. */
     public static Optional<String> lack(Task task, NodeState node) {
+        ExecutorNeed need = ExecutorNeed.of(task.getSpec());
         return Stream.of(
-                PluginFilter.of(task), ExecutorFilter.of(task), NetworkFilter.of(task), PlatformFilter.of(task))
+                PluginFilter.of(task), ExecutorFilter.of(task, need), NetworkFilter.of(task, need),
+                PlatformFilter.of(task))
                 .flatMap(Optional::stream)
                 .filter(filter -> !filter.passes(node))
                 .findFirst()
@@ -157,7 +161,7 @@ public final class Pipeline {
         return new Shortlist(
                 most,
                 preferences,
-                labels,
+                labels.isEmpty() ? Set.of() : labels, // the shared empty set is quick to compare
                 sample -> all(common, sample),
                 node -> all(single, node),
                 room.getNanoCpus(),

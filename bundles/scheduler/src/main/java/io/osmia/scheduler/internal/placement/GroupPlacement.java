@@ -64,7 +64,7 @@ public final class GroupPlacement {
         boolean open = pipeline.passes(only);
         for (Iterator<Task> next = tasks.iterator(); open && next.hasNext();) {
             assign(next.next(), only);
-            open = pipeline.stillPasses(only);
+            open = next.hasNext() && pipeline.stillPasses(only);
         }
     }
 
