@@ -53,7 +53,7 @@ final class Leave {
             stop(running.get());
         } else if (force) {
             IDENTITY.forEach(this::remove);
-            out.println("nobody has ended its tasks: processes and containers that still run are left to themselves");
+            out.println("nobody has ended its tasks: its processes and containers may still run");
         } else {
             throw new UsageException(
                     "no node runs on " + stateDir + ", so nobody would end its tasks; start it and say this "

@@ -92,7 +92,8 @@ public final class StateDirectory implements AutoCloseable {
                     file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
             @Nullable FileLock lock = tryLock(channel);
             if (lock == null) {
-                throw new StateException(file.resolveSibling(""), "is in use by another node" + holder(channel));
+                throw new StateException(file.resolveSibling(""), "is in use by another node" + holder(channel)
+                        + "; stop that node first, or use another --state-dir");
             }
             channel.truncate(0);
             channel.write(StandardCharsets.UTF_8.encode(ProcessHandle.current().pid() + "\n"), 0);

@@ -29,7 +29,8 @@ class StateDirectoryTest {
         try (StateDirectory held = StateDirectory.open(parent)) {
             assertThatThrownBy(() -> StateDirectory.open(held.path()))
                     .isInstanceOf(StateException.class)
-                    .hasMessageContaining("is in use by another node (pid " + ProcessHandle.current().pid() + ")");
+                    .hasMessageContaining("is in use by another node (pid " + ProcessHandle.current().pid() + ")")
+                    .hasMessageContaining("stop that node first");
         }
         StateDirectory.open(parent).close();
     }

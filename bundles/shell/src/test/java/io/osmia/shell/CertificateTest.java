@@ -34,6 +34,14 @@ class CertificateTest {
     }
 
     @Test
+    void atATerminalALongCommandIsContinuedOnFurtherLines() {
+        cli.atTerminal = true;
+        Path deep = folder.resolveSibling("certificates of anna");
+        assertThat(cli.run("cluster", "certificate", "anna", deep.toString()).out())
+                .endsWith(" \\\n        --certificates '" + deep + "' \\\n        node ls\n");
+    }
+
+    @Test
     void theKeyStaysHereAndTheCertificateIsStoredWithIt() throws Exception {
         Cli.Result result =
                 cli.run("cluster", "certificate", "anna", folder.toString(), "--role", "operator", "--expires", "24h");

@@ -69,6 +69,21 @@ class ErrorsTest {
     }
 
     @Test
+    void fixedTextsOfTheApiComeWithAdvice() {
+        assertThat(advice(Status.UNKNOWN, "plugin \"vault\" not found"))
+                .isEqualTo("; start it on each manager, with the socket /run/docker/plugins/vault.sock");
+        assertThat(advice(Status.NOT_FOUND, "plugin wasm not found")).isEqualTo("; 'osmia plugin ls' lists them");
+        assertThat(advice(Status.PERMISSION_DENIED, "network back not manually attachable")).contains("--attachable");
+    }
+
+    private String advice(Status status, String refusal) {
+        cli.control.refusal = status.withDescription(refusal);
+        String said = fails(1, "network", "create", "back");
+        assertThat(said).startsWith(refusal);
+        return said.substring(refusal.length());
+    }
+
+    @Test
     void objectsInRefusalsHaveTheirNames() {
         String service = "abcdefghijklmnopqrstuvwx1";
         String gone = "abcdefghijklmnopqrstuvwx2";

@@ -161,8 +161,10 @@ class VolumeTest {
     @Test
     void rmSaysWhetherTheDriverHasConfirmedIt() {
         cli.atTerminal = true;
-        String pending = "volume data is being removed; its driver has not confirmed it yet;"
-                + " --force forgets it, and leaves its data\n";
+        String pending = """
+                volume data is being removed; its driver has not confirmed it yet; --force
+                forgets it, and leaves its data
+                """;
         cli.prints(pending, "volume", "rm", "data");
         cli.prints(pending, "volume", "rm", "data");
         cli.prints("volume data removed\n", "volume", "rm", "--force", "data");

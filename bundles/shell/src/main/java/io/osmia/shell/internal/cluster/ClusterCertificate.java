@@ -6,6 +6,7 @@ import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.text.GoDuration;
+import io.osmia.shell.internal.text.Words;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.IssueClientCertificateRequest;
 import io.osmia.wire.osmia.IssueClientCertificateResponse;
@@ -109,11 +110,13 @@ final class ClusterCertificate extends SessionCommand {
         write(made.resolve("swarm-node.key"), pem(pair.getPrivate().getEncoded()));
         write(made.resolve("swarm-node.crt"), issued.getCertificate().toByteArray());
         write(made.resolve("swarm-root-ca.crt"), issued.getRoot().toByteArray());
-        session.out().println(name + " has a certificate as " + role.name().toLowerCase(Locale.ROOT) + " until " + end
-                + ". To use it:");
+        Words.print(session.out(), "",
+                name + " has a certificate as " + role.name().toLowerCase(Locale.ROOT) + " until " + end
+                        + ". To use it:");
         session.out().println();
         String address = ManagerNodes.address(session).orElse("HOST:PORT");
-        session.out().println("    osmia --host " + address + " --certificates " + made + " node ls");
+        Words.printCommand(session.out(), "osmia --host " + address, "--certificates " + Words.typed(made.toString()),
+                "node ls");
     }
 
     private Instant end() {

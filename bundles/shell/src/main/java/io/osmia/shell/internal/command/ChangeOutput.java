@@ -2,6 +2,7 @@ package io.osmia.shell.internal.command;
 
 import io.osmia.roles.VisibleText;
 import io.osmia.shell.internal.text.AtTerminal;
+import io.osmia.shell.internal.text.Words;
 import picocli.CommandLine.Option;
 
 /** How a change is reported: a sentence to people, a single word to scripts. */
@@ -16,10 +17,10 @@ public final class ChangeOutput {
      * @param sentence what happened, with names
      */
     public void print(NodeConnection session, String id, String word, String sentence) {
-        if (quiet) {
-            session.out().println(id);
+        if (isForPeople(session)) {
+            Words.print(session.out(), "", VisibleText.line(sentence));
         } else {
-            session.out().println(isForPeople(session) ? VisibleText.line(sentence) : word);
+            session.out().println(quiet ? id : word);
         }
     }
 

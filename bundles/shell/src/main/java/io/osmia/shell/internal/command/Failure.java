@@ -12,8 +12,6 @@ public final class Failure extends RuntimeException {
 
     private static final Pattern REMOVED = Pattern.compile("node (\\S+) was removed from swarm$");
 
-    private static final Pattern INGRESS = Pattern.compile("ingress network \\((\\S+)\\) is already present");
-
     /** Begins what managers say of themselves and of each other: whoever answers so is there. */
     private static final String OF_MANAGERS = "raft: ";
 
@@ -60,12 +58,7 @@ public final class Failure extends RuntimeException {
                             ? "this node does not offer that: " + text
                             : text);
             case PERMISSION_DENIED -> refused(denied(text));
-            case ALREADY_EXISTS -> refused(
-                    text.endsWith("already exists")
-                            ? text + "; take another name, or update the one that is there"
-                            : text);
-            default ->
-                refused(text.equals("update out of sequence") ? text + ": it was changed meanwhile; try again" : text);
+            default -> refused(Advice.addedTo(text));
         };
     }
 
@@ -96,16 +89,12 @@ public final class Failure extends RuntimeException {
         return removed.find()
                 ? "the certificate of " + removed.group(1)
                         + " is not accepted any more: it was revoked, or the node removed"
-                : text;
+                : Advice.addedTo(text);
     }
 
     /** The same of a call that makes an object: a node does not always say which name it means, and what to do. */
     public static Failure ofCreate(String kind, String name, StatusRuntimeException e) {
         String text = String.valueOf(e.getStatus().getDescription());
-        Matcher ingress = INGRESS.matcher(text);
-        if (ingress.matches()) {
-            return refused(text + "; 'osmia network rm " + ingress.group(1) + "' removes it");
-        }
         return switch (text) {
             case "name conflicts with an existing object" ->
                 refused(kind + " " + name + " already exists; take another name");

@@ -7,6 +7,7 @@ import io.osmia.roles.VisibleText;
 import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
+import io.osmia.shell.internal.text.Words;
 import io.osmia.wire.MissingOutput;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.LogLine;
@@ -175,7 +176,7 @@ final class ClusterOutput {
     /** Who follows hears of it at once, because the end may be far. */
     private void missing(String reason) {
         if (missing.add(reason) && request.getFollow()) {
-            session.err().println("osmia: " + VisibleText.line("not shown: " + reason));
+            Words.print(session.err(), "osmia: ", VisibleText.line("not shown: " + reason));
         }
     }
 

@@ -6,6 +6,7 @@ import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.TaskTexts;
+import io.osmia.shell.internal.text.Words;
 import io.osmia.wire.osmia.GetManagerStatusRequest;
 import io.osmia.wire.osmia.LogLine;
 import io.osmia.wire.osmia.ReadLogsRequest;
@@ -64,7 +65,7 @@ final class NodeOutput {
                                 .filter(task -> named.add(task.getId()))
                                 .toList());
                         if (!news.isEmpty()) {
-                            session.err().println("osmia: " + VisibleText.line(news.text(printer)));
+                            Words.print(session.err(), "osmia: ", VisibleText.line(news.text(printer)));
                         }
                         return tasks.stream().filter(task -> !named.contains(task.getId())).toList();
                     },

@@ -17,6 +17,13 @@ public final class Words {
         return plain ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
+    /** Prints an indented command to be pasted into a shell. If it is too long for the terminal, each part gets a line. */
+    public static void printCommand(PrintStream out, String... parts) {
+        String line = INDENT + String.join(" ", parts);
+        boolean fits = line.length() <= AtTerminal.columns(out);
+        out.println(fits ? line : INDENT + String.join(" \\\n" + INDENT + INDENT, parts));
+    }
+
     /**
      * Prints a line that begins with {@code start}. At a terminal the text goes on below where it begins, or all of it on the
      * lines below when a single word needs the room.
