@@ -1,6 +1,5 @@
 package io.osmia.itests.bench;
 
-import io.osmia.api.scheduling.SchedulingStrategy;
 import io.osmia.constraint.node.NodeConstraints;
 import io.osmia.raft.RaftConfig;
 import io.osmia.raft.RaftIdentity;
@@ -17,6 +16,7 @@ import io.osmia.store.View;
 import io.osmia.store.loop.Reconciliation;
 import io.osmia.store.loop.Simulation;
 import io.osmia.store.loop.StoreLoop;
+import io.osmia.strategy.binpack.BinpackStrategy;
 import io.osmia.strategy.spread.SpreadStrategy;
 import io.osmia.wire.swarmkit.TaskState;
 import java.nio.file.Files;
@@ -39,7 +39,7 @@ import org.osgi.framework.Version;
 /**
  * Benchmark of the scheduler: how long it takes to place tasks, by the number of nodes. Without arguments it prints the figures
  * of the manual's page {@code speed.md}. {@code NODES,TASKS,SERVICES} measures a single case, optionally followed by
- * {@code ,complete}, and {@code replicated} the cases with the log of a single manager.
+ * {@code ,complete} and {@code ,binpack}, and {@code replicated} the cases with the log of a single manager.
  */
 public final class SchedulerBench {
     /** Fewer are enough to see whether a change made a difference. */
@@ -49,7 +49,7 @@ public final class SchedulerBench {
     private static final double MARKS_PER_MICROSECOND = 5;
 
     private static final SchedulerLoad USUAL = SchedulerLoad.ofSingleTasks(1_000, MANY);
-    private static final SchedulerLoad ONE_SERVICE = new SchedulerLoad(10_000, MANY, 1, false);
+    private static final SchedulerLoad ONE_SERVICE = new SchedulerLoad(10_000, MANY, 1, false, false);
     private static final ConstraintCompiler PLUGINS = builtIn();
 
     /**
@@ -70,7 +70,8 @@ public final class SchedulerBench {
             replicated();
         } else {
             int[] numbers = Stream.of(arguments[0].split(",")).limit(3).mapToInt(Integer::parseInt).toArray();
-            row(new SchedulerLoad(numbers[0], numbers[1], numbers[2], arguments[0].endsWith(",complete")));
+            row(new SchedulerLoad(numbers[0], numbers[1], numbers[2], arguments[0].contains(",complete"),
+                    arguments[0].contains(",binpack")));
         }
     }
 
@@ -92,6 +93,7 @@ public final class SchedulerBench {
         row(USUAL.completed());
         row(SchedulerLoad.ofSingleTasks(10_000, MANY).completed());
         row(ONE_SERVICE.completed());
+        row(SchedulerLoad.ofSingleTasks(10_000, MANY).packed());
         plot(curve);
         replicated();
     }
@@ -190,10 +192,10 @@ public final class SchedulerBench {
 
     private static ConstraintCompiler builtIn() {
         Version version = new Version("1.0.0");
-        SchedulingStrategy spread = new SpreadStrategy("1.0.0");
         NodeConstraints constraints = new NodeConstraints();
-        PluginSet.Builder builder =
-                new PluginSet.Builder().strategy(new InstalledPlugin<>(spread, spread.name(), version, 1));
+        PluginSet.Builder builder = new PluginSet.Builder()
+                .strategy(new InstalledPlugin<>(new SpreadStrategy("1.0.0"), "spread", version, 1))
+                .strategy(new InstalledPlugin<>(new BinpackStrategy(), "binpack", version, 3));
         constraints.keys().forEach(
                 key -> builder.evaluator(key, new InstalledPlugin<>(constraints, "node", version, 2)));
         return new ConstraintCompiler(builder.build());

@@ -30,26 +30,34 @@ import java.util.stream.IntStream;
  * @param services the tasks belong to so many services, in turn; a single service has a constraint that nine of ten nodes meet
  * @param complete whether the objects are as in a running cluster: with random ids, stored services, images, and nodes that
  *     describe their executors. Otherwise they have only a state and resources
+ * @param binpack whether the cluster's strategy is {@code binpack}, and tasks are so large that they fill half of the nodes
  */
-record SchedulerLoad(int nodes, int tasks, int services, boolean complete) {
+record SchedulerLoad(int nodes, int tasks, int services, boolean complete, boolean binpack) {
     private static final int ZONES = 10;
     private static final int IMAGES = 100;
     private static final int ID_LENGTH = 25;
+    private static final long NODE_MEMORY = 1L << 40;
 
     /** Each task is a service of its own, which is the most work for a scheduler. */
     static SchedulerLoad ofSingleTasks(int nodes, int tasks) {
-        return new SchedulerLoad(nodes, tasks, tasks, false);
+        return new SchedulerLoad(nodes, tasks, tasks, false, false);
     }
 
     SchedulerLoad completed() {
-        return new SchedulerLoad(nodes, tasks, services, true);
+        return new SchedulerLoad(nodes, tasks, services, true, binpack);
+    }
+
+    SchedulerLoad packed() {
+        return new SchedulerLoad(nodes, tasks, services, complete, true);
     }
 
     /** Stores all objects but the tasks. */
     void addCluster(Store store, long term) {
         add(store, term, Table.NODES, nodes, this::node);
+        if (complete || binpack) {
+            add(store, term, Table.CLUSTERS, 1, this::cluster);
+        }
         if (complete) {
-            add(store, term, Table.CLUSTERS, 1, number -> Cluster.newBuilder().setId(id('c', number)).build());
             add(store, term, Table.SERVICES, services, this::service);
         }
     }
@@ -71,12 +79,20 @@ record SchedulerLoad(int nodes, int tasks, int services, boolean complete) {
         }
     }
 
+    private Cluster cluster(int number) {
+        Cluster.Builder cluster = Cluster.newBuilder().setId(id('c', number));
+        if (binpack) {
+            cluster.getSpecBuilder().getAnnotationsBuilder().putLabels("osmia.strategy", "binpack");
+        }
+        return cluster.build();
+    }
+
     private Node node(int number) {
         Node.Builder node = Node.newBuilder().setId(id('n', number));
         node.getSpecBuilder().getAnnotationsBuilder().putLabels("zone", "z" + number % ZONES);
         node.getStatusBuilder().setState(NodeStatus.State.READY);
         NodeDescription.Builder description = node.getDescriptionBuilder();
-        description.getResourcesBuilder().setMemoryBytes(1L << 40);
+        description.getResourcesBuilder().setMemoryBytes(NODE_MEMORY);
         if (complete) {
             description.setHostname("node-" + number).getPlatformBuilder().setOs("linux").setArchitecture("x86_64");
             addExecutor(description.getEngineBuilder(), "docker", ExecutorClaims.ANY_IMAGE);
@@ -100,7 +116,8 @@ record SchedulerLoad(int nodes, int tasks, int services, boolean complete) {
 
     private TaskSpec spec() {
         TaskSpec.Builder spec = TaskSpec.newBuilder();
-        spec.getResourcesBuilder().getReservationsBuilder().setMemoryBytes(1 << 20);
+        spec.getResourcesBuilder().getReservationsBuilder()
+                .setMemoryBytes(binpack ? NODE_MEMORY * nodes / tasks / 2 : 1 << 20);
         if (services == 1) {
             spec.getPlacementBuilder().addConstraints("node.labels.zone != z0");
         }
@@ -137,6 +154,6 @@ record SchedulerLoad(int nodes, int tasks, int services, boolean complete) {
     @Override
     public String toString() {
         return String.format(Locale.ROOT, "%,d x %,d", nodes, tasks) + (services == 1 ? ", one service" : "")
-                + (complete ? ", complete" : "");
+                + (complete ? ", complete" : "") + (binpack ? ", binpack" : "");
     }
 }

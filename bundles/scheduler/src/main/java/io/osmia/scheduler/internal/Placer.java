@@ -1,6 +1,7 @@
 package io.osmia.scheduler.internal;
 
 import io.osmia.api.scheduling.Candidate;
+import io.osmia.api.scheduling.PackingStrategy;
 import io.osmia.api.scheduling.SchedulingStrategy;
 import io.osmia.scheduler.internal.cluster.FailureMemory;
 import io.osmia.scheduler.internal.cluster.NodeState;
@@ -218,18 +219,19 @@ final class Placer {
             return trial.nodes();
         }
         long number = strategy == null ? BUILT_IN : strategy.serviceId();
+        boolean byRoom = strategy != null && strategy.plugin() instanceof PackingStrategy;
         Shortlist shortlist = pipeline.shortlist(group.sample(), group.tasks().size());
         Set<NodeState> failed = group.failed(trial, failures);
         Set<NodeState> hosts = trial.hosts(group.serviceId());
         if (hosts.size() > FEW) {
             Optional<Ranking> own =
-                    trial.ranking(new Ranking.Key(number, shortlist.labels(), group.serviceId()));
+                    trial.ranking(new Ranking.Key(number, byRoom, shortlist.labels(), group.serviceId()));
             if (own.isPresent()) {
                 return shortlist.of(trial, own.get(), node -> rank.applyAsLong(group.withoutFailures(node)), failed);
             }
         }
         Set<NodeState> known = failed.isEmpty() ? hosts : union(hosts, failed);
-        return trial.ranking(new Ranking.Key(number, shortlist.labels(), ""))
+        return trial.ranking(new Ranking.Key(number, byRoom, shortlist.labels(), ""))
                 .map(ranking -> shortlist.of(trial, ranking, node -> rank.applyAsLong(Group.newcomer(node)), known))
                 .orElse(trial.nodes());
     }

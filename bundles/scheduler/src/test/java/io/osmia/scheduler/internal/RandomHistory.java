@@ -27,10 +27,17 @@ final class RandomHistory {
     private final Random chance;
     private final List<Consumer<Task.Builder>> services = new ArrayList<>();
     private int nodes;
+    private boolean fewSizes;
 
     RandomHistory(Scene scene, long seed) {
         this.scene = scene;
         this.chance = new Random(seed);
+    }
+
+    /** Nodes have one of four sizes. */
+    RandomHistory withFewSizes() {
+        fewSizes = true;
+        return this;
     }
 
     /** Lets it happen; what became of each task at last and at each stop on the way. */
@@ -123,8 +130,8 @@ final class RandomHistory {
         description.getPlatformBuilder().setOs("linux").setArchitecture(oneIn(3) ? "aarch64" : "x86_64");
         description.getEngineBuilder().clearLabels().putLabels("disk", oneIn(2) ? "ssd" : "");
         description.getResourcesBuilder()
-                .setNanoCpus(chance.nextInt(1, 20))
-                .setMemoryBytes(chance.nextInt(MEMORY))
+                .setNanoCpus(fewSizes ? 5 << chance.nextInt(2) : chance.nextInt(1, 20))
+                .setMemoryBytes(fewSizes ? MEMORY >> chance.nextInt(2) : chance.nextInt(MEMORY))
                 .clearGeneric();
         if (oneIn(3)) {
             description.getResourcesBuilder()

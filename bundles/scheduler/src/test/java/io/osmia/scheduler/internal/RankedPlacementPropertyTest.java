@@ -2,13 +2,18 @@ package io.osmia.scheduler.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.api.scheduling.Candidate;
+import io.osmia.api.scheduling.PackingStrategy;
 import io.osmia.api.scheduling.RankingStrategy;
 import io.osmia.api.scheduling.SchedulingStrategy;
 import io.osmia.api.scheduling.TaskGroup;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import org.junit.jupiter.api.Test;
 
 /** Where a strategy gives ranks, the scheduler looks at few nodes, and finds the same as by a look at all of them. */
 class RankedPlacementPropertyTest {
@@ -47,6 +52,72 @@ class RankedPlacementPropertyTest {
         }
     };
 
+    /** Has few different ranks, and a choice among equal ones that depends on the group. */
+    private static final SchedulingStrategy FITTING = new PackingStrategy() {
+        @Override
+        public String name() {
+            return "spread";
+        }
+
+        @Override
+        public long rank(Candidate candidate) {
+            return -Math.min(candidate.activeTasks(), 2);
+        }
+
+        @Override
+        public Comparator<Room> fit(TaskGroup group) {
+            long each = 1 + group.reservation().memoryBytes();
+            return Comparator.comparingLong(room -> room.memoryBytes() % each - room.nanoCpus());
+        }
+    };
+
+    @Property(tries = 30)
+    void packingIsTheSame(@ForAll long seed) {
+        assertThat(historyOfSimilarNodes(seed, FITTING)).isEqualTo(historyOfSimilarNodes(seed, withoutRanks(FITTING)));
+    }
+
+    @Test
+    void packingLooksAtOneNodeOfEachSize() {
+        Set<String> compared = new HashSet<>();
+        Scene scene = scene(new PackingStrategy() {
+            @Override
+            public String name() {
+                return "spread";
+            }
+
+            @Override
+            public long rank(Candidate candidate) {
+                return 0;
+            }
+
+            @Override
+            public Comparator<Room> fit(TaskGroup group) {
+                return Comparator.comparingLong(Room::memoryBytes).reversed();
+            }
+
+            @Override
+            public Comparator<Candidate> order(TaskGroup group) {
+                return (one, other) -> {
+                    compared.addAll(List.of(one.node().id(), other.node().id()));
+                    return PackingStrategy.super.order(group).compare(one, other);
+                };
+            }
+        });
+        for (int node = 0; node < NODES; node++) {
+            long memory = 100 * (1 + node % 3);
+            scene.node("n%02d".formatted(node),
+                    builder -> builder.getDescriptionBuilder().getResourcesBuilder().setMemoryBytes(memory));
+        }
+        scene.start();
+        for (String service : List.of("first", "second")) { // nodes are sorted from the second group on
+            compared.clear();
+            scene.service(service, 1, Map.of());
+            scene.tasks(service, 1, task -> {});
+            scene.run();
+        }
+        assertThat(compared).containsExactlyInAnyOrder("n00", "n01", "n02");
+    }
+
     @Property(tries = 30)
     void spreadingIsTheSame(@ForAll long seed) {
         assertThat(history(seed, RANKED)).isEqualTo(history(seed, withoutRanks(RANKED)));
@@ -58,9 +129,18 @@ class RankedPlacementPropertyTest {
     }
 
     private static List<String> history(long seed, SchedulingStrategy strategy) {
+        return new RandomHistory(scene(strategy), seed).run(NODES, EVENTS);
+    }
+
+    /** With too many different sizes, the scheduler looks at all nodes anyway. */
+    private static List<String> historyOfSimilarNodes(long seed, SchedulingStrategy strategy) {
+        return new RandomHistory(scene(strategy), seed).withFewSizes().run(3 * NODES, EVENTS);
+    }
+
+    private static Scene scene(SchedulingStrategy strategy) {
         Scene scene = new Scene();
         scene.install(scene.builtIn().strategy(scene.strategy("2.0.0", strategy)));
-        return new RandomHistory(scene, seed).run(NODES, EVENTS);
+        return scene;
     }
 
     /** The same strategy as it was written before there were ranks. */

@@ -2,6 +2,7 @@ package io.osmia.strategy.binpack;
 
 import io.osmia.api.ResourceAmounts;
 import io.osmia.api.scheduling.Candidate;
+import io.osmia.api.scheduling.PackingStrategy.Room;
 import java.util.List;
 import java.util.Map;
 
@@ -32,7 +33,7 @@ final class Amounts {
     }
 
     /** How many tasks with this reservation fit into the free resources, as far as processors and memory limit them. */
-    static long room(ResourceAmounts free, ResourceAmounts reservation) {
+    static long room(Room free, ResourceAmounts reservation) {
         return Math.min(
                 room(free.nanoCpus(), reservation.nanoCpus()), room(free.memoryBytes(), reservation.memoryBytes()));
     }

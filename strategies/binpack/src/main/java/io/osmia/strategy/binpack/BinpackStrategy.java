@@ -1,6 +1,7 @@
 package io.osmia.strategy.binpack;
 
 import io.osmia.api.scheduling.Candidate;
+import io.osmia.api.scheduling.PackingStrategy;
 import io.osmia.api.scheduling.SchedulingStrategy;
 import io.osmia.api.scheduling.TaskGroup;
 import java.util.Comparator;
@@ -10,11 +11,16 @@ import org.osgi.service.component.annotations.Component;
  * Fills one node before it uses the next (rule 4.4.8). The fullest node comes first; of several empty ones, that with
  * room for most tasks of the group. Nodes where the service keeps failing come last.
  */
-@Component
-public final class BinpackStrategy implements SchedulingStrategy {
+@Component(service = SchedulingStrategy.class)
+public final class BinpackStrategy implements PackingStrategy {
 
     /** Number of recent failures of a service from which on a node is avoided for it (rule 4.2.3). */
     private static final int DOUBTFUL = 5;
+
+    /* The rank is made of three numbers with so many bits. Larger numbers count as the largest. */
+    private static final int FAILURE_BITS = 11;
+    private static final int SHARE_BITS = 32;
+    private static final int TASK_BITS = 20;
 
     @Override
     public String name() {
@@ -22,13 +28,25 @@ public final class BinpackStrategy implements SchedulingStrategy {
     }
 
     @Override
-    public Comparator<Candidate> order(TaskGroup group) {
-        return Comparator.comparingInt(BinpackStrategy::doubt)
-                .thenComparing(Comparator.comparingDouble(Amounts::reservedShare).reversed())
-                // tasks without reservations make a node no fuller, but it is in use
-                .thenComparing(Comparator.comparingInt(Candidate::activeTasks).reversed())
-                .thenComparing(Comparator.comparingLong(
-                        (Candidate candidate) -> Amounts.room(candidate.available(), group.reservation())).reversed());
+    public long rank(Candidate candidate) {
+        long rank = Math.min(doubt(candidate), largest(FAILURE_BITS));
+        rank = mostFirst(rank, SHARE_BITS, (long) Math.ceil(Amounts.reservedShare(candidate) * largest(SHARE_BITS)));
+        // tasks without reservations make a node no fuller, but it is in use
+        return mostFirst(rank, TASK_BITS, candidate.activeTasks());
+    }
+
+    @Override
+    public Comparator<Room> fit(TaskGroup group) {
+        return Comparator.comparingLong((Room free) -> Amounts.room(free, group.reservation())).reversed();
+    }
+
+    /** Appends a number that decides between equal ranks. */
+    private static long mostFirst(long rank, int bits, long number) {
+        return rank << bits | (largest(bits) - Math.min(number, largest(bits)));
+    }
+
+    private static long largest(int bits) {
+        return (1L << bits) - 1;
     }
 
     private static int doubt(Candidate candidate) {

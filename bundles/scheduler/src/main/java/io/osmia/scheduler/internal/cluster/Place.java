@@ -11,6 +11,9 @@ final class Place implements Comparable<Place> {
     private static final int SPREADS_BITS = 0x9E3779B9;
 
     final NodeState node;
+    /** Whether nodes of equal rank are sorted by their free resources, so that equal ones stand together. */
+    final boolean byRoom;
+
     /** Keeps the tree of the shelf balanced; the same in each run. */
     final int weight;
 
@@ -34,13 +37,14 @@ final class Place implements Comparable<Place> {
     long mostCpus;
     long mostMemory;
 
-    Place(NodeState node) {
+    Place(NodeState node, boolean byRoom) {
         this.node = node;
+        this.byRoom = byRoom;
         int mixed = node.id().hashCode() * SPREADS_BITS;
         this.weight = (mixed ^ mixed >>> 15) * SPREADS_BITS;
     }
 
-    /** Whether the strategy prefers this node; the smaller id decides between equals. */
+    /** Whether this node has the smaller rank; the smaller id decides between equals. */
     boolean precedes(Place other) {
         return compareTo(other) < 0;
     }
@@ -48,7 +52,18 @@ final class Place implements Comparable<Place> {
     /** The preferred one first. */
     @Override
     public int compareTo(Place other) {
-        return rank != other.rank ? Long.compare(rank, other.rank) : node.compareIds(other.node);
+        if (isLike(other)) {
+            return node.compareIds(other.node);
+        }
+        if (rank != other.rank) {
+            return Long.compare(rank, other.rank);
+        }
+        return cpus != other.cpus ? Long.compare(cpus, other.cpus) : Long.compare(memory, other.memory);
+    }
+
+    /** Whether the strategy cannot tell the two nodes apart. */
+    boolean isLike(Place other) {
+        return rank == other.rank && (!byRoom || (cpus == other.cpus && memory == other.memory));
     }
 
     boolean hasRoom(long neededCpus, long neededMemory) {

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,8 @@ public final class Ranking {
     private static final int WORTH_SORTING = 2;
 
     private final List<Label> labels;
+    private final boolean byRoom;
+    private final Function<NodeState, Place> newPlace;
     private final Map<NodeState, Place> places = new HashMap<>();
     private final Map<NodeKind, Shelf> shelves = new LinkedHashMap<>();
     private final ArrayDeque<Place> stale = new ArrayDeque<>();
@@ -30,14 +33,21 @@ public final class Ranking {
      * What determines the order.
      *
      * @param strategy number of the strategy
+     * @param byRoom whether the strategy chooses among nodes of equal rank by their free resources
      * @param labels the labels by which nodes are told apart: those that the placement mentions
      * @param serviceId the service whose tasks count; empty for the order of nodes that have none of a service's tasks, which is
      *     the same for all services
      */
-    public record Key(long strategy, Set<Label> labels, String serviceId) {}
+    public record Key(long strategy, boolean byRoom, Set<Label> labels, String serviceId) {}
 
-    Ranking(Collection<Label> labels) {
-        this.labels = List.copyOf(labels);
+    Ranking(Key key) {
+        this.labels = List.copyOf(key.labels());
+        this.byRoom = key.byRoom();
+        this.newPlace = node -> new Place(node, byRoom);
+    }
+
+    boolean isByRoom() {
+        return byRoom;
     }
 
     /** Whether it has been asked for often enough to be used. */
@@ -52,7 +62,7 @@ public final class Ranking {
         if (asked < WORTH_SORTING) {
             return;
         }
-        Place place = places.computeIfAbsent(node, Place::new);
+        Place place = places.computeIfAbsent(node, newPlace);
         if (!place.stale) {
             place.stale = true;
             stale.add(place);

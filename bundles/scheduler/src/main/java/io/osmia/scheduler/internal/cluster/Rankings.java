@@ -25,7 +25,7 @@ final class Rankings {
             if (used.size() == MOST) {
                 used.remove(used.keySet().iterator().next());
             }
-            ranking = new Ranking(key.labels());
+            ranking = new Ranking(key);
             used.put(key, ranking);
         }
         return ranking.ask(nodes) ? Optional.of(ranking) : Optional.empty();

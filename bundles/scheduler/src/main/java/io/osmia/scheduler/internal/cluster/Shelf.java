@@ -103,20 +103,27 @@ final class Shelf {
     /** The first node with enough room that comes after the last one; null for the first of all. */
     @Nullable
     Place next(@Nullable Place last, long cpus, long memory) {
-        return next(root, last, cpus, memory);
+        return next(root, last, false, cpus, memory);
     }
 
-    private static @Nullable Place next(@Nullable Place top, @Nullable Place last, long cpus, long memory) {
+    /** The same, but behind all nodes that are like the last one. */
+    @Nullable
+    Place nextUnlike(Place last, long cpus, long memory) {
+        return next(root, last, true, cpus, memory);
+    }
+
+    private static @Nullable Place next(@Nullable Place top, @Nullable Place last, boolean unlike, long cpus,
+            long memory) {
         if (top == null || top.mostCpus < cpus || top.mostMemory < memory) {
             return null;
         }
-        if (last != null && !last.precedes(top)) {
-            return next(top.after, last, cpus, memory);
+        if (last != null && (!last.precedes(top) || (unlike && last.isLike(top)))) {
+            return next(top.after, last, unlike, cpus, memory);
         }
-        @Nullable Place found = next(top.before, last, cpus, memory);
+        @Nullable Place found = next(top.before, last, unlike, cpus, memory);
         if (found != null) {
             return found;
         }
-        return top.hasRoom(cpus, memory) ? top : next(top.after, null, cpus, memory);
+        return top.hasRoom(cpus, memory) ? top : next(top.after, null, unlike, cpus, memory);
     }
 }

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -50,7 +51,7 @@ public record Shortlist(
             return trial.nodes();
         }
         ranking.refresh(rank);
-        if (most == 1 && preferences.isEmpty() && others.isEmpty()) {
+        if (most == 1 && preferences.isEmpty() && others.isEmpty() && !ranking.isByRoom()) {
             @Nullable NodeState best = best(ranking);
             if (best != null) {
                 return List.of(best);
@@ -108,32 +109,40 @@ public record Shortlist(
         return branches.values();
     }
 
-    /** Adds the best nodes of a branch; false when that takes too long. */
+    /**
+     * Adds the best nodes of a branch; false when that takes too long. If the strategy chooses among equal ranks by room, any
+     * room of the last rank may be its choice: so each of them gets as many nodes as there are tasks.
+     */
     private boolean best(List<Shelf> shelves, Set<NodeState> others, Set<NodeState> found, int bearable) {
         PriorityQueue<Place> first = new PriorityQueue<>(Math.max(1, shelves.size()));
         for (Shelf shelf : shelves) {
-            add(first, shelf, null);
+            add(first, shelf.next(null, cpus, memory));
         }
         int left = most;
         int looked = 0;
-        while (left > 0 && !first.isEmpty()) {
+        @Nullable Place last = null;
+        int likeLast = 0;
+        while (!first.isEmpty() && (left > 0 || (last != null && last.byRoom && first.element().rank == last.rank))) {
             if (looked++ > bearable || found.size() > bearable) {
                 return false;
             }
             Place best = first.remove();
-            if (!others.contains(best.node) && node.test(best.node)) {
+            int taken = last != null && last.isLike(best) ? likeLast : 0;
+            if (taken < most && !others.contains(best.node) && node.test(best.node)) {
                 found.add(best.node);
                 left--;
+                last = best;
+                likeLast = ++taken;
             }
-            if (left > 0) {
-                add(first, best.shelf, best);
+            if (left > 0 || best.byRoom) {
+                Shelf shelf = Objects.requireNonNull(best.shelf);
+                add(first, taken < most ? shelf.next(best, cpus, memory) : shelf.nextUnlike(best, cpus, memory));
             }
         }
         return true;
     }
 
-    private void add(PriorityQueue<Place> first, @Nullable Shelf shelf, @Nullable Place last) {
-        @Nullable Place next = shelf == null ? null : shelf.next(last, cpus, memory);
+    private static void add(PriorityQueue<Place> first, @Nullable Place next) {
         if (next != null) {
             first.add(next);
         }

@@ -61,10 +61,11 @@ public final class GroupPlacement {
 
     /** There is nothing to compare, as for most services with a single task. */
     private void placeOn(NodeState only, List<Task> tasks) {
-        boolean open = pipeline.passes(only);
-        for (Iterator<Task> next = tasks.iterator(); open && next.hasNext();) {
-            assign(next.next(), only);
-            open = next.hasNext() && pipeline.stillPasses(only);
+        for (Task task : tasks) {
+            if (!(placed.isEmpty() ? pipeline.passes(only) : pipeline.stillPasses(only))) {
+                return;
+            }
+            assign(task, only);
         }
     }
 
