@@ -20,6 +20,8 @@
   <modules>
     <!-- what everyone may depend on -->
     <module>bundles/api</module>
+    <module>bundles/bom</module>
+    <module>bundles/checks</module>
     <module>bundles/engines</module>
     <module>bundles/lib-docker</module>
     <module>bundles/lib-grpc</module>
@@ -60,7 +62,6 @@
     <module>strategies/node</module>
     <module>strategies/random</module>
     <module>strategies/spread</module>
-    <!-- the start of a vendor's plugins -->
     <!-- last: they see all others -->
     <module>bundles/simulation</module>
     <module>distribution</module>
@@ -80,10 +81,7 @@
     <felix.scr.version>2.2.18</felix.scr.version>
     <felix.configadmin.version>1.9.26</felix.configadmin.version>
     <felix.gogo.runtime.version>1.1.6</felix.gogo.runtime.version>
-    <osgi.annotation.version>8.1.0</osgi.annotation.version>
-    <osgi.core.version>8.0.0</osgi.core.version>
     <osgi.component.version>1.5.1</osgi.component.version>
-    <osgi.metatype.annotations.version>1.4.1</osgi.metatype.annotations.version>
     <osgi.cm.version>1.6.1</osgi.cm.version>
     <osgi.promise.version>1.3.0</osgi.promise.version>
     <osgi.function.version>1.2.0</osgi.function.version>
@@ -104,7 +102,6 @@
     <bouncycastle.version>1.86</bouncycastle.version>
     <docker-java.version>3.7.1</docker-java.version>
     <jline.version>3.30.16</jline.version>
-    <jspecify.version>1.0.0</jspecify.version>
     <!-- Kotlin is the one that OkHttp and Okio were built with; all three are inside one bundle. -->
     <kotlin.version>2.1.21</kotlin.version>
     <dnsjava.version>3.6.3</dnsjava.version>
@@ -167,10 +164,12 @@
 
   <dependencyManagement>
     <dependencies>
+      <!-- the interfaces, tests and annotations that vendors use too -->
+      <dependency><groupId>io.osmia</groupId><artifactId>osmia-bom</artifactId><version>${project.version}</version><type>pom</type><scope>import</scope></dependency>
+
       <!-- our own modules -->
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-agent</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-allocator</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-ca</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-constraint-engine</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-constraint-expression</artifactId><version>${project.version}</version></dependency>
@@ -205,20 +204,14 @@
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-strategy-binpack</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-strategy-random</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-strategy-spread</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-tck</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-volumes</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-templates</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-wire</artifactId><version>${project.version}</version></dependency>
 
       <!-- annotations: needed by the compiler and bnd, never at run time -->
-      <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${jspecify.version}</version></dependency>
       <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId><version>${errorprone.version}</version></dependency>
-      <dependency><groupId>org.osgi</groupId><artifactId>osgi.annotation</artifactId><version>${osgi.annotation.version}</version></dependency>
-      <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.service.component.annotations</artifactId><version>${osgi.component.version}</version></dependency>
-      <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.service.metatype.annotations</artifactId><version>${osgi.metatype.annotations.version}</version></dependency>
 
       <!-- OSGi -->
-      <dependency><groupId>org.osgi</groupId><artifactId>osgi.core</artifactId><version>${osgi.core.version}</version></dependency>
       <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.service.component</artifactId><version>${osgi.component.version}</version></dependency>
       <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.service.cm</artifactId><version>${osgi.cm.version}</version></dependency>
       <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.util.promise</artifactId><version>${osgi.promise.version}</version></dependency>
@@ -321,6 +314,25 @@
           <executions>
             <execution>
               <goals><goal>jar-no-fork</goal></goals>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
+          <!-- For the same modules. -->
+          <artifactId>maven-javadoc-plugin</artifactId>
+          <version>3.12.0</version>
+          <configuration>
+            <doclint>all,-missing</doclint>
+            <detectOfflineLinks>false</detectOfflineLinks>
+            <notimestamp>true</notimestamp>
+            <quiet>true</quiet>
+            <!-- The fonts would be nine tenths of the jar. -->
+            <additionalOptions>--no-fonts</additionalOptions>
+            <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+          </configuration>
+          <executions>
+            <execution>
+              <goals><goal>jar</goal></goals>
             </execution>
           </executions>
         </plugin>

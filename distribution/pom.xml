@@ -50,6 +50,7 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-allocator</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-api</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-ca</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-checks</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-listener</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-control</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-dispatcher</artifactId></dependency>

@@ -17,6 +17,7 @@
   <!-- Compile scope, so that vendors who use this module for their tests get its dependencies too. -->
   <dependencies>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-api</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-checks</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>compile</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>compile</scope></dependency>
   </dependencies>
@@ -25,6 +26,9 @@
     <plugins>
       <plugin>
         <artifactId>maven-source-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <artifactId>maven-javadoc-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

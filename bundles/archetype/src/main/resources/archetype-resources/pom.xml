@@ -23,24 +23,33 @@
     <osmia.version>${osmiaVersion}</osmia.version>
   </properties>
 
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>io.osmia</groupId>
+        <artifactId>osmia-bom</artifactId>
+        <version>${osmia.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
   <dependencies>
     <dependency>
       <groupId>io.osmia</groupId>
       <artifactId>osmia-api</artifactId>
-      <version>${osmia.version}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.osgi</groupId>
       <artifactId>org.osgi.service.component.annotations</artifactId>
-      <version>1.5.1</version>
       <scope>provided</scope>
     </dependency>
     <!-- Brings JUnit and AssertJ. -->
     <dependency>
       <groupId>io.osmia</groupId>
       <artifactId>osmia-tck</artifactId>
-      <version>${osmia.version}</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

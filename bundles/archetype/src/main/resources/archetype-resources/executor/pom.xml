@@ -15,7 +15,6 @@
     <dependency>
       <groupId>org.osgi</groupId>
       <artifactId>osgi.core</artifactId>
-      <version>8.0.0</version>
       <scope>provided</scope>
     </dependency>
   </dependencies>

@@ -9,6 +9,7 @@ import io.osmia.api.scheduling.ConstraintEvaluator.Operator;
 import io.osmia.api.scheduling.ConstraintExpression;
 import io.osmia.api.scheduling.NodePredicate;
 import io.osmia.api.scheduling.NodeTasks;
+import io.osmia.checks.Samples;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.osmia.api.scheduling.Candidate;
 import io.osmia.api.scheduling.ConstraintEvaluator;
 import io.osmia.api.scheduling.NodePredicate;
+import io.osmia.api.scheduling.RankingStrategy;
 import io.osmia.api.scheduling.SchedulingStrategy;
 import io.osmia.api.scheduling.TaskGroup;
 import java.util.Comparator;
@@ -37,6 +38,32 @@ class FaultyPluginsTest {
             return Math.abs(difference) <= 1 ? 0 : difference;
         });
         assertThatThrownBy(rounding::theOrderDoesNotContradictItself).hasMessageContaining("contradicts itself");
+    }
+
+    @Test
+    void anOrderThatDiffersFromTheRanksIsFound() {
+        StrategyTck tck = new StrategyTck() {
+            @Override
+            protected SchedulingStrategy open() {
+                return new RankingStrategy() {
+                    @Override
+                    public String name() {
+                        return "mine";
+                    }
+
+                    @Override
+                    public long rank(Candidate candidate) {
+                        return candidate.serviceTasks();
+                    }
+
+                    @Override
+                    public Comparator<Candidate> order(TaskGroup group) {
+                        return Comparator.comparingInt(Candidate::activeTasks);
+                    }
+                };
+            }
+        };
+        assertThatThrownBy(tck::ranksAgreeWithTheOrder).hasMessageContaining("differs from the ranks");
     }
 
     @Test

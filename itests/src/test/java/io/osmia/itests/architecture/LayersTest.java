@@ -27,6 +27,7 @@ class LayersTest {
     /** For each module the others that it may use. {@link #theTableHasNoCycle()} checks that there is no cycle. */
     private static final Map<String, Set<String>> MAY_KNOW = Map.ofEntries(
             Map.entry("api", Set.of()),
+            Map.entry("checks", Set.of("api")),
             Map.entry("wire", Set.of()),
             Map.entry("roles", Set.of("wire")),
             Map.entry("templates", Set.of("wire")),
@@ -50,7 +51,7 @@ class LayersTest {
             Map.entry("agent", Set.of("templates", "volumes", "wire", "roles", "api")),
             Map.entry("metrics", Set.of("store", "wire", "roles")),
             Map.entry("network", Set.of("agent", "wire", "roles", "api")),
-            Map.entry("plugins", Set.of("wire", "roles")),
+            Map.entry("plugins", Set.of("checks", "wire", "roles", "api")),
             Map.entry("node", Set.of("agent", "ca", "raft", "roles", "store", "wire")),
             // The launcher locks the state directory before the framework exists, and has commands for the directory of
             // a stopped node.

@@ -79,6 +79,7 @@ class SwapStrategyIT {
             assertThat(node.cli("plugin", "ls").out()).contains("1.0." + SWAPS).contains("refused");
             comparesWithAShadow(node);
             refusesAnInvalidConstraint(node);
+            checksAVendorsStrategy(node);
         }
     }
 
@@ -88,6 +89,16 @@ class SwapStrategyIT {
         assertThat(created.err()).isEmpty();
         await("the shadow has placed the task too", () -> node.cli("strategy", "diff", "compared").out()
                 .matches("(?s).*compared +spread +binpack +1 +0.*"));
+    }
+
+    /** Declarative Services registers it, and the node has to find it for the checks although it hides it from others. */
+    private void checksAVendorsStrategy(Node node) throws Exception {
+        Path jar = Files.write(dir.resolve("binpack.jar"),
+                PluginJars.withVersion(PluginJars.shipped("osmia-strategy-binpack.jar"), "2.0.0"));
+        assertThat(node.cli("plugin", "update", jar.toString()).err()).isEmpty();
+        assertThat(node.logText())
+                .containsSubsequence("strategy binpack has passed its checks", "strategy binpack@2.0.0 is here")
+                .containsOnlyOnce("strategy binpack@2.0.0 is here");
     }
 
     private static void refusesAnInvalidConstraint(Node node) throws Exception {

@@ -92,9 +92,10 @@ final class Installer {
     /**
      * Makes the jar's bundle the only active one of its name.
      *
+     * @param check whether its strategies have to pass the checks of the test kit first
      * @return why it was refused; the former bundle then is as it was
      */
-    Optional<Failure> install(PluginJar jar) {
+    Optional<Failure> install(PluginJar jar, boolean check) {
         List<Bundle> former = sameName(jar);
         @Nullable Bundle present = context.getBundle(jar.location());
         if (present != null && stuck.contains(present)) {
@@ -114,7 +115,9 @@ final class Installer {
         } catch (BundleException e) {
             return definite("the framework does not take it: " + Bounded.oneLine(e));
         }
-        Optional<Failure> refusal = resolve(candidate).or(() -> exchange(jar, former, candidate));
+        Optional<Failure> refusal = resolve(candidate)
+                .or(() -> check ? audition(candidate) : Optional.empty())
+                .or(() -> exchange(jar, former, candidate));
         if (refusal.isPresent()) {
             uninstall(candidate);
             return refusal;
@@ -148,6 +151,16 @@ final class Installer {
             return failure;
         }
         return named("it does not resolve: ", start(candidate)); // fails, and says why
+    }
+
+    /** Starts the bundle only for its checks: the instance that places tasks has never seen their samples. */
+    private Optional<Failure> audition(Bundle candidate) {
+        try (Audition audition = new Audition(context, candidate)) {
+            Optional<Failure> failure = named("it does not start: ", startOnce(candidate))
+                    .or(() -> named("it fails the checks of osmia-tck: ", audition.failure(bounded)));
+            Optional<Failure> running = named("it does not stop: ", perform("stop", candidate, candidate::stop));
+            return failure.or(() -> running);
+        }
     }
 
     private Optional<Failure> exchange(PluginJar jar, List<Bundle> former, Bundle candidate) {
@@ -204,12 +217,20 @@ final class Installer {
 
     /** Starts it now, and at every start of the framework once it has shown that it can. */
     private Optional<Failure> start(Bundle bundle) {
+        return start(bundle, bundle::start);
+    }
+
+    private Optional<Failure> startOnce(Bundle bundle) {
+        return start(bundle, () -> {});
+    }
+
+    private Optional<Failure> start(Bundle bundle, Bounded.Action afterwards) {
         return perform("start", bundle, () -> {
             bundle.start(Bundle.START_TRANSIENT);
             if (stuck.contains(bundle)) {
                 bundle.stop(); // it was given up meanwhile
             } else if (bundle.getState() == Bundle.ACTIVE) {
-                bundle.start();
+                afterwards.run();
             } else {
                 throw new BundleException("it was told to start and did not"); // below the framework's start level
             }

@@ -24,13 +24,27 @@ record Kept(Path folder) {
             Files.createDirectories(folder);
             byte[] bytes = JarReader.again(jar);
             Path current = current(jar.symbolicName());
-            if (Files.exists(current) && !JarReader.sha256(Files.readAllBytes(current)).equals(jar.digest())) {
+            if (Files.exists(current) && !isCopy(current, jar)) {
                 Files.move(current, former(jar.symbolicName()), StandardCopyOption.ATOMIC_MOVE);
             }
             WholeFile.write(current, bytes);
         } catch (IOException | JarReader.NotAPlugin e) {
             LOG.warn("plugin {}: no copy of it can be kept for a way back: {}", jar, e.getMessage());
         }
+    }
+
+    /** Whether the jar is the active one of its name, or the one before. */
+    boolean has(PluginJar jar) {
+        try {
+            return isCopy(current(jar.symbolicName()), jar) || isCopy(former(jar.symbolicName()), jar);
+        } catch (IOException e) {
+            LOG.warn("plugin {}: its copies cannot be read: {}", jar, e.getMessage());
+            return false;
+        }
+    }
+
+    private static boolean isCopy(Path file, PluginJar jar) throws IOException {
+        return Files.exists(file) && JarReader.sha256(Files.readAllBytes(file)).equals(jar.digest());
     }
 
     /** The node has no jar of that name any more. */

@@ -20,6 +20,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
+import org.osgi.framework.Version;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,6 +33,9 @@ import org.slf4j.LoggerFactory;
 final class PluginInstaller {
 
     private static final Logger LOG = LoggerFactory.getLogger(PluginInstaller.class);
+
+    /** This version of the SPI did not demand a repeatable order, and plugins for it have to keep working. */
+    private static final Version UNCHECKED_SPI = new Version(1, 0, 0);
 
     private final FoundJars found;
     private final Installer installer;
@@ -201,8 +205,9 @@ final class PluginInstaller {
         if (former != null && found.isRefused(former.file())) {
             return new PassedOver("the former content of " + former.file() + " stays");
         }
-        Optional<Failure> refusal =
-                gate.objection(jar).map(why -> new Failure(why, false)).or(() -> installer.install(jar));
+        Optional<Failure> refusal = gate.objection(jar)
+                .map(why -> new Failure(why, false))
+                .or(() -> installer.install(jar, needsChecks(jar)));
         if (refusal.isEmpty()) {
             activated(jar, former);
             return new Installed();
@@ -214,6 +219,12 @@ final class PluginInstaller {
         LOG.warn("plugin {} is refused: {}; what is installed stays", jar, why);
         found.refuse(jar, why);
         return new Refused(why);
+    }
+
+    /** A jar that was active before has to come back after an upgrade and with a rollback, whatever the checks are by then. */
+    private boolean needsChecks(PluginJar jar) {
+        return jar.kind().equals(PluginJar.STRATEGY) && !jar.shipped() && !jar.declared().spi().includes(UNCHECKED_SPI)
+                && !kept.has(jar);
     }
 
     private void activated(PluginJar jar, @Nullable PluginJar former) {

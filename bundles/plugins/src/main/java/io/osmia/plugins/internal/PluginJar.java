@@ -29,6 +29,8 @@ record PluginJar(
     /** The kind of plugins of which only one at a time may run. */
     static final String EXECUTOR = "executor";
 
+    static final String STRATEGY = "strategy";
+
     /** The location that the framework knows the bundle by: the same bytes are not installed twice. */
     String location() {
         return PREFIX + symbolicName + ":" + digest;

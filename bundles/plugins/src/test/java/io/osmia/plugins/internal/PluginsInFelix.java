@@ -17,6 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.osgi.framework.Bundle;
+import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleException;
 import org.osgi.framework.Constants;
 import org.osgi.framework.Version;
@@ -56,9 +57,14 @@ abstract class PluginsInFelix {
                 .next()
                 .newFramework(new HashMap<>(Map.of(
                         Constants.FRAMEWORK_STORAGE, cache.toString(), "felix.log.level", "0",
+                        Constants.FRAMEWORK_SYSTEMPACKAGES_EXTRA, "io.osmia.api.scheduling",
                         Constants.FRAMEWORK_BSNVERSION, Constants.FRAMEWORK_BSNVERSION_MULTIPLE)));
         felix.start();
         return felix;
+    }
+
+    BundleContext framework() {
+        return felix.getBundleContext();
     }
 
     PluginInstaller installer() {
@@ -69,7 +75,7 @@ abstract class PluginsInFelix {
         return new PluginInstaller(new PluginFolders(shipped, own),
                 new Gate(kind -> Optional.of(Version.valueOf("1.2.0")), () -> Optional.ofNullable(worker),
                         jar -> Optional.empty()),
-                new Installer(felix.getBundleContext(), bound, () -> Optional.ofNullable(worker)),
+                new Installer(framework(), bound, () -> Optional.ofNullable(worker)),
                 new JarOrigins(dir.resolve("own-plugins")),
                 new Kept(own.resolve(".kept")),
                 new Retries(nanos::get));
@@ -99,7 +105,7 @@ abstract class PluginsInFelix {
     }
 
     Stream<Bundle> bundles() {
-        return Arrays.stream(felix.getBundleContext().getBundles())
+        return Arrays.stream(framework().getBundles())
                 .filter(bundle -> bundle.getLocation().startsWith(PluginJar.PREFIX));
     }
 

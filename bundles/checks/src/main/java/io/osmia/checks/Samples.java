@@ -1,4 +1,4 @@
-package io.osmia.tck;
+package io.osmia.checks;
 
 import io.osmia.api.NodeFacts;
 import io.osmia.api.ResourceAmounts;
@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /** Nodes and groups of tasks for the tests of strategies and evaluators. Each call creates new, equal objects. */
-final class Samples {
+public final class Samples {
 
     private static final long SEED = 4711;
     private static final int FEW = 60;
@@ -23,7 +23,7 @@ final class Samples {
     private Samples() {}
 
     /** Different groups, also one without a service and one that reserves nothing. */
-    static List<TaskGroup> groups() {
+    public static List<TaskGroup> groups() {
         ResourceAmounts one = new ResourceAmounts(CPU / 2, GIB / 4, Map.of(), Map.of());
         ResourceAmounts special = new ResourceAmounts(0, GIB, Map.of("gpu", 1L), Map.of());
         return List.of(
@@ -34,12 +34,12 @@ final class Samples {
     }
 
     /** Empty nodes of different sizes. */
-    static List<NodeFacts> nodes() {
+    public static List<NodeFacts> nodes() {
         return IntStream.range(0, FEW).mapToObj(number -> node(number, new Random(SEED + number))).toList();
     }
 
     /** Nodes in different situations; the first one has not described itself, and the last is over-committed. */
-    static List<Candidate> candidates() {
+    public static List<Candidate> candidates() {
         return candidates(FEW);
     }
 

@@ -1,0 +1,103 @@
+package io.osmia.plugins.internal;
+
+import io.osmia.api.scheduling.SchedulingStrategy;
+import io.osmia.checks.Flaw;
+import io.osmia.checks.StrategyChecks;
+import io.osmia.plugins.internal.Bounded.Failure;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.osgi.framework.Bundle;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.Constants;
+import org.osgi.framework.ServiceEvent;
+import org.osgi.framework.ServiceReference;
+import org.osgi.framework.ServiceRegistration;
+import org.osgi.framework.hooks.service.EventListenerHook;
+import org.osgi.framework.hooks.service.FindHook;
+import org.osgi.framework.hooks.service.ListenerHook.ListenerInfo;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the checks of the test kit on the strategies of a new bundle. Until it is closed, other bundles do not see these
+ * strategies, so the scheduler goes on with the former version.
+ */
+final class Audition implements AutoCloseable, EventListenerHook, FindHook {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Audition.class);
+
+    private final BundleContext context;
+    private final Bundle candidate;
+    private final ServiceRegistration<?> hooks;
+
+    /** @param candidate must not be started yet, and has to be stopped before this is closed */
+    Audition(BundleContext context, Bundle candidate) {
+        this.context = context;
+        this.candidate = candidate;
+        this.hooks = context.registerService(
+                new String[] {EventListenerHook.class.getName(), FindHook.class.getName()}, this, null);
+    }
+
+    /** Why a strategy of the started bundle must not be used. */
+    Optional<Failure> failure(Bounded bounded) {
+        AtomicReference<@Nullable Flaw> flaw = new AtomicReference<>();
+        return bounded.run("finish", () -> flaw().ifPresent(flaw::set))
+                .or(() -> Optional.ofNullable(flaw.get()).map(found -> new Failure(found.summary(), false)));
+    }
+
+    private Optional<Flaw> flaw() {
+        ServiceReference<?> @Nullable [] services = candidate.getRegisteredServices();
+        return Stream.ofNullable(services)
+                .flatMap(Arrays::stream)
+                .filter(this::isHidden)
+                .flatMap(service -> flaw(service).stream())
+                .findFirst();
+    }
+
+    private Optional<Flaw> flaw(ServiceReference<?> service) {
+        try {
+            if (!(context.getService(service) instanceof SchedulingStrategy strategy)) {
+                return Optional.of(new Flaw("its strategy cannot be created; the node's log has the cause", ""));
+            }
+            Optional<Flaw> flaw = StrategyChecks.all(strategy);
+            if (flaw.isEmpty()) {
+                LOG.info("strategy {} has passed its checks", strategy.name());
+            }
+            return flaw;
+        } catch (RuntimeException | LinkageError | StackOverflowError e) {
+            LOG.warn("plugin bundle {} throws in its checks", candidate, e);
+            return Optional.of(new Flaw("it throws " + e, ""));
+        }
+    }
+
+    private boolean isHidden(ServiceReference<?> service) {
+        return candidate.equals(service.getBundle())
+                && Arrays.asList((String[]) service.getProperty(Constants.OBJECTCLASS))
+                        .contains(SchedulingStrategy.class.getName());
+    }
+
+    @Override
+    public void event(ServiceEvent event, Map<BundleContext, Collection<ListenerInfo>> listeners) {
+        if (isHidden(event.getServiceReference())) {
+            listeners.keySet().removeIf(listener -> !listener.equals(candidate.getBundleContext()));
+        }
+    }
+
+    @Override
+    public void find(BundleContext seeker, String name, String filter, boolean all,
+            Collection<ServiceReference<?>> found) {
+        if (!seeker.equals(candidate.getBundleContext())) {
+            found.removeIf(this::isHidden);
+        }
+    }
+
+    @Override
+    public void close() {
+        hooks.unregister();
+    }
+}
