@@ -58,6 +58,18 @@ record Kept(Path folder) {
         }
     }
 
+    /** The way back leads to the shipped jar now, which needs no copy. */
+    void forgetFormer(String symbolicName) {
+        try {
+            // With a current copy, the shipped jar has only stood in while the node's own one could not start.
+            if (!Files.exists(current(symbolicName))) {
+                Files.deleteIfExists(former(symbolicName));
+            }
+        } catch (IOException e) {
+            LOG.warn("plugin {}: an outdated copy cannot be deleted: {}", symbolicName, e.getMessage());
+        }
+    }
+
     /** What was active before; empty when there was none, or it cannot be read. */
     Optional<PluginJar> formerOf(String symbolicName) {
         try {

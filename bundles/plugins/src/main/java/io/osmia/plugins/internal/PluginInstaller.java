@@ -252,6 +252,9 @@ final class PluginInstaller {
 
     private void keep(PluginJar jar, @Nullable PluginJar former) {
         if (!jar.shipped()) {
+            if (former != null && former.shipped()) {
+                kept.forgetFormer(jar.symbolicName());
+            }
             kept.activated(jar);
         } else if (former != null && !former.shipped()) {
             kept.removed(jar.symbolicName());

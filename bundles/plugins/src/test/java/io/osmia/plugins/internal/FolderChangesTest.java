@@ -107,6 +107,17 @@ class FolderChangesTest extends PluginsInFelix {
     }
 
     @Test
+    void aRollbackReturnsToTheShippedOneAlsoIfOtherJarsWereThereBeforeIt() throws Exception {
+        Files.write(shipped.resolve("spread.jar"), jar("1.0.0"));
+        plugins.look();
+        for (String version : List.of("1.1.0", "1.1.0", "1.2.0")) {
+            install(jar(version), true, false);
+            assertThat(changes.rollback("spread", false))
+                    .isEqualTo(new Change("spread", "strategy", version, "1.0.0", 0));
+        }
+    }
+
+    @Test
     void aJarTakesThePlaceOfAnotherBuildButNotOfItself() throws Exception {
         byte[] rebuilt = TestJars.jar("1.0.0", Map.of("Built", "again"));
         install(jar("1.0.0"), false, false);
