@@ -5,25 +5,19 @@ import io.osmia.api.scheduling.PackingStrategy;
 import io.osmia.api.scheduling.RankingStrategy;
 import io.osmia.api.scheduling.SchedulingStrategy;
 import io.osmia.api.scheduling.TaskGroup;
-import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 
 /** Tries a strategy on {@link Samples}. Each check returns the first flaw, and passes on the exceptions of the strategy. */
 public final class StrategyChecks {
 
-    /** Time that the scheduler allows for this number of comparisons. */
-    private static final Duration BUDGET = Duration.ofSeconds(2);
-
-    private static final int BUDGETED = 100_000;
-
-    /** The best round counts: a pause of the machine, or code that Java has not compiled yet, is no fault of the strategy. */
-    private static final int ROUNDS = 2;
+    /** Overruns of the time limit: a pause of the machine, or code that Java has not compiled yet, is no fault of the strategy. */
+    private static final int FORGIVEN = 1;
 
     private StrategyChecks() {}
 
@@ -53,12 +47,12 @@ public final class StrategyChecks {
      */
     public static Optional<Flaw> repeatable(SchedulingStrategy strategy, SchedulingStrategy other, String what) {
         return find(what + " for the same input differs from the first",
-                group -> new Comparisons(strategy.order(group)).difference(new Comparisons(other.order(group))));
+                group -> compare(strategy, group).difference(compare(other, group)));
     }
 
     /** Otherwise the result of sorting depends on chance, or sorting fails. */
     public static Optional<Flaw> consistent(SchedulingStrategy strategy) {
-        return find("the order contradicts itself", group -> new Comparisons(strategy.order(group)).contradiction());
+        return find("the order contradicts itself", group -> compare(strategy, group).contradiction());
     }
 
     /** The scheduler finds nodes by their ranks and then compares them, so both have to prefer the same ones. */
@@ -67,7 +61,7 @@ public final class StrategyChecks {
             return Optional.empty();
         }
         return find("the order differs from the ranks",
-                group -> new Comparisons(strategy.order(group)).difference(new Comparisons(byRanks(ranking, group))));
+                group -> compare(strategy, group).difference(new Comparisons(byRanks(ranking, group))));
     }
 
     private static Comparator<Candidate> byRanks(RankingStrategy strategy, TaskGroup group) {
@@ -80,35 +74,39 @@ public final class StrategyChecks {
     /** It has to sort a large cluster within the time that the scheduler allows. */
     public static Optional<Flaw> fast(SchedulingStrategy strategy) {
         List<Candidate> candidates = Samples.manyCandidates();
-        for (TaskGroup group : Samples.groups()) {
-            if (IntStream.range(0, ROUNDS).noneMatch(round -> sortsInTime(strategy, group, candidates))) {
-                return flaw("it needs more than " + BUDGET.toSeconds() + " s for 100,000 comparisons");
-            }
-        }
-        return Optional.empty();
-    }
-
-    private static boolean sortsInTime(SchedulingStrategy strategy, TaskGroup group, List<Candidate> candidates) {
-        AtomicInteger comparisons = new AtomicInteger();
-        long began = System.nanoTime();
-        Comparator<Candidate> order = strategy.order(group);
-        new ArrayList<>(candidates).sort((one, other) -> {
-            comparisons.incrementAndGet();
-            return order.compare(one, other);
+        return find("", group -> {
+            new ArrayList<>(candidates).sort(new TimedOrder(strategy, group));
+            return Optional.empty();
         });
-        return System.nanoTime() - began < BUDGET.toNanos() * (1 + comparisons.get() / BUDGETED);
     }
 
+    private static Comparisons compare(SchedulingStrategy strategy, TaskGroup group) {
+        return new Comparisons(new TimedOrder(strategy, group));
+    }
+
+    /** @param search finds candidates that show the flaw */
     private static Optional<Flaw> find(String summary, Function<TaskGroup, Optional<List<Candidate>>> search) {
-        for (TaskGroup group : Samples.groups()) {
-            Optional<List<Candidate>> found = search.apply(group);
-            if (found.isPresent()) {
-                StringBuilder example = new StringBuilder("for ").append(group).append(" about");
-                found.get().forEach(candidate -> example.append("\n  ").append(candidate));
-                return Optional.of(new Flaw(summary, example.toString()));
+        int overruns = 0;
+        for (Deque<TaskGroup> groups = new ArrayDeque<>(Samples.groups()); !groups.isEmpty();) {
+            try {
+                Optional<List<Candidate>> found = search.apply(groups.element());
+                if (found.isPresent()) {
+                    return Optional.of(new Flaw(summary, example(groups.element(), found.get())));
+                }
+                groups.remove();
+            } catch (TimedOrder.TooSlow e) {
+                if (++overruns > FORGIVEN) {
+                    return flaw(String.valueOf(e.getMessage()));
+                }
             }
         }
         return Optional.empty();
+    }
+
+    private static String example(TaskGroup group, List<Candidate> candidates) {
+        StringBuilder example = new StringBuilder("for ").append(group).append(" about");
+        candidates.forEach(candidate -> example.append("\n  ").append(candidate));
+        return example.toString();
     }
 
     private static Optional<Flaw> flaw(String summary) {

@@ -7,10 +7,12 @@ import io.osmia.api.scheduling.NodePredicate;
 import io.osmia.api.scheduling.RankingStrategy;
 import io.osmia.api.scheduling.SchedulingStrategy;
 import io.osmia.api.scheduling.TaskGroup;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
@@ -64,6 +66,15 @@ class FaultyPluginsTest {
             }
         };
         assertThatThrownBy(tck::ranksAgreeWithTheOrder).hasMessageContaining("differs from the ranks");
+    }
+
+    @Test
+    void aSlowOrderIsFoundBeforeItHasSortedAllNodes() {
+        StrategyTck tck = strategy("mine", () -> (one, other) -> {
+            LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
+            return 0;
+        });
+        assertThatThrownBy(tck::isFastEnoughForALargeCluster).hasMessageContaining("more than 2 s");
     }
 
     @Test

@@ -97,7 +97,8 @@ class SwapStrategyIT {
                 PluginJars.withVersion(PluginJars.shipped("osmia-strategy-binpack.jar"), "2.0.0"));
         assertThat(node.cli("plugin", "update", jar.toString()).err()).isEmpty();
         assertThat(node.logText())
-                .containsSubsequence("strategy binpack has passed its checks", "strategy binpack@2.0.0 is here")
+                .containsSubsequence("binpack 2.0.0 has passed its checks (strategies: 1)",
+                        "strategy binpack@2.0.0 is here")
                 .containsOnlyOnce("strategy binpack@2.0.0 is here");
     }
 

@@ -31,6 +31,8 @@ final class Audition implements AutoCloseable, EventListenerHook, FindHook {
 
     private static final Logger LOG = LoggerFactory.getLogger(Audition.class);
 
+    private static final String LEFT_BEHIND = "; if it never returns, its thread stays until the node is restarted";
+
     private final BundleContext context;
     private final Bundle candidate;
     private final ServiceRegistration<?> hooks;
@@ -46,29 +48,30 @@ final class Audition implements AutoCloseable, EventListenerHook, FindHook {
     /** Why a strategy of the started bundle must not be used. */
     Optional<Failure> failure(Bounded bounded) {
         AtomicReference<@Nullable Flaw> flaw = new AtomicReference<>();
-        return bounded.run("finish", () -> flaw().ifPresent(flaw::set))
-                .or(() -> Optional.ofNullable(flaw.get()).map(found -> new Failure(found.summary(), false)));
+        Optional<String> why = bounded.run("finish", () -> flaw().ifPresent(flaw::set))
+                .map(failure -> failure.failure() + (failure.late() ? LEFT_BEHIND : ""))
+                .or(() -> Optional.ofNullable(flaw.get()).map(Flaw::summary));
+        if (why.isEmpty()) {
+            LOG.info("plugin bundle {} {} has passed its checks (strategies: {})", candidate.getSymbolicName(),
+                    candidate.getVersion(), strategies().count());
+        }
+        // Never late: each further attempt could leave another thread behind.
+        return why.map(text -> new Failure(text, false));
+    }
+
+    private Stream<ServiceReference<?>> strategies() {
+        return Stream.ofNullable(candidate.getRegisteredServices()).flatMap(Arrays::stream).filter(this::isHidden);
     }
 
     private Optional<Flaw> flaw() {
-        ServiceReference<?> @Nullable [] services = candidate.getRegisteredServices();
-        return Stream.ofNullable(services)
-                .flatMap(Arrays::stream)
-                .filter(this::isHidden)
-                .flatMap(service -> flaw(service).stream())
-                .findFirst();
+        return strategies().flatMap(service -> flaw(service).stream()).findFirst();
     }
 
     private Optional<Flaw> flaw(ServiceReference<?> service) {
         try {
-            if (!(context.getService(service) instanceof SchedulingStrategy strategy)) {
-                return Optional.of(new Flaw("its strategy cannot be created; the node's log has the cause", ""));
-            }
-            Optional<Flaw> flaw = StrategyChecks.all(strategy);
-            if (flaw.isEmpty()) {
-                LOG.info("strategy {} has passed its checks", strategy.name());
-            }
-            return flaw;
+            return context.getService(service) instanceof SchedulingStrategy strategy
+                    ? StrategyChecks.all(strategy)
+                    : Optional.of(new Flaw("its strategy cannot be created; the node's log has the cause", ""));
         } catch (RuntimeException | LinkageError | StackOverflowError e) {
             LOG.warn("plugin bundle {} throws in its checks", candidate, e);
             return Optional.of(new Flaw("it throws " + e, ""));

@@ -46,18 +46,18 @@ abstract class PluginsInFelix {
     void start() throws Exception {
         shipped = Files.createDirectory(dir.resolve("shipped"));
         own = Files.createDirectory(dir.resolve("own"));
-        felix = started(dir.resolve("cache"));
+        felix = started(dir.resolve("cache"), "io.osmia.api.scheduling");
         plugins = installer();
     }
 
-    /** A framework that keeps its bundles in that folder. */
-    static Framework started(Path cache) throws BundleException {
+    /** A framework that keeps its bundles in that folder, and offers them these packages of the test's class path. */
+    static Framework started(Path cache, String... packages) throws BundleException {
         Framework felix = ServiceLoader.load(FrameworkFactory.class)
                 .iterator()
                 .next()
                 .newFramework(new HashMap<>(Map.of(
                         Constants.FRAMEWORK_STORAGE, cache.toString(), "felix.log.level", "0",
-                        Constants.FRAMEWORK_SYSTEMPACKAGES_EXTRA, "io.osmia.api.scheduling",
+                        Constants.FRAMEWORK_SYSTEMPACKAGES_EXTRA, String.join(",", packages),
                         Constants.FRAMEWORK_BSNVERSION, Constants.FRAMEWORK_BSNVERSION_MULTIPLE)));
         felix.start();
         return felix;
