@@ -202,6 +202,9 @@ public final class Dispatching implements Reactor {
     }
 
     private void down(Silent silent, Instant now) {
+        @Nullable Node node = view.get(Table.NODES, silent.nodeId());
+        LOG.warn("dispatcher: node {} ({}) is DOWN, its tasks are replaced: {}",
+                node == null ? "" : node.getDescription().getHostname(), silent.nodeId(), silent.message());
         evidence.error(silent.nodeId(), silent.message());
         writer.pending().node(NodeWrite.of(silent.nodeId(), NodeStatus.State.DOWN, silent.message()));
         orphaning.arm(silent.nodeId(), now.plus(timing.orphanAfter()));

@@ -66,6 +66,9 @@ final class Session {
     private long beatAt = Long.MAX_VALUE;
     private long patience = CALL;
     private long describeAt;
+    /* Whether the manager has sent anything since the last heartbeat, and since the last report, was begun. */
+    private boolean heardSinceBeat;
+    private boolean heardSinceReport;
 
     /**
      * @param formerId id of the previous session, or empty (rule 6.11.4)
@@ -142,11 +145,17 @@ final class Session {
     }
 
     private void handle(SessionEvent event) throws SessionEndedException {
+        if (event instanceof SessionEvent.Assigned || event instanceof SessionEvent.Beaten
+                || event instanceof SessionEvent.Reported) {
+            heardSinceBeat = true;
+            heardSinceReport = true;
+        }
         switch (event) {
             case SessionEvent.Told(int stream, SessionMessage message) when stream == currentSession -> told(message);
             case SessionEvent.Assigned(int stream, AssignmentsMessage message) when stream == currentAssignments ->
                 assigned(message);
             case SessionEvent.Beaten(HeartbeatResponse response) -> beaten(nanos(response.getPeriod()));
+            case SessionEvent.NotBeaten(Status status) -> notBeaten(status);
             case SessionEvent.Reported() -> {
                 reporting = false;
                 report();
@@ -281,13 +290,26 @@ final class Session {
     private void beat() {
         // No heartbeat is due until the response gives the next period.
         beatAt = Long.MAX_VALUE;
+        heardSinceBeat = false;
         dispatcher
                 .withDeadlineAfter(patience, TimeUnit.NANOSECONDS)
                 .heartbeat(
                         HeartbeatRequest.newBuilder().setSessionId(sessionId).build(),
                         new Inbound<HeartbeatRequest, HeartbeatResponse>(
                                 response -> post(new SessionEvent.Beaten(response)),
-                                status -> failUnlessOk("heartbeat", status)));
+                                status -> {
+                                    if (!status.isOk()) {
+                                        post(new SessionEvent.NotBeaten(status));
+                                    }
+                                }));
+    }
+
+    /** A manager that sends other things is only busy. A new session would add all assignments and states to its work. */
+    private void notBeaten(Status status) throws SessionEndedException {
+        if (status.getCode() != Status.Code.DEADLINE_EXCEEDED || !heardSinceBeat) {
+            throw new SessionEndedException("heartbeat", status);
+        }
+        beat();
     }
 
     private void failUnlessOk(String what, Status status) {
@@ -311,6 +333,7 @@ final class Session {
         }
         singly = Math.max(0, singly - 1);
         reporting = true;
+        heardSinceReport = false;
         UpdateTaskStatusRequest.Builder request =
                 UpdateTaskStatusRequest.newBuilder().setSessionId(sessionId);
         batch.forEach((id, status) -> request.addUpdates(
@@ -355,7 +378,10 @@ final class Session {
             return;
         }
         reporter.giveBack(batch);
-        throw new SessionEndedException("status report", status);
+        if (status.getCode() != Status.Code.DEADLINE_EXCEEDED || !heardSinceReport) {
+            throw new SessionEndedException("status report", status);
+        }
+        report();
     }
 
     /**

@@ -19,6 +19,9 @@ sealed interface SessionEvent {
 
     record Beaten(HeartbeatResponse response) implements SessionEvent {}
 
+    /** A heartbeat has failed. */
+    record NotBeaten(Status status) implements SessionEvent {}
+
     record Reported() implements SessionEvent {}
 
     record NotReported(Map<String, TaskStatus> batch, Status status) implements SessionEvent {}

@@ -149,6 +149,7 @@ final class TaskLife {
         Step step = TaskMachine.next(known.status().getState(), desired);
         if (step == Step.REST || step == Step.AWAIT) {
             hold.installed().ifPresent(InstalledExecutor::tried);
+            wishes.settled();
         }
         if (step == Step.REST) {
             wishes.awaitChange(wish.version());

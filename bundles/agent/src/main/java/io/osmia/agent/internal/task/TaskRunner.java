@@ -26,6 +26,7 @@ final class TaskRunner {
 
     private final String id;
     private final RunnerContext context;
+    private final Turn turn;
     private final Wishes wishes;
     private final TaskLife life;
     private final CountDownLatch ended = new CountDownLatch(1);
@@ -38,7 +39,8 @@ final class TaskRunner {
     TaskRunner(JournalEntry entry, boolean journalled, RunnerContext context) {
         this.id = entry.task().getId();
         this.context = context;
-        this.wishes = new Wishes(entry.task());
+        this.turn = new Turn(context.turns());
+        this.wishes = new Wishes(entry.task(), turn);
         this.life = new TaskLife(entry, journalled, context, wishes, this::tell);
     }
 
@@ -194,20 +196,22 @@ final class TaskRunner {
 
     private void run() {
         try {
+            turn.take();
             while (!wishes.now().close() && !life.removed()) {
-                turn(wishes.now());
+                step(wishes.now());
             }
             life.release();
         } catch (InterruptedException e) {
             // Not expected: no code of the agent interrupts this thread.
             LOG.warn("task {}: interrupted from outside", id);
         } finally {
+            turn.passOn();
             context.ended().accept(this);
             ended.countDown();
         }
     }
 
-    private void turn(Wish wish) throws InterruptedException {
+    private void step(Wish wish) throws InterruptedException {
         try {
             life.step(wish);
         } catch (IOException e) {

@@ -58,6 +58,10 @@ final class Wishes {
     /** How long an interrupted call may take to return: five times what the SPI allows. */
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
+    /** After this time in a call of the executor, such as a pull, a runner lets the next task begin. */
+    private static final Duration LONG_CALL = Duration.ofMillis(250);
+
+    private final Turn turn;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     // the following are guarded by lock
@@ -67,7 +71,8 @@ final class Wishes {
     private boolean interrupted;
     private boolean abandoned;
 
-    Wishes(Task task) {
+    Wishes(Task task, Turn turn) {
+        this.turn = turn;
         wish = new Wish(task, false, false, false, 0);
     }
 
@@ -102,6 +107,7 @@ final class Wishes {
 
     /** Waits until the request is newer than that version, or the timeout has passed. */
     void awaitChange(long version, Duration timeout) throws InterruptedException {
+        turn.passOn();
         lock.lockInterruptibly();
         try {
             long left = timeout.toNanos();
@@ -115,6 +121,7 @@ final class Wishes {
 
     /** Waits until the request is newer than that version. */
     void awaitChange(long version) throws InterruptedException {
+        turn.passOn();
         lock.lockInterruptibly();
         try {
             while (wish.version() == version) {
@@ -123,6 +130,11 @@ final class Wishes {
         } finally {
             lock.unlock();
         }
+    }
+
+    /** The task has got as far as it can by itself, so the next one may begin. */
+    void settled() {
+        turn.passOn();
     }
 
     /** Makes the runner stop waiting for the call in progress, whether or not the call was interrupted. */
@@ -213,7 +225,12 @@ final class Wishes {
             long left = PATIENCE.toNanos();
             while (!call.returned() && !abandoned && left > 0) {
                 if (interrupted) {
+                    turn.passOn();
                     left = changed.awaitNanos(left);
+                } else if (turn.isHeld()) {
+                    if (changed.awaitNanos(LONG_CALL.toNanos()) <= 0) {
+                        turn.passOn();
+                    }
                 } else {
                     changed.await();
                 }

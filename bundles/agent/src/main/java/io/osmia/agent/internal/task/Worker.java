@@ -95,8 +95,8 @@ public final class Worker implements Executors.Listener, AutoCloseable {
         this.executors = executors;
         this.parting = parting;
         this.payloads = new Payloads(retry.multipliedBy(PATIENCE));
-        this.context =
-                new RunnerContext(node, journal, executors, payloads, reports, clock, retry, crash, this::ended);
+        this.context = new RunnerContext(
+                node, journal, executors, payloads, reports, clock, retry, Turn.forNode(), crash, this::ended);
     }
 
     /** Resumes the tasks of the journal. */

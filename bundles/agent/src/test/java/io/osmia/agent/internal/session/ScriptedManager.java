@@ -45,8 +45,10 @@ final class ScriptedManager extends DispatcherGrpc.DispatcherImplBase implements
     private final Queue<Status> reportRefusals = new ArrayDeque<>();
     private final Set<String> disowned = new HashSet<>();
     private final List<WeightedPeer> managers = new ArrayList<>();
+    private final Set<String> busy = new HashSet<>();
     private final List<Long> patience = new ArrayList<>();
     private @Nullable StreamObserver<SessionMessage> stream;
+    private @Nullable StreamObserver<AssignmentsMessage> assignments;
     private boolean hangs;
     private boolean thinking;
     private Runnable thought = () -> {};
@@ -135,6 +137,26 @@ final class ScriptedManager extends DispatcherGrpc.DispatcherImplBase implements
         return this;
     }
 
+    /** Lets the next heartbeat and the next report time out, but sends assignments meanwhile. */
+    synchronized ScriptedManager busy() {
+        busy.addAll(List.of("heartbeat", "report"));
+        return this;
+    }
+
+    private boolean timesOut(String call, StreamObserver<?> answer) {
+        if (assignments == null || !busy.remove(call)) {
+            return false;
+        }
+        assignments.onNext(AssignmentsMessage.newBuilder().setType(AssignmentsMessage.Type.INCREMENTAL).build());
+        answer.onError(Status.DEADLINE_EXCEEDED.asRuntimeException());
+        return true;
+    }
+
+    /** Waits for so many heartbeats. */
+    void awaitBeats(int count) throws InterruptedException {
+        await(count + " heartbeats", manager -> manager.patience.size() >= count);
+    }
+
     /** The deadline that the caller set for each heartbeat, in milliseconds. */
     synchronized List<Long> patience() {
         return List.copyOf(patience);
@@ -144,7 +166,8 @@ final class ScriptedManager extends DispatcherGrpc.DispatcherImplBase implements
     public synchronized void heartbeat(HeartbeatRequest request, StreamObserver<HeartbeatResponse> answer) {
         Deadline deadline = Objects.requireNonNull(Context.current().getDeadline());
         patience.add(deadline.timeRemaining(TimeUnit.MILLISECONDS));
-        if (hangs && patience.size() > 1) {
+        notifyAll();
+        if ((hangs && patience.size() > 1) || timesOut("heartbeat", answer)) {
             return;
         }
         answer.onNext(HeartbeatResponse.newBuilder()
@@ -154,13 +177,17 @@ final class ScriptedManager extends DispatcherGrpc.DispatcherImplBase implements
     }
 
     @Override
-    public void assignments(AssignmentsRequest request, StreamObserver<AssignmentsMessage> answer) {
+    public synchronized void assignments(AssignmentsRequest request, StreamObserver<AssignmentsMessage> answer) {
         // Sends nothing: an agent without assignments keeps its tasks.
+        assignments = answer;
     }
 
     @Override
     public synchronized void updateTaskStatus(
             UpdateTaskStatusRequest request, StreamObserver<UpdateTaskStatusResponse> answer) {
+        if (timesOut("report", answer)) {
+            return;
+        }
         Status refusal = reportRefusals.poll();
         if (request.getUpdatesList().stream().anyMatch(update -> disowned.contains(update.getTaskId()))) {
             refusal = Status.PERMISSION_DENIED.withDescription("cannot update a task not assigned this node");

@@ -147,6 +147,17 @@ class SessionsTest {
                 .satisfies(millis -> assertThat(millis).isLessThanOrEqualTo(1_000));
     }
 
+    @Test // rule 6.11.5
+    void aManagerThatIsOnlyBusyKeepsTheSession() throws Exception {
+        ScriptedManager busy = manager("a").busy();
+        known("a", 10);
+        make().start();
+        busy.awaitBeats(2);
+        agent.worker().update(Tasks.update(Tasks.task("t", TaskState.RUNNING)));
+        busy.awaitReport("t", TaskState.RUNNING);
+        assertThat(busy.sessionCount()).isEqualTo(1);
+    }
+
     @Test
     void theConnectionOfEachSessionIsOpenToOthersWhileItLasts() throws Exception {
         ScriptedManager refusing = manager("a").refuseSessions(Status.UNAVAILABLE);
