@@ -18,6 +18,9 @@ final class Help {
         out.println("  osmia node --state-dir DIR [flags]   run a node until it is told to stop");
         out.println("  osmia node COMMAND ...               look at nodes: 'osmia help node'");
         out.println();
+        out.println("Commands:");
+        out.println("  ls, inspect, update, activate, pause, drain, promote, demote, rm, leave");
+        out.println();
         out.println("Flags:");
         for (NodeFlag flag : NodeFlag.values()) {
             out.println(flag.usage());

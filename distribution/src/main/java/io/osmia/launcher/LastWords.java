@@ -12,6 +12,21 @@ final class LastWords {
 
     private LastWords() {}
 
+    /**
+     * Standard output, which falls silent once the node has given up. Declarative Services reports there each component that
+     * loses its services in mid-start, and these reports would hide the reason.
+     */
+    static PrintStream untilThen(PrintStream out) {
+        return new PrintStream(out, true, out.charset()) {
+            @Override
+            public void write(byte[] bytes, int from, int length) {
+                if (System.getProperty(EXIT_REASON) == null) {
+                    super.write(bytes, from, length);
+                }
+            }
+        };
+    }
+
     /** Ends the log. Does nothing when the node was told to stop. */
     static void say(PrintStream err) {
         String reason = System.getProperty(EXIT_REASON);

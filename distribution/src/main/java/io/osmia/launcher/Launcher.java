@@ -59,6 +59,7 @@ public final class Launcher {
             UnlockPrompt.complete(properties, state.path(), System.console());
             Logging.configure(properties.getOrDefault(NodeFlag.LOG_LEVEL.key(), "info"));
             Logger log = Logger.getLogger(Launcher.class.getName());
+            System.setOut(LastWords.untilThen(System.out));
             Carriers.watch(LOOK, log::warning);
             return new FelixRuntime(home, state.path(), properties).run();
         } catch (UsageException e) {

@@ -1,5 +1,6 @@
 package io.osmia.launcher;
 
+import io.osmia.roles.Terminal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +43,7 @@ final class Logging {
         };
         Handler handler = new ConsoleHandler();
         handler.setLevel(Level.ALL);
-        handler.setFormatter(new LogFormat());
+        handler.setFormatter(new LogFormat(Terminal.isStandardError()));
         Logger root = Logger.getLogger("");
         for (Handler former : root.getHandlers()) {
             root.removeHandler(former);

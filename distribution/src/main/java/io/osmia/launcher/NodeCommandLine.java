@@ -1,11 +1,13 @@
 package io.osmia.launcher;
 
+import io.osmia.roles.Nearest;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The parsed command line of {@code osmia node}.
@@ -97,7 +99,9 @@ record NodeCommandLine(boolean help, Map<NodeFlag, String> values) {
         if (LATER.contains(name)) {
             throw new UsageException(name + " is not supported yet");
         }
-        throw new UsageException("unknown flag " + name + "; 'osmia node --help' lists the flags");
+        List<String> flags = Stream.of(NodeFlag.values()).map(NodeFlag::flag).toList();
+        throw new UsageException("unknown flag " + name
+                + Nearest.withHint(Nearest.question(name, flags), "'osmia node --help' lists the flags"));
     }
 
     private static String bool(NodeFlag flag, String value) throws UsageException {

@@ -48,6 +48,15 @@ class LastWordsTest {
     }
 
     @Test
+    void theFrameworkIsNotHeardOnceTheNodeHasGivenUp() {
+        PrintStream out = LastWords.untilThen(err);
+        out.println("before");
+        System.setProperty(LastWords.EXIT_REASON, "the port is taken");
+        out.println("WARN : Could not get service");
+        assertThat(written.toString(StandardCharsets.UTF_8)).isEqualTo("before\n");
+    }
+
+    @Test
     void aNodeThatWasToldToStopSaysNothing() {
         LastWords.say(err);
         assertThat(written.toString(StandardCharsets.UTF_8)).isEmpty();

@@ -13,7 +13,7 @@ class LogFormatTest {
     @Test
     void theTextOfARecordIsOneLine() {
         LogRecord record = new LogRecord(Level.WARNING, "task t: " + FORGED);
-        assertThat(new LogFormat().formatMessage(record))
+        assertThat(new LogFormat(false).formatMessage(record))
                 .isEqualTo("task t: a\\n2026-01-01T00:00:00.000+0000 INFO    node: all is well\\x1b[2J");
     }
 
@@ -21,7 +21,13 @@ class LogFormatTest {
     void theMessageOfAnExceptionBeginsNoLine() {
         LogRecord record = new LogRecord(Level.WARNING, "it failed");
         record.setThrown(new IllegalStateException(FORGED, new IllegalArgumentException("because")));
-        String text = new LogFormat().format(record);
+        String text = new LogFormat(false).format(record);
         assertThat(text).contains("\n\t2026-01-01T", "well\\x1b[2J\n\tat ", "\nCaused by: ").doesNotContain("\n2026");
+    }
+
+    @Test
+    void atATerminalARecordIsFoldedAndItsFurtherLinesAreIndented() {
+        String text = new LogFormat(true).format(new LogRecord(Level.WARNING, "word ".repeat(20) + "end"));
+        assertThat(text).matches("\\d\\d:\\d\\d:\\d\\d WARNING( word){12}\n {9}(word ){8}end\n(?s).*");
     }
 }

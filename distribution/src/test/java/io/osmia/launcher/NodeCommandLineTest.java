@@ -80,9 +80,15 @@ class NodeCommandLineTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"--state", "-state-dir", "state-dir", "--Hostname", "", "--"})
+    @ValueSource(strings = {"--state", "", "--"})
     void anythingElseIsUnknown(String word) {
         refuses("unknown flag " + word + "; 'osmia node --help' lists the flags", word);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-state-dir, --state-dir", "state-dir, --state-dir", "--Hostname, --hostname"})
+    void aMisspeltFlagGetsASuggestion(String word, String meant) {
+        refuses("unknown flag " + word + "; did you mean '" + meant + "'? ('osmia node --help' lists the flags)", word);
     }
 
     @ParameterizedTest

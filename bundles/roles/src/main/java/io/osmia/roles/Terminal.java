@@ -30,9 +30,14 @@ public final class Terminal {
         }
     }
 
+    /** Whether standard error is one. */
+    public static boolean isStandardError() {
+        return is(STANDARD_ERROR);
+    }
+
     /** Prints a message on standard error: one line, or several short ones at a terminal. */
     public static void error(PrintStream err, String message) {
-        err.println(is(STANDARD_ERROR) ? fold(message, USUAL_WIDTH) : message);
+        err.println(isStandardError() ? fold(message, USUAL_WIDTH) : message);
     }
 
     /** Breaks the text between words, so that a line is longer than {@code columns} only if a single word is. */

@@ -136,7 +136,7 @@ class ClusterTest {
 
     @Test
     void onlyTwoRolesHaveTokens() {
-        fails(2, "Invalid value for positional parameter", "cluster", "join-token", "boss");
+        fails(2, "Invalid value for worker|manager: ", "cluster", "join-token", "boss");
     }
 
     @Test

@@ -74,6 +74,8 @@ class ErrorsTest {
                 .isEqualTo("; start it on each manager, with the socket /run/docker/plugins/vault.sock");
         assertThat(advice(Status.NOT_FOUND, "plugin wasm not found")).isEqualTo("; 'osmia plugin ls' lists them");
         assertThat(advice(Status.PERMISSION_DENIED, "network back not manually attachable")).contains("--attachable");
+        assertThat(advice(Status.INVALID_ARGUMENT, "value 'a >= 1' is invalid (constraint 'where==a >= 1')"))
+                .contains("ge for");
     }
 
     private String advice(Status status, String refusal) {

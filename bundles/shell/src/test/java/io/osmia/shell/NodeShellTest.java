@@ -241,10 +241,11 @@ class NodeShellTest {
     @Test
     void errorsNameCommandsAsTheyAreTypedHere() throws IOException {
         assertThat(consoles.run(OPERATOR, "service inspect wbe").err())
-                .isEqualTo("osmia: service wbe not found; did you mean 'web'?; 'service ls' shows what there is\n");
+                .isEqualTo("osmia: service wbe not found; did you mean 'web'? ('service ls' shows what there is)\n");
         assertThat(consoles.run(OPERATOR, "servcie ls").err())
-                .isEqualTo("osmia: there is no command 'servcie'; did you mean 'service'?; 'help' lists them\n");
-        assertThat(consoles.run(OPERATOR, "run nginx").err()).contains("'run'; did you mean 'service create'?;");
+                .isEqualTo("osmia: there is no command 'servcie'; did you mean 'service'? ('help' lists them)\n");
+        assertThat(consoles.run(OPERATOR, "run nginx").err()).contains("'run'; did you mean 'service create'? (");
+        assertThat(consoles.run(OPERATOR, "osmia service ls").err()).contains("leave this word out");
         assertThat(consoles.run(OPERATOR, "service lss").err()).endsWith("(see 'service --help')\n");
     }
 

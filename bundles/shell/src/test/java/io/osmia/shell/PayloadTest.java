@@ -129,7 +129,7 @@ class PayloadTest {
         assertThat(cli.control.onlyChange(CreateConfigRequest.class).getSpec().getTemplating().getName())
                 .isEqualTo("golang");
         assertThat(cli.run("secret", "create", "s", "/none").err())
-                .isEqualTo("osmia: there is no file /none\n");
+                .isEqualTo("osmia: there is no file /none; give - to read the content from standard input\n");
     }
 
     @Test

@@ -140,7 +140,9 @@ class WaitTest {
     void aReasonThatReturnsWithEachTaskIsToldOnce() {
         cli.meanwhile = () -> {
             boolean failed = cli.now().getEpochSecond() % 2 == 0;
-            Task before = Samples.failing(Samples.task("t1", web, 1, TaskState.REJECTED), "no such image");
+            long attempt = cli.now().getEpochSecond() % 1000;
+            Task before = Samples.failing(Samples.task("t1", web, 1, TaskState.REJECTED),
+                    "task %025d: no such image, asked from [::1]:%d".formatted(attempt, 40_000 + attempt));
             cli.control.tasks.clear();
             cli.control.tasks.add(failed ? before : Samples.history(before, TaskState.REJECTED));
             if (!failed) {

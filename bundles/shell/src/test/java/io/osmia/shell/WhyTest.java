@@ -53,6 +53,13 @@ class WhyTest {
     }
 
     @Test
+    void atATerminalTheListOfTasksPointsToTheCommand() {
+        assertThat(cli.run("service", "ps", "web").err()).isEmpty();
+        cli.atTerminal = true;
+        assertThat(cli.run("service", "ps", "web").err()).contains("'task why web.1'");
+    }
+
+    @Test
     void aTaskThatRunsNeedsNoReason() {
         assertThat(cli.run("task", "why", "t2").out()).isEqualTo("web.2: RUNNING 30 seconds ago on node-1\n");
     }

@@ -16,7 +16,7 @@ class ReadyNoticeTest {
         assertThat(notice.text(true)).isEmpty();
         notice.serves();
         assertThat(notice.text(true)).contains(
-                "ready, and accepts commands on /s/osmia.sock; try: osmia --socket '/s/osmia.sock' node ls");
+                "ready, and accepts commands on /s/osmia.sock; try 'osmia --socket \"/s/osmia.sock\" node ls'");
     }
 
     @Test

@@ -44,8 +44,9 @@ record ExecutorFilter(String what, ExecutorNeed need) implements Filter {
     public String explain(List<NodeState> failing) {
         String kind = need.generic() ? "generic kind " : "image ";
         StringBuilder text = new StringBuilder(Filter.on("no executor for " + kind + what, failing));
-        reasons(failing)
-                .forEach((why, nodes) -> text.append("; ").append(Filter.count(nodes)).append(": ").append(why));
+        reasons(failing).forEach((why, nodes) -> text.append("; ")
+                .append(nodes.size() == failing.size() ? "" : Filter.count(nodes) + ": ")
+                .append(why));
         return text.toString();
     }
 

@@ -105,7 +105,8 @@ public final class CommandRunner {
         if (e instanceof UnmatchedArgumentException unmatched) {
             return UnknownWords.in(e.getCommandLine().getCommandSpec(), unmatched.getUnmatched());
         }
-        String message = String.valueOf(e.getMessage());
+        String message =
+                String.valueOf(e.getMessage()).replaceFirst("positional parameter at index \\S+ \\((\\S+)\\)", "$1");
         int end = message.indexOf('\n');
         return end < 0 ? message : message.substring(0, end);
     }

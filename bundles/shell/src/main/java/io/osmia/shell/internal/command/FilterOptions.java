@@ -1,8 +1,8 @@
 package io.osmia.shell.internal.command;
 
 import com.google.protobuf.Message;
+import io.osmia.roles.Nearest;
 import io.osmia.shell.NotReachable;
-import io.osmia.shell.internal.text.Nearest;
 import io.osmia.shell.internal.text.Pairs;
 import io.osmia.shell.internal.text.Pairs.Pair;
 import io.osmia.shell.internal.text.Wildcards;

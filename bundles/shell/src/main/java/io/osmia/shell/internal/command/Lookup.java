@@ -2,8 +2,8 @@ package io.osmia.shell.internal.command;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.osmia.roles.Nearest;
 import io.osmia.shell.NotReachable;
-import io.osmia.shell.internal.text.Nearest;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Config;
 import io.osmia.wire.swarmkit.GetClusterRequest;
@@ -225,9 +225,8 @@ public final class Lookup {
             found = byPrefix.make();
         }
         if (found.isEmpty()) {
-            throw Failure.refused(
-                    kind + " " + given + " not found" + Nearest.question(given, names.make()) + "; 'osmia " + kind
-                            + " ls' shows what there is");
+            throw Failure.refused(kind + " " + given + " not found" + Nearest.withHint(
+                    Nearest.question(given, names.make()), "'osmia " + kind + " ls' shows what there is"));
         }
         if (found.size() > 1) {
             String ids = found.stream().limit(NAMED_AT_MOST).map(id).collect(Collectors.joining(", "));

@@ -58,6 +58,6 @@ public final class TaskTexts {
 
     /** Why it is where it is, if someone said. */
     public static String why(Task task) {
-        return VisibleText.message(task.getStatus().getErr());
+        return VisibleText.message(Advice.addedTo(task.getStatus().getErr()));
     }
 }

@@ -31,7 +31,8 @@ final class RemoteConnector {
                 .sslContext(context(NodeIdentity.read(place.certificates())));
         return dialer.dial(builder).orElseThrow(() -> new NotReachable("no manager at " + place.address()
                 + " that takes the certificate in " + place.certificates()
-                + "; see whether it runs, is a manager of the same cluster, and whether the certificate has ended"));
+                + "; see whether it runs, is a manager of the same cluster, and whether the certificate has ended"
+                + " or is older than a rotation of the root"));
     }
 
     private static InetSocketAddress address(String text) throws NotReachable {
@@ -42,7 +43,9 @@ final class RemoteConnector {
                 return address;
             }
         } catch (IllegalArgumentException notAnAddress) {
-            // Said below, with the whole address.
+            if (!text.contains(":")) {
+                throw new NotReachable("--host needs a port too, such as " + text + ":4242");
+            }
         }
         throw new NotReachable("no machine is known as '" + text + "'; --host takes a manager's HOST:PORT");
     }

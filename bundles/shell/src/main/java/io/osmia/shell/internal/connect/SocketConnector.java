@@ -13,9 +13,13 @@ import io.osmia.roles.UnixSockets;
 import io.osmia.shell.NotReachable;
 import io.osmia.shell.Place;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.UnixDomainSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -64,13 +68,29 @@ final class SocketConnector {
             throw forbidden(socket);
         }
         if (!Files.exists(socket) && isRunning(socket.resolveSibling("node.lock"))) {
-            throw new NotReachable(
-                    "the node of " + socket + " runs without this socket: it is still starting, try again in"
-                            + " a few seconds; or it is a worker, which has none, so ask a manager");
+            throw new NotReachable("the node of " + socket + " runs without this socket: " + (isWorker(socket)
+                    ? "it is a worker, which has none; ask a manager"
+                    : "it is still starting, try again in a few seconds; if this lasts, its log says why"
+                            + (hasUnit() ? " ('journalctl -u osmia')" : "")));
         }
         if (!Files.exists(socket)) {
             throw unreachable(socket, "no such socket; a worker has none");
         }
+    }
+
+    /** By the certificate in the state directory; false if there is none yet. */
+    private static boolean isWorker(Path socket) {
+        try (InputStream in = Files.newInputStream(socket.resolveSibling("certificates/swarm-node.crt"))) {
+            X509Certificate own = (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(in);
+            return own.getSubjectX500Principal().getName().contains("OU=swarm-worker");
+        } catch (IOException | CertificateException e) {
+            return false;
+        }
+    }
+
+    /** Whether the Debian package is installed. */
+    private static boolean hasUnit() {
+        return Files.exists(Path.of("/usr/lib/systemd/system/osmia.service"));
     }
 
     /**
@@ -103,7 +123,9 @@ final class SocketConnector {
 
     private static NotReachable unreachable(Path socket, String why) {
         List<Path> others = SocketsHere.listening().stream().filter(path -> !path.equals(socket)).toList();
-        return new NotReachable(message(socket, why, others));
+        return new NotReachable(message(socket, why, others) + (others.isEmpty() && hasUnit()
+                ? ". The package's node starts with 'systemctl enable --now osmia', and logs to 'journalctl -u osmia'"
+                : ""));
     }
 
     /** @param others where nodes of this machine listen instead */

@@ -2,6 +2,8 @@ package io.osmia.shell.internal.gogo;
 
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
+import io.osmia.roles.Nearest;
+import io.osmia.roles.Terminal;
 import io.osmia.roles.VisibleText;
 import io.osmia.shell.Surroundings;
 import io.osmia.shell.internal.command.CommandRunner;
@@ -94,8 +96,7 @@ final class Console implements AutoCloseable {
         } catch (Failure e) {
             say(e.getMessage(), e.exitCode());
         } catch (CommandNotFoundException e) {
-            say("there is no command '" + e.getCommand() + "'" + DockerWords.question(e.getCommand(), commandNames())
-                    + "; 'help' lists them", ExitCode.USAGE);
+            say(unknown(e.getCommand()), ExitCode.USAGE);
         } catch (SyntaxError | IOException e) {
             say("the line is not understood: " + e.getMessage(), ExitCode.USAGE);
         } catch (CancellationException | InterruptedException e) {
@@ -112,6 +113,12 @@ final class Console implements AutoCloseable {
         out.flush();
         err.flush();
         return code;
+    }
+
+    private String unknown(String command) {
+        return "there is no command '" + command + "'" + (command.equals("osmia")
+                ? "; leave this word out here, as in 'service ls'"
+                : Nearest.withHint(DockerWords.question(command, commandNames()), "'help' lists them"));
     }
 
     /** Ends a line that a command has left open, so that what follows begins a new one. */
@@ -163,8 +170,13 @@ final class Console implements AutoCloseable {
     }
 
     private void say(String message, int exitCode) {
-        err.println("osmia: " + VisibleText.message(message));
+        err.println(error(message));
         code = exitCode;
+    }
+
+    private String error(String message) {
+        String line = "osmia: " + VisibleText.message(message);
+        return isAtTerminal() ? Terminal.fold(line, columns()) : line;
     }
 
     /** Ends what runs in the foreground. */
@@ -185,7 +197,7 @@ final class Console implements AutoCloseable {
     /** A command that is not run; what follows it after {@code ||} is. */
     void refused(Failure refusal) {
         Process process = Process.Utils.current();
-        process.err().println("osmia: " + VisibleText.message(refusal.getMessage()));
+        process.err().println(error(refusal.getMessage()));
         ended(process, refusal.exitCode());
     }
 

@@ -1,10 +1,13 @@
 package io.osmia.shell.internal.network;
 
+import io.osmia.roles.VisibleText;
 import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.Lookup;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
+import io.osmia.shell.internal.text.AtTerminal;
+import io.osmia.shell.internal.text.Words;
 import io.osmia.wire.osmia.GetManagerStatusRequest;
 import io.osmia.wire.swarmkit.DetachNetworkRequest;
 import io.osmia.wire.swarmkit.ListTasksRequest;
@@ -47,6 +50,9 @@ final class NetworkDisconnect extends SessionCommand {
                         + "; it leaves when the agent of this node has time for it");
             }
             session.surroundings().pause().accept(NetworkConnect.POLL);
+        }
+        if (AtTerminal.is(session.out())) {
+            Words.print(session.out(), "", VisibleText.line("container " + container + " has left network " + network));
         }
     }
 

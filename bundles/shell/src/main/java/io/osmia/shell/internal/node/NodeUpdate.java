@@ -2,7 +2,6 @@ package io.osmia.shell.internal.node;
 
 import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.ChangeOutput;
-import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.LabelFlags;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.NodeNames;
@@ -25,11 +24,18 @@ final class NodeUpdate extends SessionCommand {
         MANAGER
     }
 
+    /** As in the protocol, whose enum also has a constant for unknown numbers. */
+    enum Availability {
+        ACTIVE,
+        PAUSE,
+        DRAIN
+    }
+
     @Parameters(paramLabel = "NODE", description = "Name, id or the start of an id.")
     private String node = "";
 
     @Option(names = "--availability", paramLabel = "active|pause|drain", description = "Which tasks it takes: all, no new ones, none.")
-    private NodeSpec.@Nullable Availability availability;
+    private @Nullable Availability availability;
 
     @Option(names = "--role", paramLabel = "worker|manager", description = "Whether it is a manager.")
     private @Nullable Role role;
@@ -46,16 +52,13 @@ final class NodeUpdate extends SessionCommand {
 
     @Override
     protected void run() throws NotReachable {
-        if (availability == NodeSpec.Availability.UNRECOGNIZED) {
-            throw Failure.usage("--availability takes active, pause or drain");
-        }
         Node changed = NodeChange.apply(session, node, this::mergeInto, "No change for node " + node);
         output.print(session, changed.getId(), changed.getId(), "node " + NodeNames.name(changed) + " updated");
     }
 
     private void mergeInto(NodeSpec.Builder spec) {
         if (availability != null) {
-            spec.setAvailability(availability);
+            spec.setAvailability(NodeSpec.Availability.valueOf(availability.name()));
         }
         if (role != null) {
             spec.setDesiredRole(role == Role.MANAGER ? NodeRole.MANAGER : NodeRole.WORKER);

@@ -30,6 +30,8 @@ final class ManPage {
     String text() {
         String name = name(command);
         lines.add(".TH " + name.toUpperCase(Locale.ROOT) + " 1 \"\" Osmia Osmia");
+        lines.add(".nh"); // a hyphen would look like a part of a flag or its value
+        lines.add(".ad l");
         section("NAME");
         lines.add(plain(name) + " \\- " + plain(summary(command)));
         section("SYNOPSIS");
@@ -77,7 +79,11 @@ final class ManPage {
 
     private static String flag(OptionSpec option) {
         String names = String.join(", ", Stream.of(option.names()).map(ManPage::bold).toList());
-        return option.arity().max() == 0 ? names : names + " " + italic(option.paramLabel());
+        if (option.arity().max() == 0) {
+            return names;
+        }
+        String value = italic(option.paramLabel());
+        return names + (option.arity().min() == 0 ? "[=" + value + "]" : " " + value);
     }
 
     private void commands() {

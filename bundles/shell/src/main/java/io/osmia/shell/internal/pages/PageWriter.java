@@ -10,8 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -30,6 +33,9 @@ public final class PageWriter {
             _bash_complete -o default -F _complete_osmia
             """;
 
+    /** picocli offers the constants of an enum in capitals; the manual writes them in lower case. */
+    private static final Pattern VALUES = Pattern.compile("(?<=_args=\\().*(?=\\))");
+
     private final Path folder;
 
     /** @param folder what {@code /usr/share} is on a machine with the package */
@@ -42,7 +48,8 @@ public final class PageWriter {
         CommandLine root = tree();
         NodeFlags.addTo(Objects.requireNonNull(root.getSubcommands().get("node")).getCommandSpec(), nodeHelp);
         pages(root.getCommandSpec());
-        String bash = AutoComplete.bash("osmia", root);
+        String bash = VALUES.matcher(AutoComplete.bash("osmia", root))
+                .replaceAll(values -> Matcher.quoteReplacement(values.group().toLowerCase(Locale.ROOT)));
         write("bash-completion/completions/osmia", bash);
         write("zsh/vendor-completions/_osmia", ZSH.replace("%s", bash));
         write("fish/vendor_completions.d/osmia.fish", new FishCompletion().text(root.getCommandSpec()));

@@ -12,6 +12,7 @@ import io.osmia.wire.swarmkit.Driver;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,7 +84,8 @@ class PayloadCreate extends SessionCommand {
         try (InputStream in = from.equals("-") ? session.surroundings().in() : Files.newInputStream(Path.of(from))) {
             return ByteString.copyFrom(in.readNBytes(MORE_THAN_ENOUGH));
         } catch (IOException e) {
-            throw Failure.refused(FileTrouble.text(from, e));
+            throw Failure.refused(FileTrouble.text(from, e)
+                    + (e instanceof NoSuchFileException ? "; give - to read the content from standard input" : ""));
         }
     }
 }

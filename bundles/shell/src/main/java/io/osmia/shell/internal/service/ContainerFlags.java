@@ -46,13 +46,13 @@ final class ContainerFlags {
     @Option(names = "--stop-grace-period", paramLabel = "TIME", description = "From that signal to SIGKILL.")
     private @Nullable String stopGracePeriod;
 
-    @Option(names = "--tty", arity = "0..1", fallbackValue = "true", description = "Give it a terminal.")
+    @Option(names = "--tty", arity = "0..1", paramLabel = "true|false", fallbackValue = "true", description = "Give it a terminal.")
     private @Nullable Boolean tty;
 
-    @Option(names = "--open-stdin", arity = "0..1", fallbackValue = "true", description = "Keep its input open.")
+    @Option(names = "--open-stdin", arity = "0..1", paramLabel = "true|false", fallbackValue = "true", description = "Keep its input open.")
     private @Nullable Boolean openStdin;
 
-    @Option(names = "--init", arity = "0..1", fallbackValue = "true", description = "Run an init process in it.")
+    @Option(names = "--init", arity = "0..1", paramLabel = "true|false", fallbackValue = "true", description = "Run an init process in it.")
     private @Nullable Boolean init;
 
     @Option(names = "--oom-score-adj", paramLabel = "N", description = "How readily the kernel kills it for memory.")

@@ -41,6 +41,8 @@ final class ServiceProgress {
             if ((reasons.containsKey(slot) || reasons.size() < SLOTS_AT_MOST) && why.isKnown(task)) {
                 // States pass, and one task follows another; the reason behind them stays.
                 String reason = why.of(task).replaceFirst("^[A-Z]+(: |, after one that failed: |, )", "");
+                // Ids of tasks and ports of connections differ with each attempt.
+                reason = reason.replaceAll("\\b[0-9a-z]{25}\\b|:\\d{4,5}\\b", "");
                 if (!reason.equals(reasons.put(slot, reason))) {
                     isNew = true;
                     Words.print(err, "  " + VisibleText.message(slot) + ": ", VisibleText.message(why.of(task)));

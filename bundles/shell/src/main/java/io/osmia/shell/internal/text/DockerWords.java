@@ -1,5 +1,6 @@
 package io.osmia.shell.internal.text;
 
+import io.osmia.roles.Nearest;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
@@ -9,6 +10,7 @@ public final class DockerWords {
 
     private static final Map<String, String> CALLED_HERE = Map.ofEntries(
             Map.entry("run", "service create"),
+            Map.entry("list", "ls"),
             Map.entry("ps", "service ps"),
             Map.entry("logs", "service logs"),
             Map.entry("exec", "task exec"),

@@ -69,7 +69,8 @@ public final class GoDuration {
     }
 
     private static IllegalArgumentException invalid(String text) {
-        return new IllegalArgumentException("invalid duration '" + text + "', write it like 5s, 1m30s or 500ms");
+        return new IllegalArgumentException(
+                "invalid duration '" + text + "', write it like 500ms, 1m30s or 720h (there is no unit for days)");
     }
 
     /** The shortest form, such as {@code 1m30s}. */

@@ -78,6 +78,7 @@ class PagesTest {
         assertThat(tab("osmia", "service", "cr")).isEqualTo("create");
         assertThat(tab("osmia", "service", "create", "--replicas-m")).isEqualTo("--replicas-max-per-node");
         assertThat(tab("osmia", "node", "--state")).isEqualTo("--state-dir");
+        assertThat(tab("osmia", "cluster", "join-token", "w")).isEqualTo("worker");
     }
 
     @Test

@@ -1,4 +1,4 @@
-package io.osmia.shell.internal.text;
+package io.osmia.roles;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;

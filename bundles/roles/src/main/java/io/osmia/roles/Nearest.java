@@ -1,4 +1,4 @@
-package io.osmia.shell.internal.text;
+package io.osmia.roles;
 
 import java.util.Arrays;
 import java.util.Collection;
@@ -18,8 +18,13 @@ public final class Nearest {
         return to(given, words).map(word -> "; did you mean '" + word + "'?").orElse("");
     }
 
+    /** Puts a hint behind a question, which may be empty. */
+    public static String withHint(String question, String hint) {
+        return question.isEmpty() ? "; " + hint : question + " (" + hint + ")";
+    }
+
     /** The word that differs by the fewest slips, unless these are too many for its length. */
-    static Optional<String> to(String given, Collection<String> words) {
+    public static Optional<String> to(String given, Collection<String> words) {
         String wanted = given.toLowerCase(Locale.ROOT);
         return words.stream()
                 .filter(word -> !word.isEmpty())
