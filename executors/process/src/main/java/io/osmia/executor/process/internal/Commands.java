@@ -31,7 +31,8 @@ final class Commands {
                 return;
             }
         }
-        throw ProcessSpec.refused("command '" + command + "' is not in PATH (" + path + ") of this node");
+        throw ProcessSpec.refused("command '" + command + "' is not in PATH (" + path + ") of this node"
+                + (command.contains(" ") ? "; its arguments belong into --args, one for each" : ""));
     }
 
     private static void executable(Path file, String command) throws ExecutorException {
