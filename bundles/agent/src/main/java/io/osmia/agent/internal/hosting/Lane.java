@@ -2,6 +2,7 @@ package io.osmia.agent.internal.hosting;
 
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.ThreadFactory;
 
 /**
@@ -45,7 +46,15 @@ public final class Lane {
 
     /** Runs the call on a thread of its own. */
     public static void start(String name, Call<?> call) {
-        start(factory(name).newThread(call), call);
+        start(thread(name, call), call);
+    }
+
+    /**
+     * A thread that forgets its call. Felix can keep a thread that lost a race for loading a class, for as long as that
+     * bundle exists; with the call it would keep an executor that was replaced.
+     */
+    static Thread thread(String name, Call<?> call) {
+        return factory(name).newThread(new FutureTask<>(call, true));
     }
 
     /**

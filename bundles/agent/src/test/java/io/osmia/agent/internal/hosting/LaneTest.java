@@ -3,11 +3,13 @@ package io.osmia.agent.internal.hosting;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.osmia.api.executor.ExecutorException;
+import java.lang.ref.Reference;
+import java.lang.ref.WeakReference;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
-/** A machine that cannot create another thread. */
 class LaneTest {
 
     private final AtomicInteger over = new AtomicInteger();
@@ -55,6 +57,22 @@ class LaneTest {
         assertThat(second.await(TimeUnit.SECONDS.toNanos(10))).isTrue();
         assertThat(second.result()).isEqualTo("done");
         lane.close();
+    }
+
+    @Test
+    void aThreadThatHasEndedDoesNotKeepItsCall() throws Exception {
+        Call<String> call = call();
+        Thread thread = Lane.thread("executor-recover", call);
+        WeakReference<Call<String>> held = new WeakReference<>(call);
+        call = null;
+        thread.start();
+        thread.join();
+        assertThat(over).hasValue(1);
+        Awaitility.await().until(() -> {
+            System.gc();
+            return held.get() == null;
+        });
+        Reference.reachabilityFence(thread);
     }
 
     @Test
