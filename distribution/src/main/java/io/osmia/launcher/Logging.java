@@ -17,9 +17,10 @@ final class Logging {
 
     /**
      * Levels for libraries that log too much. For example, gRPC logs a stack trace when a client sends a message that
-     * is too large.
+     * is too large, and Docker's client two lines a second while the node's user may not open the engine's socket.
      */
     private static final Map<String, Level> QUIET = Map.of(
+            "com.github.dockerjava", Level.WARNING,
             "org.apache.ratis", Level.SEVERE,
             "org.apache.felix", Level.WARNING,
             "org.apache.sshd", Level.WARNING,
