@@ -20,7 +20,7 @@ final class Placement {
     Placement() {
         Version version = new Version("1.0.0");
         PluginSet.Builder builder = new PluginSet.Builder();
-        SchedulingStrategy spread = new SpreadStrategy("1.0.0");
+        SchedulingStrategy spread = new SpreadStrategy();
         builder.strategy(new InstalledPlugin<>(spread, spread.name(), version, 1));
         ConstraintEvaluator node = new NodeConstraints();
         InstalledPlugin<ConstraintEvaluator> installed = new InstalledPlugin<>(node, "node", version, 2);

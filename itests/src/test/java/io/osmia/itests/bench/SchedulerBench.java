@@ -194,7 +194,7 @@ public final class SchedulerBench {
         Version version = new Version("1.0.0");
         NodeConstraints constraints = new NodeConstraints();
         PluginSet.Builder builder = new PluginSet.Builder()
-                .strategy(new InstalledPlugin<>(new SpreadStrategy("1.0.0"), "spread", version, 1))
+                .strategy(new InstalledPlugin<>(new SpreadStrategy(), "spread", version, 1))
                 .strategy(new InstalledPlugin<>(new BinpackStrategy(), "binpack", version, 3));
         constraints.keys().forEach(
                 key -> builder.evaluator(key, new InstalledPlugin<>(constraints, "node", version, 2)));

@@ -62,7 +62,7 @@ class SwapStrategyIT {
                 await("version " + version + " is active", () -> active(node).contains(version));
                 share.release(half);
                 await("version " + version + " places tasks", () -> node.logText()
-                        .contains("spread " + version + " orders nodes"));
+                        .contains("spread@" + version + " placed"));
             }
             Map<String, HostProcesses.Identity> seen = HostProcesses.live(node.stateDir());
             byte[] last = PluginJars.withVersion(PluginJars.shipped(JAR), "1.0.99");
@@ -75,7 +75,7 @@ class SwapStrategyIT {
             assertThat(HostProcesses.live(node.stateDir())).hasSize(TASKS).containsAllEntriesOf(seen);
             assertThat(node.logText())
                     .contains("spread.jar is refused: it is not a whole jar")
-                    .doesNotContain("1.0.99 orders");
+                    .doesNotContain("spread@1.0.99");
             assertThat(node.cli("plugin", "ls").out()).contains("1.0." + SWAPS).contains("refused");
             comparesWithAShadow(node);
             refusesAnInvalidConstraint(node);

@@ -3,14 +3,7 @@ package io.osmia.strategy.spread;
 import io.osmia.api.scheduling.Candidate;
 import io.osmia.api.scheduling.RankingStrategy;
 import io.osmia.api.scheduling.SchedulingStrategy;
-import io.osmia.api.scheduling.TaskGroup;
-import java.util.Comparator;
-import java.util.concurrent.atomic.AtomicBoolean;
-import org.osgi.framework.BundleContext;
-import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Spreads the tasks of a service over the nodes (rule 4.4.1). Nodes where the service keeps failing come last.
@@ -18,8 +11,6 @@ import org.slf4j.LoggerFactory;
  */
 @Component(service = SchedulingStrategy.class)
 public final class SpreadStrategy implements RankingStrategy {
-
-    private static final Logger LOG = LoggerFactory.getLogger(SpreadStrategy.class);
 
     /** Number of recent failures of a service from which on a node is avoided for it (rule 4.2.3). */
     static final int DOUBTFUL = 5;
@@ -30,32 +21,9 @@ public final class SpreadStrategy implements RankingStrategy {
     private static final int MOST_TASKS = (1 << BITS) - 1;
     private static final int MOST_FAILURES = Short.MAX_VALUE;
 
-    private final String version;
-    private final AtomicBoolean used = new AtomicBoolean();
-
-    @Activate
-    public SpreadStrategy(BundleContext context) {
-        this(context.getBundle().getVersion().toString());
-    }
-
-    /**
-     * @param version version of the bundle, for the log
-     */
-    public SpreadStrategy(String version) {
-        this.version = version;
-    }
-
     @Override
     public String name() {
         return "spread";
-    }
-
-    @Override
-    public Comparator<Candidate> order(TaskGroup group) {
-        if (!used.getAndSet(true)) {
-            LOG.info("spread {} orders nodes from now on, first for service {}", version, group.serviceName());
-        }
-        return RankingStrategy.super.order(group);
     }
 
     @Override

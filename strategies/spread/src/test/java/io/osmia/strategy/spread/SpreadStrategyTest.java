@@ -15,11 +15,11 @@ class SpreadStrategyTest {
 
     private static final TaskGroup GROUP = new TaskGroup("s", "web", Map.of(), 3, ResourceAmounts.NONE);
 
-    private final Comparator<Candidate> order = new SpreadStrategy("1.2.3").order(GROUP);
+    private final Comparator<Candidate> order = new SpreadStrategy().order(GROUP);
 
     @Test
     void isAskedForAsSpread() {
-        assertThat(new SpreadStrategy("1.2.3").name()).isEqualTo("spread");
+        assertThat(new SpreadStrategy().name()).isEqualTo("spread");
     }
 
     @Test

@@ -28,8 +28,8 @@ class SpreadingPropertyTest {
     @Property(tries = 20)
     void eachTaskGetsTheNodeThatALookAtAllNodesFinds(@ForAll long seed) {
         Random random = new Random(seed);
-        FakeCluster cluster = new FakeCluster(new SpreadStrategy("1.0.0"));
-        FakeCluster reference = new FakeCluster(new SpreadStrategy("1.0.0"));
+        FakeCluster cluster = new FakeCluster(new SpreadStrategy());
+        FakeCluster reference = new FakeCluster(new SpreadStrategy());
         for (int number = 0; number < NODES; number++) {
             String id = "n%02d".formatted(number);
             long memory = (1 + random.nextInt(64)) * GIB;
