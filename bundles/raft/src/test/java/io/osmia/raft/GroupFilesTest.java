@@ -1,11 +1,13 @@
 package io.osmia.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import io.osmia.raft.internal.check.GroupFiles;
 import io.osmia.raft.internal.check.SegmentBytes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -28,6 +30,10 @@ class GroupFilesTest {
             // Each term begins a segment.
             try (Fixture node = Fixture.open(stateDir, limits)) {
                 node.createMany(start, 30);
+                if (start.equals("second")) {
+                    // It is written in the background, and a node that closes does not wait for it.
+                    await().atMost(Duration.ofSeconds(20)).until(() -> !Fixture.snapshots(stateDir).isEmpty());
+                }
             }
         }
         group = new GroupFiles(Fixture.group(stateDir));
