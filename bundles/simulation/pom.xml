@@ -38,6 +38,10 @@
         <configuration>
           <!-- Thousands of runs are worth the better compiler. -->
           <argLine>-Xshare:auto -XX:+UseSerialGC --sun-misc-unsafe-memory-access=allow</argLine>
+          <systemPropertyVariables>
+            <!-- Hundreds of simulated nodes go DOWN. -->
+            <org.slf4j.simpleLogger.log.io.osmia.dispatcher.internal.Dispatching>error</org.slf4j.simpleLogger.log.io.osmia.dispatcher.internal.Dispatching>
+          </systemPropertyVariables>
         </configuration>
       </plugin>
     </plugins>
