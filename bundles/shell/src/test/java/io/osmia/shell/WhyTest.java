@@ -60,6 +60,17 @@ class WhyTest {
     }
 
     @Test
+    void anErrorOfATaskGetsOnlyAdviceThatIsAboutTasks() {
+        assertThat(shown("docker: volume data already exists")).endsWith("already exists\n");
+        assertThat(shown("osmia/host does not support secrets")).contains("set 'mode = isolated'");
+    }
+
+    private String shown(String error) {
+        cli.control.tasks.set(1, Samples.failing(cli.control.tasks.get(1), error));
+        return cli.run("task", "why", "t2").out();
+    }
+
+    @Test
     void aTaskThatRunsNeedsNoReason() {
         assertThat(cli.run("task", "why", "t2").out()).isEqualTo("web.2: RUNNING 30 seconds ago on node-1\n");
     }

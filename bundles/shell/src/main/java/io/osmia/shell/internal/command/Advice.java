@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Adds what to do to refusals of the API and errors of tasks. Their texts are fixed, because programs compare them. */
+/** Adds what to do to refusals of the API. Their texts are fixed, because programs compare them. */
 final class Advice {
 
     /** @param more follows the refusal; {@code $1} stands for the first group of the pattern */
@@ -23,8 +23,6 @@ final class Advice {
                     "; containers can only join a network that was created with --attachable"),
             new Case("value '.*[<>].*' is invalid \\(constraint .*",
                     "; write lt, le, gt or ge for <, <=, > or >=, as in 'where==node.labels.cores ge 16'"),
-            new Case("osmia/host does not support (secrets|configs)",
-                    " in plain mode; set 'mode = isolated' in conf/io.osmia.executor.process.cfg, and run the node as root"),
             new Case("plugin \"([^\"]+)\" not found",
                     "; start it on each manager, with the socket /run/docker/plugins/$1.sock"),
             new Case("plugin [^\" ]+ not found", "; 'osmia plugin ls' lists them"));

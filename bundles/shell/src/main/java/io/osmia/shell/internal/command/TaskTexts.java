@@ -58,6 +58,11 @@ public final class TaskTexts {
 
     /** Why it is where it is, if someone said. */
     public static String why(Task task) {
-        return VisibleText.message(Advice.addedTo(task.getStatus().getErr()));
+        String error = task.getStatus().getErr();
+        return VisibleText.message(switch (error) {
+            case "osmia/host does not support secrets", "osmia/host does not support configs" -> error
+                    + " in plain mode; set 'mode = isolated' in conf/io.osmia.executor.process.cfg, and run the node as root";
+            default -> error;
+        });
     }
 }
