@@ -223,7 +223,8 @@ final class Placer {
         Shortlist shortlist = pipeline.shortlist(group.sample(), group.tasks().size());
         Set<NodeState> failed = group.failed(trial, failures);
         Set<NodeState> hosts = trial.hosts(group.serviceId());
-        if (hosts.size() > FEW) {
+        // preferences need all hosts among the nodes: the tasks in each branch are counted from them
+        if (hosts.size() > FEW && shortlist.preferences().isEmpty()) {
             Optional<Ranking> own =
                     trial.ranking(new Ranking.Key(number, byRoom, shortlist.labels(), group.serviceId()));
             if (own.isPresent()) {

@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 /** Where a strategy gives ranks, the scheduler looks at few nodes, and finds the same as by a look at all of them. */
 class RankedPlacementPropertyTest {
 
-    private static final int NODES = 40;
+    /** With fewer, most groups matter to so large a part of the nodes that the scheduler looks at all of them. */
+    private static final int NODES = 120;
     private static final int EVENTS = 40;
 
     private static final SchedulingStrategy RANKED = new RankingStrategy() {
@@ -105,7 +106,7 @@ class RankedPlacementPropertyTest {
         });
         for (int node = 0; node < NODES; node++) {
             long memory = 100 * (1 + node % 3);
-            scene.node("n%02d".formatted(node),
+            scene.node("n%03d".formatted(node),
                     builder -> builder.getDescriptionBuilder().getResourcesBuilder().setMemoryBytes(memory));
         }
         scene.start();
@@ -115,7 +116,7 @@ class RankedPlacementPropertyTest {
             scene.tasks(service, 1, task -> {});
             scene.run();
         }
-        assertThat(compared).containsExactlyInAnyOrder("n00", "n01", "n02");
+        assertThat(compared).containsExactlyInAnyOrder("n000", "n001", "n002");
     }
 
     @Property(tries = 30)
@@ -128,13 +129,30 @@ class RankedPlacementPropertyTest {
         assertThat(history(seed, FULLEST)).isEqualTo(history(seed, withoutRanks(FULLEST)));
     }
 
+    @Test
+    void aLargeServiceThatGrowsTaskByTaskStaysEvenOverItsZones() {
+        Scene scene = scene(RANKED);
+        for (int node = 0; node < 200; node++) {
+            String zone = node < 150 ? "large" : "small";
+            scene.node("%s-%03d".formatted(zone, node),
+                    builder -> builder.getSpecBuilder().getAnnotationsBuilder().putLabels("zone", zone));
+        }
+        scene.start();
+        for (int task = 0; task < 40; task++) {
+            scene.task("s", builder -> builder.getSpecBuilder().getPlacementBuilder().addPreferencesBuilder()
+                    .getSpreadBuilder().setSpreadDescriptor("node.labels.zone"));
+            scene.run();
+        }
+        assertThat(scene.spread("s").keySet()).hasSize(40).filteredOn(id -> id.startsWith("small")).hasSize(20);
+    }
+
     private static List<String> history(long seed, SchedulingStrategy strategy) {
         return new RandomHistory(scene(strategy), seed).run(NODES, EVENTS);
     }
 
     /** With too many different sizes, the scheduler looks at all nodes anyway. */
     private static List<String> historyOfSimilarNodes(long seed, SchedulingStrategy strategy) {
-        return new RandomHistory(scene(strategy), seed).withFewSizes().run(3 * NODES, EVENTS);
+        return new RandomHistory(scene(strategy), seed).withFewSizes().run(NODES, EVENTS);
     }
 
     private static Scene scene(SchedulingStrategy strategy) {
