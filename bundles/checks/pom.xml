@@ -12,7 +12,7 @@
 
   <artifactId>osmia-checks</artifactId>
   <name>osmia-checks</name>
-  <description>The checks of a strategy, for the test kit and for nodes that install one.</description>
+  <description>The checks of strategies and evaluators, for the test kit and for nodes that install one.</description>
 
   <dependencies>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-api</artifactId></dependency>

@@ -4,7 +4,7 @@ package io.osmia.checks;
  * The result of a check that failed.
  *
  * @param summary one line for operators
- * @param example the input that shows it, for the author of the strategy; empty if there is none
+ * @param example the input that shows it, for the author of the plugin; empty if there is none
  */
 public record Flaw(String summary, String example) {
 

@@ -16,8 +16,8 @@ import java.util.function.Function;
 /** Tries a strategy on {@link Samples}. Each check returns the first flaw, and passes on the exceptions of the strategy. */
 public final class StrategyChecks {
 
-    /** Overruns of the time limit: a pause of the machine, or code that Java has not compiled yet, is no fault of the strategy. */
-    private static final int FORGIVEN = 1;
+    /** Overruns of the time limit: a pause of the machine, or code that Java has not compiled yet, is no fault of the plugin. */
+    static final int FORGIVEN = 1;
 
     private StrategyChecks() {}
 

@@ -1,6 +1,6 @@
-/** The checks of a strategy. The test kit and the nodes share them, so both judge a strategy alike. */
+/** The checks of strategies and evaluators. The test kit and the nodes share them, so both judge a plugin alike. */
 @Export
-@Version("0.1.0")
+@Version("0.2.0")
 @NullMarked
 package io.osmia.checks;
 

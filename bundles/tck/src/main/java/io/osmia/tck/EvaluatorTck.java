@@ -5,12 +5,11 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.osmia.api.NodeFacts;
 import io.osmia.api.scheduling.AffinityPredicate;
 import io.osmia.api.scheduling.ConstraintEvaluator;
-import io.osmia.api.scheduling.ConstraintEvaluator.Operator;
 import io.osmia.api.scheduling.ConstraintExpression;
 import io.osmia.api.scheduling.NodePredicate;
 import io.osmia.api.scheduling.NodeTasks;
+import io.osmia.checks.EvaluatorChecks;
 import io.osmia.checks.Samples;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -26,11 +25,6 @@ import org.junit.jupiter.api.Test;
  * up to the evaluator: test them in the same class.
  */
 public abstract class EvaluatorTck {
-
-    /** Time for compiling each constraint once, and testing it on a large cluster. */
-    private static final Duration BUDGET = Duration.ofSeconds(2);
-
-    private static final int LARGE = 10_000;
 
     /** Creates a new instance of the evaluator. */
     protected abstract ConstraintEvaluator open() throws Exception;
@@ -51,6 +45,10 @@ public abstract class EvaluatorTck {
         return NodeTasks.NONE;
     }
 
+    private EvaluatorChecks checks() throws Exception {
+        return new EvaluatorChecks(open(), nodes(), tasks());
+    }
+
     private boolean test(NodePredicate predicate, NodeFacts node) {
         return predicate instanceof AffinityPredicate affinity ? affinity.test(node, tasks()) : predicate.test(node);
     }
@@ -69,8 +67,7 @@ public abstract class EvaluatorTck {
     /** Otherwise the scheduler never finds the evaluator for a constraint. */
     @Test
     void theKeysAreWrittenAsTheSchedulerLooksForThem() throws Exception {
-        assertThat(open().keys()).isNotEmpty()
-                .allSatisfy(key -> assertThat(key).matches("[a-z_][a-z0-9_.-]+:?[a-z0-9_.-]*"));
+        assertThat(checks().keys()).isEmpty();
         assertThat(open().keys()).isEqualTo(open().keys());
     }
 
@@ -85,8 +82,8 @@ public abstract class EvaluatorTck {
     }
 
     private static boolean owns(String owned, String key) {
-        boolean prefix = owned.endsWith(".") || owned.endsWith(":");
-        return prefix ? key.startsWith(owned) && key.length() > owned.length() : key.equals(owned);
+        return EvaluatorChecks.isPrefix(owned) ? key.startsWith(owned) && key.length() > owned.length()
+                : key.equals(owned);
     }
 
     /** The keys are not case-sensitive. Only the part after a prefix may be. */
@@ -124,12 +121,9 @@ public abstract class EvaluatorTck {
 
     @Test
     void noNodeSatisfiesAConstraintAndItsOpposite() throws Exception {
-        ConstraintEvaluator evaluator = open();
+        EvaluatorChecks checks = checks();
         for (String constraint : accepted()) {
-            ConstraintExpression expression = ConstraintExpression.parse(constraint);
-            NodePredicate equal = evaluator.compile(expression.key(), Operator.EQUAL, expression.value());
-            NodePredicate different = evaluator.compile(expression.key(), Operator.NOT_EQUAL, expression.value());
-            assertThat(allNodes()).as(constraint).noneMatch(node -> test(equal, node) && test(different, node));
+            assertThat(checks.consistent(ConstraintExpression.parse(constraint))).isEmpty();
         }
     }
 
@@ -170,15 +164,9 @@ public abstract class EvaluatorTck {
 
     @Test
     void isFastEnoughForALargeCluster() throws Exception {
-        ConstraintEvaluator evaluator = open();
-        List<NodeFacts> nodes = allNodes();
+        EvaluatorChecks checks = checks();
         for (String constraint : accepted()) {
-            long began = System.nanoTime();
-            NodePredicate predicate = compile(evaluator, constraint);
-            for (int node = 0; node < LARGE; node++) {
-                test(predicate, nodes.get(node % nodes.size()));
-            }
-            assertThat(Duration.ofNanos(System.nanoTime() - began)).as(constraint).isLessThan(BUDGET);
+            assertThat(checks.fast(ConstraintExpression.parse(constraint))).isEmpty();
         }
     }
 }

@@ -96,6 +96,15 @@ class FaultyPluginsTest {
     }
 
     @Test
+    void aSlowEvaluatorIsFoundBeforeItHasTestedAllNodes() {
+        EvaluatorTck tck = evaluator("acme.tier", (key, value) -> node -> {
+            LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
+            return false;
+        });
+        assertThatThrownBy(tck::isFastEnoughForALargeCluster).hasMessageContaining("more than 2 s");
+    }
+
+    @Test
     void aKeyThatIsNeverLookedForIsFound() {
         EvaluatorTck tck = evaluator("Acme.Tier", (key, value) -> node -> false);
         assertThatThrownBy(tck::theKeysAreWrittenAsTheSchedulerLooksForThem).hasMessageContaining("Acme.Tier");

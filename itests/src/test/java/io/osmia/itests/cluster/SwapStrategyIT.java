@@ -97,7 +97,7 @@ class SwapStrategyIT {
                 PluginJars.withVersion(PluginJars.shipped("osmia-strategy-binpack.jar"), "2.0.0"));
         assertThat(node.cli("plugin", "update", jar.toString()).err()).isEmpty();
         assertThat(node.logText())
-                .containsSubsequence("binpack 2.0.0 has passed its checks (strategies: 1)",
+                .containsSubsequence("binpack 2.0.0 has passed its checks (services: 1)",
                         "strategy binpack@2.0.0 is here")
                 .containsOnlyOnce("strategy binpack@2.0.0 is here");
     }

@@ -1,6 +1,8 @@
 package io.osmia.plugins.internal;
 
+import io.osmia.api.scheduling.ConstraintEvaluator;
 import io.osmia.api.scheduling.SchedulingStrategy;
+import io.osmia.checks.EvaluatorChecks;
 import io.osmia.checks.Flaw;
 import io.osmia.checks.StrategyChecks;
 import io.osmia.plugins.internal.Bounded.Failure;
@@ -8,15 +10,19 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
+import org.osgi.framework.BundleEvent;
 import org.osgi.framework.Constants;
 import org.osgi.framework.ServiceEvent;
 import org.osgi.framework.ServiceReference;
 import org.osgi.framework.ServiceRegistration;
+import org.osgi.framework.SynchronousBundleListener;
 import org.osgi.framework.hooks.service.EventListenerHook;
 import org.osgi.framework.hooks.service.FindHook;
 import org.osgi.framework.hooks.service.ListenerHook.ListenerInfo;
@@ -24,20 +30,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the checks of the test kit on the strategies of a new bundle. Until it is closed, other bundles do not see these
- * strategies, so the scheduler goes on with the former version.
+ * Runs the checks of the test kit on the strategies and evaluators of a new bundle. Other bundles do not see these services, so
+ * the scheduler goes on with the former version.
  */
-final class Audition implements AutoCloseable, EventListenerHook, FindHook {
+final class Audition implements AutoCloseable, EventListenerHook, FindHook, SynchronousBundleListener {
 
     private static final Logger LOG = LoggerFactory.getLogger(Audition.class);
 
     private static final String LEFT_BEHIND = "; if it never returns, its thread stays until the node is restarted";
 
+    private static final Set<String> CHECKED =
+            Set.of(SchedulingStrategy.class.getName(), ConstraintEvaluator.class.getName());
+
     private final BundleContext context;
     private final Bundle candidate;
     private final ServiceRegistration<?> hooks;
+    private final AtomicBoolean over = new AtomicBoolean();
 
-    /** @param candidate must not be started yet, and has to be stopped before this is closed */
+    /** @param candidate must not be started yet */
     Audition(BundleContext context, Bundle candidate) {
         this.context = context;
         this.candidate = candidate;
@@ -45,33 +55,38 @@ final class Audition implements AutoCloseable, EventListenerHook, FindHook {
                 new String[] {EventListenerHook.class.getName(), FindHook.class.getName()}, this, null);
     }
 
-    /** Why a strategy of the started bundle must not be used. */
+    /** Why a service of the started bundle must not be used. */
     Optional<Failure> failure(Bounded bounded) {
         AtomicReference<@Nullable Flaw> flaw = new AtomicReference<>();
         Optional<String> why = bounded.run("finish", () -> flaw().ifPresent(flaw::set))
                 .map(failure -> failure.failure() + (failure.late() ? LEFT_BEHIND : ""))
                 .or(() -> Optional.ofNullable(flaw.get()).map(Flaw::summary));
         if (why.isEmpty()) {
-            LOG.info("plugin bundle {} {} has passed its checks (strategies: {})", candidate.getSymbolicName(),
-                    candidate.getVersion(), strategies().count());
+            LOG.info("plugin bundle {} {} has passed its checks (services: {})", candidate.getSymbolicName(),
+                    candidate.getVersion(), services().count());
         }
         // Never late: each further attempt could leave another thread behind.
         return why.map(text -> new Failure(text, false));
     }
 
-    private Stream<ServiceReference<?>> strategies() {
+    private Stream<ServiceReference<?>> services() {
         return Stream.ofNullable(candidate.getRegisteredServices()).flatMap(Arrays::stream).filter(this::isHidden);
     }
 
     private Optional<Flaw> flaw() {
-        return strategies().flatMap(service -> flaw(service).stream()).findFirst();
+        return services().flatMap(service -> flaw(service).stream()).findFirst();
     }
 
     private Optional<Flaw> flaw(ServiceReference<?> service) {
         try {
-            return context.getService(service) instanceof SchedulingStrategy strategy
-                    ? StrategyChecks.all(strategy)
-                    : Optional.of(new Flaw("its strategy cannot be created; the node's log has the cause", ""));
+            @Nullable Object plugin = context.getService(service);
+            if (plugin == null) {
+                return Optional.of(new Flaw("its service cannot be created; the node's log has the cause", ""));
+            }
+            Optional<Flaw> flaw =
+                    plugin instanceof SchedulingStrategy strategy ? StrategyChecks.all(strategy) : Optional.empty();
+            return flaw.or(() -> plugin instanceof ConstraintEvaluator evaluator ? EvaluatorChecks.all(evaluator)
+                    : Optional.empty());
         } catch (RuntimeException | LinkageError | StackOverflowError e) {
             LOG.warn("plugin bundle {} throws in its checks", candidate, e);
             return Optional.of(new Flaw("it throws " + e, ""));
@@ -80,8 +95,7 @@ final class Audition implements AutoCloseable, EventListenerHook, FindHook {
 
     private boolean isHidden(ServiceReference<?> service) {
         return candidate.equals(service.getBundle())
-                && Arrays.asList((String[]) service.getProperty(Constants.OBJECTCLASS))
-                        .contains(SchedulingStrategy.class.getName());
+                && Arrays.stream((String[]) service.getProperty(Constants.OBJECTCLASS)).anyMatch(CHECKED::contains);
     }
 
     @Override
@@ -99,8 +113,26 @@ final class Audition implements AutoCloseable, EventListenerHook, FindHook {
         }
     }
 
+    /** A bundle that is late with its start or its stop stays hidden until it has stopped. */
     @Override
     public void close() {
-        hooks.unregister();
+        context.addBundleListener(this);
+        if ((candidate.getState() & (Bundle.STARTING | Bundle.ACTIVE | Bundle.STOPPING)) == 0) {
+            end();
+        }
+    }
+
+    @Override
+    public void bundleChanged(BundleEvent event) {
+        if (event.getType() == BundleEvent.STOPPED && event.getBundle().equals(candidate)) {
+            end();
+        }
+    }
+
+    private void end() {
+        context.removeBundleListener(this);
+        if (over.compareAndSet(false, true)) {
+            hooks.unregister();
+        }
     }
 }

@@ -92,7 +92,7 @@ final class Installer {
     /**
      * Makes the jar's bundle the only active one of its name.
      *
-     * @param check whether its strategies have to pass the checks of the test kit first
+     * @param check whether its strategies and evaluators have to pass the checks of the test kit first
      * @return why it was refused; the former bundle then is as it was
      */
     Optional<Failure> install(PluginJar jar, boolean check) {

@@ -31,6 +31,8 @@ record PluginJar(
 
     static final String STRATEGY = "strategy";
 
+    static final String CONSTRAINT = "constraint";
+
     /** The location that the framework knows the bundle by: the same bytes are not installed twice. */
     String location() {
         return PREFIX + symbolicName + ":" + digest;

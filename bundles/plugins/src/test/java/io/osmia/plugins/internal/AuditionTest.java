@@ -1,6 +1,7 @@
 package io.osmia.plugins.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.api.scheduling.ConstraintEvaluator;
 import io.osmia.api.scheduling.SchedulingStrategy;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -17,7 +18,7 @@ import org.osgi.framework.BundleContext;
 import org.osgi.framework.Constants;
 import org.osgi.framework.ServiceEvent;
 
-/** A new strategy has to pass the checks of the test kit before the scheduler sees it. */
+/** A new strategy or evaluator has to pass the checks of the test kit before the scheduler sees it. */
 class AuditionTest extends PluginsInFelix {
 
     private static final String STRATEGY = SchedulingStrategy.class.getName();
@@ -28,12 +29,7 @@ class AuditionTest extends PluginsInFelix {
         "contradicts, the order contradicts itself",
         "throws, it throws java.lang.IllegalStateException: no licence"})
     void aFaultyVersionIsRefusedAndNobodyGetsIt(String behaviour, String reason) throws Exception {
-        List<String> offered = new CopyOnWriteArrayList<>();
-        scheduler().addServiceListener((AllServiceListener) event -> {
-            if (event.getType() == ServiceEvent.REGISTERED) {
-                offered.add(event.getServiceReference().getBundle().getVersion().toString());
-            }
-        }, "(objectClass=" + STRATEGY + ")");
+        List<String> offered = offered(STRATEGY);
         install("1.0.0", "[1.2,2)", "good");
         install("1.1.0", "[1.2,2)", behaviour);
         assertThat(installed()).containsExactly("1.0.0");
@@ -44,6 +40,40 @@ class AuditionTest extends PluginsInFelix {
         assertThat(offered).containsExactly("1.0.0", "1.2.0");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "changes, the second result of acme.tier==a for the same node differs from the first",
+        "contradicts, a node satisfies both acme.tier==a and acme.tier!=a",
+        "capitals, its key 'Acme.Tier' must consist of lower-case letters",
+        "throws, it throws java.lang.IllegalStateException: no licence"})
+    void aFaultyEvaluatorIsRefusedAndNobodyGetsIt(String behaviour, String reason) throws Exception {
+        List<String> offered = offered(ConstraintEvaluator.class.getName());
+        install(evaluator("1.0.0", "good"));
+        install(evaluator("1.1.0", behaviour));
+        assertThat(plugins.table().toString()).contains("it fails the checks of osmia-tck: " + reason);
+        assertThat(running()).containsExactly("1.0.0");
+        assertThat(offered).containsExactly("1.0.0");
+    }
+
+    @Test
+    void anEvaluatorMayRefuseAllValuesOfTheChecks() throws Exception {
+        install(evaluator("1.0.0", "choosy"));
+        assertThat(running()).containsExactly("1.0.0");
+    }
+
+    @Test
+    void aStrategyThatIsLateStaysHiddenUntilItsBundleHasStopped() throws Exception {
+        BundleContext scheduler = scheduler();
+        Bundle candidate = framework().installBundle("new", new ByteArrayInputStream(jar("1.0.0", "[1.2,2)", "good")));
+        try (Audition _ = new Audition(framework(), candidate)) {
+            candidate.start();
+        }
+        assertThat(scheduler.getAllServiceReferences(STRATEGY, null)).isNull();
+        candidate.stop();
+        candidate.start();
+        assertThat(scheduler.getAllServiceReferences(STRATEGY, null)).hasSize(1);
+    }
+
     @Test
     void aSchedulerThatStartsDuringTheChecksDoesNotFindTheStrategy() throws Exception {
         BundleContext scheduler = scheduler();
@@ -51,7 +81,9 @@ class AuditionTest extends PluginsInFelix {
         try (Audition _ = new Audition(framework(), candidate)) {
             candidate.start();
             assertThat(scheduler.getAllServiceReferences(STRATEGY, null)).isNull();
+            candidate.stop();
         }
+        candidate.start();
         assertThat(scheduler.getAllServiceReferences(STRATEGY, null)).hasSize(1);
     }
 
@@ -70,6 +102,17 @@ class AuditionTest extends PluginsInFelix {
         assertThat(running()).containsExactly("1.0.0");
     }
 
+    /** The versions of the bundles whose services of this type the scheduler gets from now on. */
+    private List<String> offered(String type) throws Exception {
+        List<String> offered = new CopyOnWriteArrayList<>();
+        scheduler().addServiceListener((AllServiceListener) event -> {
+            if (event.getType() == ServiceEvent.REGISTERED) {
+                offered.add(event.getServiceReference().getBundle().getVersion().toString());
+            }
+        }, "(objectClass=" + type + ")");
+        return offered;
+    }
+
     /** Another bundle: the framework's own context sees all services. */
     private BundleContext scheduler() throws Exception {
         byte[] jar = TestJars.jar("1.0.0", Map.of(Constants.BUNDLE_SYMBOLICNAME, "test.scheduler"));
@@ -79,16 +122,30 @@ class AuditionTest extends PluginsInFelix {
     }
 
     private void install(String version, String spi, String behaviour) throws IOException {
-        write(own.resolve("spread.jar"), jar(version, spi, behaviour));
+        install(jar(version, spi, behaviour));
+    }
+
+    private void install(byte[] jar) throws IOException {
+        write(own.resolve("spread.jar"), jar);
         plugins.forget(own.resolve("spread.jar"));
         plugins.look();
     }
 
     private static byte[] jar(String version, String spi, String behaviour) throws IOException {
-        return TestJars.withClass(ScriptedStrategy.class, TestJars.jar(version, Map.of(
+        return jar("strategy", ScriptedStrategy.class, version, spi, behaviour);
+    }
+
+    private static byte[] evaluator(String version, String behaviour) throws IOException {
+        return jar("constraint", ScriptedEvaluator.class, version, "[1.2,2)", behaviour);
+    }
+
+    private static byte[] jar(String kind, Class<?> code, String version, String spi, String behaviour)
+            throws IOException {
+        return TestJars.withClass(code, TestJars.jar(version, Map.of(
+                JarReader.HEADER, kind + ";name=spread",
                 Declared.SPI, spi,
                 ScriptedStrategy.BEHAVIOUR, behaviour,
-                Constants.BUNDLE_ACTIVATOR, ScriptedStrategy.class.getName(),
-                Constants.IMPORT_PACKAGE, "org.osgi.framework,io.osmia.api.scheduling")));
+                Constants.BUNDLE_ACTIVATOR, code.getName(),
+                Constants.IMPORT_PACKAGE, "org.osgi.framework,io.osmia.api,io.osmia.api.scheduling")));
     }
 }

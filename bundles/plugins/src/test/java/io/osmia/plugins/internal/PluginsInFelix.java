@@ -46,7 +46,7 @@ abstract class PluginsInFelix {
     void start() throws Exception {
         shipped = Files.createDirectory(dir.resolve("shipped"));
         own = Files.createDirectory(dir.resolve("own"));
-        felix = started(dir.resolve("cache"), "io.osmia.api.scheduling");
+        felix = started(dir.resolve("cache"), "io.osmia.api", "io.osmia.api.scheduling");
         plugins = installer();
     }
 
