@@ -45,6 +45,7 @@ final class FelixRuntime {
     private final Path home;
     private final Path cache;
     private final Map<String, String> properties;
+    private volatile boolean toldToStop;
 
     FelixRuntime(Path home, Path stateDir, Map<String, String> flags) {
         this.home = home;
@@ -77,6 +78,11 @@ final class FelixRuntime {
             Thread.currentThread().interrupt();
         }
         return Integer.getInteger(EXIT_CODE, 0);
+    }
+
+    /** Whether a signal has arrived. */
+    boolean isToldToStop() {
+        return toldToStop;
     }
 
     private static boolean added(Thread hook) {
@@ -186,7 +192,8 @@ final class FelixRuntime {
      * Whatever still hangs at the time limit is abandoned, which is safe, because a node must survive {@code kill -9}
      * anyway.
      */
-    private static void stop(Framework framework) {
+    private void stop(Framework framework) {
+        toldToStop = true;
         Instant end = Instant.now().plus(STOP);
         try {
             Thread node = Thread.ofPlatform().daemon(true).name("osmia-stop-node").start(() -> stopNode(framework));

@@ -3,6 +3,7 @@ package io.osmia.launcher;
 import io.osmia.roles.Terminal;
 import io.osmia.roles.VisibleText;
 import java.io.PrintStream;
+import java.util.function.BooleanSupplier;
 
 /** Says why the node could not go on, below everything that its components have logged while they stopped. */
 final class LastWords {
@@ -10,17 +11,22 @@ final class LastWords {
     /** System property in which a bundle that stops the framework stores the reason. */
     static final String EXIT_REASON = "osmia.exit.reason";
 
+    /** System property that the node sets when its start is complete. */
+    static final String READY = "osmia.ready";
+
     private LastWords() {}
 
     /**
-     * Standard output, which falls silent once the node has given up. Declarative Services reports there each component that
-     * loses its services in mid-start, and these reports would hide the reason.
+     * Standard output, which falls silent once the node has given up, or was told to stop before it was ready. Declarative
+     * Services reports there each component that loses its services in mid-start: these reports would hide the reason, or look
+     * like a fault.
      */
-    static PrintStream untilThen(PrintStream out) {
+    static PrintStream untilThen(PrintStream out, BooleanSupplier toldToStop) {
         return new PrintStream(out, true, out.charset()) {
             @Override
             public void write(byte[] bytes, int from, int length) {
-                if (System.getProperty(EXIT_REASON) == null) {
+                boolean brokenOff = toldToStop.getAsBoolean() && System.getProperty(READY) == null;
+                if (System.getProperty(EXIT_REASON) == null && !brokenOff) {
                     super.write(bytes, from, length);
                 }
             }

@@ -59,9 +59,10 @@ public final class Launcher {
             UnlockPrompt.complete(properties, state.path(), System.console());
             Logging.configure(properties.getOrDefault(NodeFlag.LOG_LEVEL.key(), "info"));
             Logger log = Logger.getLogger(Launcher.class.getName());
-            System.setOut(LastWords.untilThen(System.out));
+            FelixRuntime runtime = new FelixRuntime(home, state.path(), properties);
+            System.setOut(LastWords.untilThen(System.out, runtime::isToldToStop));
             Carriers.watch(LOOK, log::warning);
-            return new FelixRuntime(home, state.path(), properties).run();
+            return runtime.run();
         } catch (UsageException e) {
             Terminal.error(err, "osmia node: " + e.getMessage());
             return USAGE;

@@ -28,6 +28,7 @@ class LastWordsTest {
     void restore() {
         System.setErr(standardError);
         System.clearProperty(LastWords.EXIT_REASON);
+        System.clearProperty(LastWords.READY);
         for (Handler handler : root.getHandlers()) {
             root.removeHandler(handler);
         }
@@ -49,11 +50,20 @@ class LastWordsTest {
 
     @Test
     void theFrameworkIsNotHeardOnceTheNodeHasGivenUp() {
-        PrintStream out = LastWords.untilThen(err);
+        PrintStream out = LastWords.untilThen(err, () -> false);
         out.println("before");
         System.setProperty(LastWords.EXIT_REASON, "the port is taken");
         out.println("WARN : Could not get service");
         assertThat(written.toString(StandardCharsets.UTF_8)).isEqualTo("before\n");
+    }
+
+    @Test
+    void theFrameworkIsHeardDuringAStopOnlyIfTheStartWasComplete() {
+        PrintStream out = LastWords.untilThen(err, () -> true);
+        out.println("ERROR : Error during instantiation");
+        System.setProperty(LastWords.READY, "true");
+        out.println("ERROR : The deactivate method has thrown");
+        assertThat(written.toString(StandardCharsets.UTF_8)).isEqualTo("ERROR : The deactivate method has thrown\n");
     }
 
     @Test

@@ -166,7 +166,7 @@ final class NodeLoop implements AutoCloseable {
                 }
                 default -> LOG.debug("node: {} is of a former life as a manager", event);
             }
-            notice.text(state instanceof State.Managing).ifPresent(text -> LOG.info("node: {}", text));
+            notice.text(state instanceof State.Managing).ifPresent(ReadyNotice::announce);
         }
     }
 
