@@ -34,7 +34,8 @@ record Group(List<Task> tasks, @Nullable Service service, StrategyChoice strateg
         Task first = tasks.getFirst();
         @Nullable Service service =
                 first.getServiceId().isEmpty() ? null : view.get(Table.SERVICES, first.getServiceId());
-        return new Group(tasks, service, StrategyChoice.of(view, first, service), forPlugins(tasks, service));
+        TaskGroup forPlugins = forPlugins(tasks, service);
+        return new Group(tasks, service, StrategyChoice.of(view, forPlugins), forPlugins);
     }
 
     /** Some tasks of the group by themselves. */

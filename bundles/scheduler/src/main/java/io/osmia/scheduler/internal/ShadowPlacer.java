@@ -87,7 +87,7 @@ final class ShadowPlacer {
      */
     void compare(View view, List<Task> tasks, Map<String, Integer> nodes, Instant now) {
         Group group = Group.of(view, tasks);
-        StrategyChoice.shadow(view, group.sample(), group.service())
+        StrategyChoice.shadow(view, group.forPlugins())
                 .filter(shadow -> !shadow.name().equals(group.strategy().name()))
                 .ifPresent(shadow -> compare(view, group, shadow, nodes, now));
     }

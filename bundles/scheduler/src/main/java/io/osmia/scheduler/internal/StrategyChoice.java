@@ -1,15 +1,12 @@
 package io.osmia.scheduler.internal;
 
+import io.osmia.api.scheduling.TaskGroup;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.swarmkit.Cluster;
-import io.osmia.wire.swarmkit.Service;
-import io.osmia.wire.swarmkit.Task;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Which strategy is to place a task: the service's label, else the cluster's, else spread.
@@ -24,21 +21,19 @@ record StrategyChoice(String name, boolean insists) {
     static final String SHADOW = "osmia.strategy.shadow";
     static final String DEFAULT = "spread";
 
-    static StrategyChoice of(View view, Task task, @Nullable Service service) {
-        return labelled(view, task, service, LABEL).orElse(new StrategyChoice(DEFAULT, false));
+    private static final StrategyChoice UNNAMED = new StrategyChoice(DEFAULT, false);
+
+    static StrategyChoice of(View view, TaskGroup group) {
+        return labelled(view, group, LABEL).orElse(UNNAMED);
     }
 
     /** The strategy that is to be compared with the one that places the task. */
-    static Optional<StrategyChoice> shadow(View view, Task task, @Nullable Service service) {
-        return labelled(view, task, service, SHADOW);
+    static Optional<StrategyChoice> shadow(View view, TaskGroup group) {
+        return labelled(view, group, SHADOW);
     }
 
-    private static Optional<StrategyChoice> labelled(
-            View view, Task task, @Nullable Service service, String label) {
-        Map<String, String> labels = service != null
-                ? service.getSpec().getAnnotations().getLabelsMap()
-                : task.getServiceAnnotations().getLabelsMap();
-        String own = labels.getOrDefault(label, "");
+    private static Optional<StrategyChoice> labelled(View view, TaskGroup group, String label) {
+        String own = group.serviceLabels().getOrDefault(label, "");
         if (!own.isEmpty()) {
             return Optional.of(new StrategyChoice(own, true));
         }
