@@ -13,7 +13,6 @@ import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.Task;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 
 /**
@@ -21,7 +20,7 @@ import java.util.function.Consumer;
  *
  * @param payloads what the files of tasks contain
  * @param retry time between attempts (rule 6.14.4)
- * @param turns of which a runner needs one to begin
+ * @param turns of which a runner needs one to begin or to end its task
  * @param crash told of each {@link CrashPoint} that a task reaches
  * @param ended called on a runner's thread as its last act
  */
@@ -33,7 +32,7 @@ record RunnerContext(
         Reports reports,
         Clock clock,
         Duration retry,
-        Semaphore turns,
+        Turn.Queues turns,
         CrashPoint.Watcher crash,
         Consumer<TaskRunner> ended) {
 

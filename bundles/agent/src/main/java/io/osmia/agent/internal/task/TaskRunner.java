@@ -54,7 +54,11 @@ final class TaskRunner {
         if (wanted.getDesiredStateValue() < former.getDesiredStateValue() || bare(wanted).equals(bare(former))) {
             return;
         }
-        wishes.change(Force.PROGRESS, wish -> wish.with(wanted));
+        if (wanted.getDesiredStateValue() >= TaskState.SHUTDOWN_VALUE) {
+            wishes.endInTurn(wish -> wish.with(wanted));
+        } else {
+            wishes.change(Force.PROGRESS, wish -> wish.with(wanted));
+        }
     }
 
     private static Task bare(Task task) {
@@ -63,7 +67,7 @@ final class TaskRunner {
 
     /** Stops the workload and removes every trace of it; the runner then ends. */
     void remove() {
-        wishes.change(Force.PROGRESS, Wish::toRemove);
+        wishes.endInTurn(Wish::toRemove);
     }
 
     /** Stops the workload. */

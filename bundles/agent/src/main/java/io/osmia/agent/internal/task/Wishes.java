@@ -55,17 +55,21 @@ final class Wishes {
         ALL
     }
 
-    /** How long an interrupted call may take to return: five times what the SPI allows. */
+    /** How long an interrupted call may take to return, once the runner has no turn: five times what the SPI allows. */
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
-    /** After this time in a call of the executor, such as a pull, a runner lets the next task begin. */
-    private static final Duration LONG_CALL = Duration.ofMillis(250);
+    /** What the SPI allows an interrupted call. It only needs a processor, so the runner keeps its turn for so long. */
+    private static final Duration RETURNING = Duration.ofSeconds(1);
+
+    private static final long AWAKE = -1;
 
     private final Turn turn;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     // the following are guarded by lock
     private Wish wish;
+    /** The version of the request for which the runner rests or waits for a call, or {@link #AWAKE}. */
+    private long followed = AWAKE;
     private @Nullable Call<?> underWay;
     private boolean ending;
     private boolean interrupted;
@@ -91,13 +95,45 @@ final class Wishes {
         try {
             wish = change.apply(wish).next();
             if (underWay != null && (force == Force.ALL || (force == Force.PROGRESS && !ending))) {
-                interrupted = true;
-                underWay.cancel();
+                interrupt(underWay);
             }
             changed.signalAll();
         } finally {
             lock.unlock();
         }
+    }
+
+    /**
+     * Changes the request at once, but wakes the runner only when it is its {@link Turn} to end. Until then the runner stays in
+     * its call, where all other changes reach it.
+     */
+    void endInTurn(UnaryOperator<Wish> change) {
+        lock.lock();
+        try {
+            wish = change.apply(wish).next();
+        } finally {
+            lock.unlock();
+        }
+        turn.queueForEnd(this::rouse);
+    }
+
+    private void rouse() {
+        lock.lock();
+        try {
+            boolean behind = followed != AWAKE && followed != wish.version() && (underWay == null || !ending);
+            turn.offer(behind);
+            if (behind && underWay != null) {
+                interrupt(underWay);
+            }
+            changed.signalAll();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void interrupt(Call<?> call) {
+        interrupted = true;
+        call.cancel();
     }
 
     /** Wakes the runner, so that it checks its situation again. */
@@ -107,27 +143,31 @@ final class Wishes {
 
     /** Waits until the request is newer than that version, or the timeout has passed. */
     void awaitChange(long version, Duration timeout) throws InterruptedException {
-        turn.passOn();
         lock.lockInterruptibly();
         try {
+            followed = version;
             long left = timeout.toNanos();
             while (wish.version() == version && left > 0) {
+                turn.passOn();
                 left = changed.awaitNanos(left);
             }
         } finally {
+            followed = AWAKE;
             lock.unlock();
         }
     }
 
     /** Waits until the request is newer than that version. */
     void awaitChange(long version) throws InterruptedException {
-        turn.passOn();
         lock.lockInterruptibly();
         try {
+            followed = version;
             while (wish.version() == version) {
+                turn.passOn();
                 changed.await();
             }
         } finally {
+            followed = AWAKE;
             lock.unlock();
         }
     }
@@ -209,6 +249,7 @@ final class Wishes {
             if (wish.version() != version) {
                 return false;
             }
+            followed = version;
             underWay = call;
             ending = ends;
             interrupted = false;
@@ -224,13 +265,13 @@ final class Wishes {
         try {
             long left = PATIENCE.toNanos();
             while (!call.returned() && !abandoned && left > 0) {
-                if (interrupted) {
-                    turn.passOn();
-                    left = changed.awaitNanos(left);
-                } else if (turn.isHeld()) {
-                    if (changed.awaitNanos(LONG_CALL.toNanos()) <= 0) {
+                if (turn.isHeld()) {
+                    Duration kept = interrupted ? RETURNING : turn.longCall();
+                    if (changed.awaitNanos(kept.toNanos()) <= 0) {
                         turn.passOn();
                     }
+                } else if (interrupted) {
+                    left = changed.awaitNanos(left);
                 } else {
                     changed.await();
                 }
@@ -245,6 +286,7 @@ final class Wishes {
     private boolean leave() {
         lock.lock();
         try {
+            followed = AWAKE;
             underWay = null;
             return interrupted;
         } finally {

@@ -96,7 +96,7 @@ public final class Worker implements Executors.Listener, AutoCloseable {
         this.parting = parting;
         this.payloads = new Payloads(retry.multipliedBy(PATIENCE));
         this.context = new RunnerContext(
-                node, journal, executors, payloads, reports, clock, retry, Turn.forNode(), crash, this::ended);
+                node, journal, executors, payloads, reports, clock, retry, new Turn.Queues(), crash, this::ended);
     }
 
     /** Resumes the tasks of the journal. */
