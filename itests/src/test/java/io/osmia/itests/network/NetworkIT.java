@@ -89,6 +89,10 @@ class NetworkIT {
             String packets = hosts.address(host) + ":5353";
             await("a packet is answered at " + packets, () -> hosts.send(hosts.client(), packets).endsWith(" ping"));
         }
+        assertThat(
+                hosts.perl(1, "IO::Socket::INET->new(PeerAddr => $ARGV[0], Timeout => 5) or print $!", "127.0.0.1:8080")
+                        .out())
+                .contains("refused");
     }
 
     /** Tells the addresses behind a name, or that a connection to the name with a port works. */

@@ -40,7 +40,8 @@ final class Mesh {
 
     /** The whole table; it takes the place of the former one at once, and connections live on. */
     static String table(Iterable<KnownNetwork> networks, List<Listener> taken) {
-        StringBuilder published = new StringBuilder();
+        // the kernel drops packets from a loopback address to a task, and the client would wait in vain
+        StringBuilder published = new StringBuilder("    ip daddr 127.0.0.0/8 return\n");
         taken.forEach(listener -> published.append("    ").append(listener.packets()).append(" return\n"));
         StringBuilder leaving = new StringBuilder();
         StringBuilder internal = new StringBuilder();
