@@ -42,6 +42,16 @@ public final class EvaluatorChecks {
         this.tasks = tasks;
     }
 
+    /** The nodes on which the checks try constraints. */
+    public List<NodeFacts> nodes() {
+        return nodes;
+    }
+
+    /** Asks the predicate as the scheduler does: with the node's tasks if it looks at them. */
+    public boolean test(NodePredicate predicate, NodeFacts node) {
+        return predicate instanceof AffinityPredicate affinity ? affinity.test(node, tasks) : predicate.test(node);
+    }
+
     /** All checks, with those of the usual values that the evaluator accepts. */
     public static Optional<Flaw> all(ConstraintEvaluator evaluator) {
         EvaluatorChecks checks = new EvaluatorChecks(evaluator, List.of(), NodeTasks.NONE);
@@ -86,14 +96,14 @@ public final class EvaluatorChecks {
     public Optional<Flaw> keys() {
         Set<String> keys = evaluator.keys();
         if (keys == null || keys.isEmpty()) {
-            return flaw("it has no keys");
+            return Flaw.of("it has no keys");
         }
         return keys.stream()
                 .filter(key -> !key.matches("[a-z_][a-z0-9_.-]+:?[a-z0-9_.-]*"))
                 .sorted()
                 .findFirst()
-                .flatMap(key -> flaw("its key '" + key + "' must consist of lower-case letters, digits and _.-:"))
-                .or(() -> keys.equals(evaluator.keys()) ? Optional.empty() : flaw("its keys change"));
+                .flatMap(key -> Flaw.of("its key '" + key + "' must consist of lower-case letters, digits and _.-:"))
+                .or(() -> keys.equals(evaluator.keys()) ? Optional.empty() : Flaw.of("its keys change"));
     }
 
     /** The scheduler and the orchestrator have to agree, or tasks are placed and removed again. */
@@ -121,7 +131,7 @@ public final class EvaluatorChecks {
                 return Optional.empty();
             }
         }
-        return flaw("it needs more than " + BUDGET.toSeconds() + " s to test " + constraint + " on 10,000 nodes");
+        return Flaw.of("it needs more than " + BUDGET.toSeconds() + " s to test " + constraint + " on 10,000 nodes");
     }
 
     private boolean isInTime(ConstraintExpression constraint) {
@@ -138,14 +148,10 @@ public final class EvaluatorChecks {
 
     private Predicate<NodeFacts> compile(ConstraintExpression constraint) {
         NodePredicate predicate = evaluator.compile(constraint.key(), constraint.operator(), constraint.value());
-        return predicate instanceof AffinityPredicate affinity ? node -> affinity.test(node, tasks) : predicate::test;
+        return node -> test(predicate, node);
     }
 
     private Optional<Flaw> find(String summary, Predicate<NodeFacts> shows) {
         return nodes.stream().filter(shows).findFirst().map(node -> new Flaw(summary, "for " + node));
-    }
-
-    private static Optional<Flaw> flaw(String summary) {
-        return Optional.of(new Flaw(summary, ""));
     }
 }

@@ -1,5 +1,7 @@
 package io.osmia.checks;
 
+import java.util.Optional;
+
 /**
  * The result of a check that failed.
  *
@@ -7,6 +9,11 @@ package io.osmia.checks;
  * @param example the input that shows it, for the author of the plugin; empty if there is none
  */
 public record Flaw(String summary, String example) {
+
+    /** The result of a check that has no example. */
+    static Optional<Flaw> of(String summary) {
+        return Optional.of(new Flaw(summary, ""));
+    }
 
     @Override
     public String toString() {

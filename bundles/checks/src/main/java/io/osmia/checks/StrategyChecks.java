@@ -34,9 +34,9 @@ public final class StrategyChecks {
     public static Optional<Flaw> name(SchedulingStrategy strategy) {
         String name = strategy.name();
         if (name == null || !name.matches("[a-z0-9-]{1,63}")) {
-            return flaw("its name '" + name + "' must be 1 to 63 lower-case letters, digits and dashes");
+            return Flaw.of("its name '" + name + "' must be 1 to 63 lower-case letters, digits and dashes");
         }
-        return name.equals(strategy.name()) ? Optional.empty() : flaw("its name changes");
+        return name.equals(strategy.name()) ? Optional.empty() : Flaw.of("its name changes");
     }
 
     /**
@@ -96,7 +96,7 @@ public final class StrategyChecks {
                 groups.remove();
             } catch (TimedOrder.TooSlow e) {
                 if (++overruns > FORGIVEN) {
-                    return flaw(String.valueOf(e.getMessage()));
+                    return Flaw.of(String.valueOf(e.getMessage()));
                 }
             }
         }
@@ -107,9 +107,5 @@ public final class StrategyChecks {
         StringBuilder example = new StringBuilder("for ").append(group).append(" about");
         candidates.forEach(candidate -> example.append("\n  ").append(candidate));
         return example.toString();
-    }
-
-    private static Optional<Flaw> flaw(String summary) {
-        return Optional.of(new Flaw(summary, ""));
     }
 }

@@ -9,8 +9,6 @@ import io.osmia.api.scheduling.ConstraintExpression;
 import io.osmia.api.scheduling.NodePredicate;
 import io.osmia.api.scheduling.NodeTasks;
 import io.osmia.checks.EvaluatorChecks;
-import io.osmia.checks.Samples;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -49,16 +47,6 @@ public abstract class EvaluatorTck {
         return new EvaluatorChecks(open(), nodes(), tasks());
     }
 
-    private boolean test(NodePredicate predicate, NodeFacts node) {
-        return predicate instanceof AffinityPredicate affinity ? affinity.test(node, tasks()) : predicate.test(node);
-    }
-
-    private List<NodeFacts> allNodes() {
-        List<NodeFacts> all = new ArrayList<>(nodes());
-        Samples.candidates().forEach(candidate -> all.add(candidate.node()));
-        return all;
-    }
-
     private static NodePredicate compile(ConstraintEvaluator evaluator, String constraint) {
         ConstraintExpression expression = ConstraintExpression.parse(constraint);
         return evaluator.compile(expression.key(), expression.operator(), expression.value());
@@ -89,6 +77,7 @@ public abstract class EvaluatorTck {
     /** The keys are not case-sensitive. Only the part after a prefix may be. */
     @Test
     void acceptsItsKeysInCapitalLetters() throws Exception {
+        EvaluatorChecks checks = checks();
         ConstraintEvaluator evaluator = open();
         for (String constraint : accepted()) {
             ConstraintExpression expression = ConstraintExpression.parse(constraint);
@@ -101,8 +90,9 @@ public abstract class EvaluatorTck {
             String capital = key.substring(0, owned).toUpperCase(Locale.ROOT) + key.substring(owned);
             NodePredicate expected = compile(evaluator, constraint);
             NodePredicate predicate = evaluator.compile(capital, expression.operator(), expression.value());
-            assertThat(allNodes()).allSatisfy(
-                    node -> assertThat(test(predicate, node)).as(capital).isEqualTo(test(expected, node)));
+            assertThat(checks.nodes()).allSatisfy(
+                    node -> assertThat(checks.test(predicate, node)).as(capital)
+                            .isEqualTo(checks.test(expected, node)));
         }
     }
 
@@ -129,10 +119,11 @@ public abstract class EvaluatorTck {
 
     @Test
     void explainsEachNode() throws Exception {
+        List<NodeFacts> nodes = checks().nodes();
         ConstraintEvaluator evaluator = open();
         for (String constraint : accepted()) {
             NodePredicate predicate = compile(evaluator, constraint);
-            assertThat(allNodes()).as(constraint).allSatisfy(node -> assertThat(explain(predicate, node)).isNotNull());
+            assertThat(nodes).as(constraint).allSatisfy(node -> assertThat(explain(predicate, node)).isNotNull());
         }
     }
 
@@ -145,11 +136,12 @@ public abstract class EvaluatorTck {
     /** The scheduler, the orchestrator and the API use the same predicate at the same time. */
     @Test
     void equalNodesGiveEqualResultsOnAllThreads() throws Exception {
+        EvaluatorChecks checks = checks();
         ConstraintEvaluator evaluator = open();
         for (String constraint : accepted()) {
-            List<Boolean> expected = results(compile(open(), constraint));
+            List<Boolean> expected = results(checks, compile(open(), constraint));
             NodePredicate shared = compile(evaluator, constraint);
-            Callable<List<Boolean>> test = () -> results(shared);
+            Callable<List<Boolean>> test = () -> results(checks, shared);
             try (ExecutorService threads = Executors.newFixedThreadPool(4)) {
                 for (Future<List<Boolean>> result : threads.invokeAll(List.of(test, test, test, test))) {
                     assertThat(result.get()).as(constraint).isEqualTo(expected);
@@ -158,8 +150,8 @@ public abstract class EvaluatorTck {
         }
     }
 
-    private List<Boolean> results(NodePredicate predicate) {
-        return allNodes().stream().map(node -> test(predicate, node)).toList();
+    private static List<Boolean> results(EvaluatorChecks checks, NodePredicate predicate) {
+        return checks.nodes().stream().map(node -> checks.test(predicate, node)).toList();
     }
 
     @Test
