@@ -61,9 +61,12 @@ public final class EvaluatorChecks {
     /** One constraint is timed: the budgets of many would add up to more than an installation may take. */
     private Optional<Flaw> all(List<ConstraintExpression> constraints) {
         return constraints.stream().limit(1).flatMap(first -> fast(first).stream()).findFirst()
-                .or(() -> constraints.stream()
-                        .flatMap(constraint -> repeatable(constraint).or(() -> consistent(constraint)).stream())
-                        .findFirst());
+                .or(() -> constraints.stream().flatMap(guess -> results(guess).stream()).findFirst());
+    }
+
+    /** Nobody has promised that a guessed value is good for both operators. */
+    private Optional<Flaw> results(ConstraintExpression guess) {
+        return repeatable(guess).or(() -> accepts(opposite(guess)) ? consistent(guess) : Optional.empty());
     }
 
     private List<ConstraintExpression> guessed() {
@@ -114,14 +117,16 @@ public final class EvaluatorChecks {
                 node -> Stream.of(first, first, second).map(test -> test.test(node)).distinct().count() > 1);
     }
 
-    /** An evaluator need not accept both operators. */
+    /** The evaluator has to accept the constraint with both operators. */
     public Optional<Flaw> consistent(ConstraintExpression constraint) {
-        ConstraintExpression opposite = new ConstraintExpression(constraint.key(),
+        ConstraintExpression opposite = opposite(constraint);
+        return find("a node satisfies both " + constraint + " and " + opposite,
+                compile(constraint).and(compile(opposite)));
+    }
+
+    private static ConstraintExpression opposite(ConstraintExpression constraint) {
+        return new ConstraintExpression(constraint.key(),
                 constraint.operator() == Operator.EQUAL ? Operator.NOT_EQUAL : Operator.EQUAL, constraint.value());
-        return accepts(opposite)
-                ? find("a node satisfies both " + constraint + " and " + opposite,
-                        compile(constraint).and(compile(opposite)))
-                : Optional.empty();
     }
 
     /** It has to test a large cluster within the time that the scheduler allows. */
