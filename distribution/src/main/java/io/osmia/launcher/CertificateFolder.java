@@ -1,12 +1,14 @@
 package io.osmia.launcher;
 
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 
-/**
- * The certificate files in a state directory. This class only checks which files exist: the code that parses
- * certificates belongs to the bundles and is not on the launcher's class path.
- */
+/** The certificate files in a state directory, read with the JDK alone: the bundles are not on the launcher's class path. */
 record CertificateFolder(Path folder) {
 
     static CertificateFolder of(Path stateDir) {
@@ -24,5 +26,14 @@ record CertificateFolder(Path folder) {
     /** Whether there is a certificate or a key, so that the node has already joined or founded a cluster. */
     boolean holdsNode() {
         return Files.exists(key()) || Files.exists(certificate());
+    }
+
+    /** The node's own certificate. */
+    X509Certificate read() throws IOException {
+        try (InputStream in = Files.newInputStream(certificate())) {
+            return (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(in);
+        } catch (CertificateException e) {
+            throw new IOException(certificate() + " is no certificate: " + e.getMessage(), e);
+        }
     }
 }

@@ -1,13 +1,10 @@
 package io.osmia.launcher;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Comparator;
@@ -84,12 +81,7 @@ final class Leave {
             throw new UsageException(
                     "there is no node in " + stateDir + " that could leave a cluster (no " + file + ")");
         }
-        try {
-            return (X509Certificate) CertificateFactory.getInstance("X.509")
-                    .generateCertificate(new ByteArrayInputStream(Files.readAllBytes(file)));
-        } catch (CertificateException e) {
-            throw new UsageException(file + " is no certificate: " + e.getMessage());
-        }
+        return CertificateFolder.of(stateDir).read();
     }
 
     private static String id(X509Certificate certificate) {

@@ -15,6 +15,7 @@ import java.util.Map;
 public final class OnDisk {
 
     static final String LEAVE = "osmia node leave";
+    static final String DOCTOR = "osmia node doctor";
     static final String RECOVER = "osmia cluster recover";
     static final String RESTORE = "osmia cluster restore";
 
@@ -32,8 +33,7 @@ public final class OnDisk {
     static int run(List<String> args, Map<String, String> env, PrintStream out, PrintStream err) {
         String name = "osmia " + String.join(" ", args.subList(0, Math.min(2, args.size())));
         try {
-            command(name, new ArrayList<>(args.subList(Math.min(2, args.size()), args.size())), env, out);
-            return 0;
+            return command(name, new ArrayList<>(args.subList(Math.min(2, args.size()), args.size())), env, out);
         } catch (UsageException e) {
             Terminal.error(err, name + ": " + e.getMessage());
         } catch (StateException | CaException | IOException | UncheckedIOException e) {
@@ -44,14 +44,20 @@ public final class OnDisk {
         return REFUSED;
     }
 
-    private static void command(String name, List<String> flags, Map<String, String> env, PrintStream out)
+    /** Returns the exit code. */
+    private static int command(String name, List<String> flags, Map<String, String> env, PrintStream out)
             throws UsageException, IOException, InterruptedException {
         Words words = Words.of(name, flags, env);
         switch (name) {
             case LEAVE -> new Leave(words.stateDir(), words.has("--force"), out).run();
             case RECOVER -> new Recover(words.stateDir(), words.unlockKey(), out).run();
             case RESTORE -> new Restore(words.stateDir(), Path.of(words.file()), words.unlockKey(), out).run();
+            case DOCTOR -> {
+                return new Doctor(Path.of(System.getProperty("osmia.home", ".")), words.stateDir(), out).run() ? 0
+                        : REFUSED;
+            }
             default -> throw new UsageException("is no command");
         }
+        return 0;
     }
 }

@@ -45,7 +45,7 @@ record Words(Path stateDir, Set<String> on, String file, Optional<byte[]> unlock
     private static List<String> withUnlockKey(String name, List<String> words, Map<String, String> env) {
         String key = env.getOrDefault(NodeFlag.UNLOCK_KEY.variable(), "").strip();
         boolean given = words.stream().anyMatch(word -> word.startsWith(NodeFlag.UNLOCK_KEY.flag()));
-        if (!name.equals(OnDisk.LEAVE) && !key.isEmpty() && !given) {
+        if (Set.of(OnDisk.RECOVER, OnDisk.RESTORE).contains(name) && !key.isEmpty() && !given) {
             words.add(NodeFlag.UNLOCK_KEY.flag() + "=" + key);
         }
         return words;
@@ -70,6 +70,7 @@ record Words(Path stateDir, Set<String> on, String file, Optional<byte[]> unlock
         switch (name) {
             case OnDisk.LEAVE -> require(
                     others.isEmpty() && !on.contains("--dry-run"), "takes --state-dir and --force", name);
+            case OnDisk.DOCTOR -> require(others.isEmpty() && on.isEmpty(), "takes --state-dir", name);
             case OnDisk.RECOVER -> {
                 others.remove(NodeFlag.UNLOCK_KEY);
                 require(others.isEmpty() && !on.contains("--force"), "takes --dry-run, --state-dir and --unlock-key",

@@ -2,7 +2,10 @@ package io.osmia.agent;
 
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.TaskNetwork;
+import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.Task;
+import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 
 /** The networks of tasks on this node. Thread-safe. */
@@ -11,8 +14,8 @@ public interface TaskNetworks {
     /** Why tasks on this node cannot belong to networks; empty when they can. */
     String objection();
 
-    /** The key with which other nodes encrypt packets for this one, as text; empty when it cannot encrypt. */
-    String publicKey();
+    /** Labels for the description of a node that has networks, such as its routes and its key. */
+    Map<String, String> labels();
 
     /** Where executors find the network of a task; its files are there after {@link #prepare}. */
     TaskNetwork of(String taskId);
@@ -28,9 +31,17 @@ public interface TaskNetworks {
      * Connects a prepared task to its networks; does nothing when it is connected already.
      *
      * @param holder a process in the network namespace of the task; empty for a namespace that is made here
-     * @throws ExecutorException temporary
+     * @param hostPorts ports of this machine that are to lead to the task
+     * @throws ExecutorException temporary; permanent when a program of the machine has one of the ports
      */
-    void connect(Task task, OptionalLong holder) throws ExecutorException, InterruptedException;
+    void connect(Task task, OptionalLong holder, List<PortConfig> hostPorts)
+            throws ExecutorException, InterruptedException;
+
+    /** The ports of this machine that lead to a connected task, with the numbers that the node has chosen. */
+    List<PortConfig> hostPorts(String taskId);
+
+    /** Waits until no node sends new connections to a task that is to stop, at most for the configured time. */
+    void awaitWithdrawal(String taskId) throws InterruptedException;
 
     /** Removes everything that was made for the task, as far as it is there. */
     void disconnect(String taskId) throws InterruptedException;

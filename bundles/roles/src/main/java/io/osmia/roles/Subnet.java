@@ -2,6 +2,7 @@ package io.osmia.roles;
 
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * A range of IPv4 addresses in the form ADDRESS/BITS, e.g. {@code 10.0.1.0/24}. Addresses are numbers from 0 to 2^32-1.
@@ -40,7 +41,7 @@ public record Subnet(long base, int bits) {
         return Optional.of(new Subnet(address.getAsLong() / size * size, shared));
     }
 
-    /** The subnet of a machine with this address, if that is of the usual size: nobody reports the real one. */
+    /** The subnet of a machine with this address, if that is of the usual size. */
     public static Optional<Subnet> ofMachine(String address) {
         return around(withoutBits(address) + "/24");
     }
@@ -102,6 +103,14 @@ public record Subnet(long base, int bits) {
 
     public boolean overlaps(Subnet other) {
         return contains(other.base) || other.contains(base);
+    }
+
+    /** A range with a fixed purpose that overlaps this subnet: this network, loopback, link-local, multicast and above. */
+    public Optional<Subnet> reserved() {
+        return Stream.of("0.0.0.0/8", "127.0.0.0/8", "169.254.0.0/16", "224.0.0.0/3")
+                .flatMap(range -> parse(range).stream())
+                .filter(this::overlaps)
+                .findFirst();
     }
 
     /** The first address that an interface can have: the very first names the subnet, if there is more than one pair. */

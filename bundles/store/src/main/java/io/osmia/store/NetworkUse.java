@@ -1,5 +1,6 @@
 package io.osmia.store;
 
+import io.osmia.wire.PredefinedNetworks;
 import io.osmia.wire.swarmkit.Network;
 import io.osmia.wire.swarmkit.NetworkAttachmentConfig;
 import io.osmia.wire.swarmkit.PortConfig.PublishMode;
@@ -29,6 +30,11 @@ public final class NetworkUse {
     public static List<NetworkAttachmentConfig> named(ServiceSpec spec) {
         List<NetworkAttachmentConfig> ofTasks = spec.getTask().getNetworksList();
         return ofTasks.isEmpty() ? spec.getNetworksList() : ofTasks;
+    }
+
+    /** The named networks without the predefined ones. */
+    public static List<NetworkAttachmentConfig> overlays(ServiceSpec spec) {
+        return named(spec).stream().filter(network -> !PredefinedNetworks.is(network.getTarget())).toList();
     }
 
     /** Whether the service publishes a port on every node, for which the ingress network is needed. */

@@ -1,5 +1,6 @@
 package io.osmia.templates;
 
+import io.osmia.wire.swarmkit.Annotations;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -15,6 +16,19 @@ public record TaskData(Service service, Node node, Task task) {
      * @param slot number of the slot; the id of the node for a task without one
      */
     public record Task(String id, String name, String slot) {}
+
+    /** The data of a task on a node. Its name is that of its workload (rule 1.2.7). */
+    public static TaskData of(io.osmia.wire.swarmkit.Task task, Node node) {
+        Annotations service = task.getServiceAnnotations();
+        String slot = task.getSlot() == 0 ? node.id() : Long.toUnsignedString(task.getSlot());
+        String name = task.getAnnotations().getName().isEmpty()
+                ? service.getName() + "." + slot + "." + task.getId()
+                : task.getAnnotations().getName();
+        return new TaskData(
+                new Service(task.getServiceId(), service.getName(), service.getLabelsMap()),
+                node,
+                new Task(task.getId(), name, slot));
+    }
 
     /** The data under the names that templates use. */
     public Fields fields() {

@@ -32,9 +32,6 @@ public record ExecutorClaims(
     /** The image of programs of the machine itself: never a container. */
     public static final String HOST_IMAGE = "docker.io/osmia/host";
 
-    /** Label of a node with the public key by which other nodes encrypt packets for its networks. */
-    public static final String NETWORK_KEY = "osmia.networks.key";
-
     /** End of the label with the reason why an executor takes no work. */
     private static final String OFF = ".off";
 

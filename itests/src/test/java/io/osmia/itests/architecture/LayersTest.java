@@ -45,7 +45,8 @@ class LayersTest {
                     Set.of("ca", "drivers", "orchestrator", "scheduler", "store", "templates", "wire", "roles",
                             "api")),
             Map.entry("drivers", Set.of("store", "wire", "roles")),
-            Map.entry("dispatcher", Set.of("drivers", "store", "wire", "roles")),
+            // Other nodes resolve the host name of a task, which may be a template.
+            Map.entry("dispatcher", Set.of("drivers", "store", "templates", "wire", "roles")),
             // The leader has storage drivers make volumes, the agent has them mount volumes.
             Map.entry("volumes", Set.of("store", "wire", "roles")),
             Map.entry("agent", Set.of("templates", "volumes", "wire", "roles", "api")),
@@ -54,8 +55,8 @@ class LayersTest {
             Map.entry("plugins", Set.of("checks", "wire", "roles", "api")),
             Map.entry("node", Set.of("agent", "ca", "raft", "roles", "store", "wire")),
             // The launcher locks the state directory before the framework exists, and has commands for the directory of
-            // a stopped node.
-            Map.entry("launcher", Set.of("ca", "raft", "roles", "wire")),
+            // a stopped node and for its machine.
+            Map.entry("launcher", Set.of("ca", "network", "raft", "roles", "wire")),
             Map.entry("shell", Set.of("wire", "roles")),
             // Container engines and a storage driver for tests: on the class path here, but not shipped.
             Map.entry("engines", Set.of("wire")),

@@ -5,6 +5,7 @@ import io.osmia.allocator.internal.AllocationEdits.GiveNetwork;
 import io.osmia.allocator.internal.AllocationEdits.GiveNode;
 import io.osmia.allocator.internal.AllocationEdits.GiveService;
 import io.osmia.allocator.internal.AllocationEdits.GiveTask;
+import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
 import io.osmia.store.Table;
@@ -22,6 +23,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +35,7 @@ public final class Allocator implements Reconciler {
     /** After so long what failed is tried again (rule 5.1.4). */
     static final Duration RETRY = Duration.ofMinutes(5);
 
-    private final Ledger ledger = new Ledger();
+    private final Ledger ledger = new Ledger(this::isMember);
     private final Pending<Network> networks =
             new Pending<>(Table.NETWORKS, ledger::learn, network -> NetworkPlan.subnet(network).isEmpty());
     private final Pending<Service> services =
@@ -49,9 +51,16 @@ public final class Allocator implements Reconciler {
 
     private @Nullable Instant retryAt;
 
+    /** The state that the ledger learns from. */
+    private @Nullable View current;
+
+    private boolean isMember(String nodeId) {
+        return current == null || current.get(Table.NODES, nodeId) != null;
+    }
+
     @Override
     public Set<Table<?>> tables() {
-        return Set.of(Table.NETWORKS, Table.SERVICES, Table.TASKS, Table.NODES);
+        return Set.of(Table.NETWORKS, Table.SERVICES, Table.TASKS, Table.NODES, Table.CLUSTERS);
     }
 
     @Override
@@ -66,6 +75,11 @@ public final class Allocator implements Reconciler {
     public void commit(Commit commit, Instant now) {
         for (Change<?> change : commit.changes()) {
             all.forEach(pending -> pending.touched(change));
+            if (change.table() == Table.CLUSTERS) {
+                networks.retry(); // the address pools may have changed
+            } else if (change.table() == Table.NODES && commit.after().get(Table.NODES, change.id()) == null) {
+                commit.after().find(Table.TASKS, By.node(change.id())).forEach(task -> tasks.touched(task.getId()));
+            }
         }
     }
 
@@ -94,6 +108,7 @@ public final class Allocator implements Reconciler {
     }
 
     private void learn(View view) {
+        current = view;
         networks.learn(view);
         if (!ledger.ingress().equals(ingress)) {
             ingress = ledger.ingress();
@@ -112,11 +127,21 @@ public final class Allocator implements Reconciler {
             String service = task == null ? "" : task.getServiceId();
             String full = services.reason(service)
                     .map(reason -> "service " + service + " waits: " + reason)
-                    .orElse(why);
+                    .orElse(why) + networkReason(task);
             if (task != null && !task.getStatus().getErr().equals(full)) {
                 edits.add(new Explain(id, full));
             }
         });
+    }
+
+    /** Why the first network of the task that has no subnet waits for one. */
+    private String networkReason(@Nullable Task task) {
+        return Stream.ofNullable(task)
+                .flatMap(known -> known.getSpec().getNetworksList().stream())
+                .flatMap(network -> networks.reason(network.getTarget()).stream())
+                .findFirst()
+                .map(reason -> ": " + reason)
+                .orElse("");
     }
 
     /** What the store did not take is tried again later; an object that was changed meanwhile is looked at by its commit. */

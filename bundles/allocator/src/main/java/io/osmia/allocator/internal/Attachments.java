@@ -3,6 +3,7 @@ package io.osmia.allocator.internal;
 import io.osmia.store.NetworkUse;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.wire.PredefinedNetworks;
 import io.osmia.wire.swarmkit.Network;
 import io.osmia.wire.swarmkit.NetworkAttachment;
 import io.osmia.wire.swarmkit.NetworkAttachmentConfig;
@@ -58,6 +59,10 @@ final class Attachments {
     private static Outcome<NetworkAttachment> attach(
             View view, String owner, NetworkAttachmentConfig config, Ledger ledger) {
         String id = config.getTarget();
+        Optional<Network> predefined = PredefinedNetworks.get(id);
+        if (predefined.isPresent()) {
+            return new Outcome.Given<>(NetworkAttachment.newBuilder().setNetwork(predefined.get()).build());
+        }
         Network network = view.get(Table.NETWORKS, id);
         if (network == null || !ledger.allocated(id)) {
             return new Outcome.Waits<>("network " + id + " is missing or has no subnet yet");

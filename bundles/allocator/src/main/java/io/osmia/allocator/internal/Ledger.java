@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,11 +56,17 @@ final class Ledger {
     private final Map<String, Set<String>> members = new HashMap<>();
 
     private final Map<String, Set<Port>> published = new HashMap<>();
+    private final Predicate<String> isMember;
     private final NodeUse nodes = new NodeUse();
     private @Nullable String ingress;
     private boolean givenBack;
 
     private record Port(PortConfig.Protocol protocol, int number) {}
+
+    /** @param isMember whether the cluster has a node with this id */
+    Ledger(Predicate<String> isMember) {
+        this.isMember = isMember;
+    }
 
     static String task(String id) {
         return "task " + id;
@@ -139,13 +146,16 @@ final class Ledger {
         nodes.learn(taskId, task);
     }
 
-    private static boolean isOver(Task task) {
-        return CLEANED_UP.contains(task.getStatus().getState()) && !Rejections.mayStillRun(task);
+    /** A removed node never reports the end of its tasks, and no other node sends packets to it any more. */
+    private boolean isOver(Task task) {
+        return task.getStatus().getState() == TaskState.ORPHANED
+                ? !isMember.test(task.getNodeId())
+                : CLEANED_UP.contains(task.getStatus().getState()) && !Rejections.mayStillRun(task);
     }
 
     void learn(String nodeId, @Nullable Node node) {
         hold(node(nodeId), node == null ? Map.of() : addresses(node.getAttachmentsList()));
-        nodes.learn(nodeId, node);
+        givenBack |= nodes.learn(nodeId, node);
     }
 
     private static Map<String, Long> addresses(List<NetworkAttachment> attachments) {
@@ -224,6 +234,13 @@ final class Ledger {
         Subnets taken = new Subnets();
         pools.values().forEach(pool -> taken.take(pool.subnet()));
         nodes.machines().forEach(taken::take);
+        return taken;
+    }
+
+    /** Ranges that a network does not get unless it asks for them: its tasks could not reach these addresses of the LAN. */
+    Subnets subnetsAndRoutes() {
+        Subnets taken = subnets();
+        nodes.routes().forEach(taken::take);
         return taken;
     }
 

@@ -13,13 +13,19 @@ import io.osmia.wire.swarmkit.Network;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The subnet, gateway and VXLAN number of a network (rules 5.6.3, 5.6.4 and 5.6.8), as they stand in its object. */
 final class NetworkPlan {
 
     private static final String OVERLAY = "overlay";
     private static final String IPAM = "default";
-    private static final Subnet POOL = Subnet.parse("10.0.0.0/8").orElseThrow();
+
+    /** Tried in this order unless the cluster has pools; a LAN or VPN can cover all of the first. */
+    private static final List<Subnet> POOLS =
+            Stream.of("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16").flatMap(pool -> Subnet.parse(pool).stream())
+                    .toList();
+
     private static final int BITS = 24;
 
     /** The network of published ports holds an address for each node and for each task with such a port. */
@@ -59,10 +65,12 @@ final class NetworkPlan {
         IPAMConfig wish = config(network.getSpec().getIpam());
         Subnets taken = ledger.subnets();
         Optional<Subnet> subnet = wish.getSubnet().isEmpty()
-                ? free(view, network, taken)
+                ? free(view, network, ledger.subnetsAndRoutes())
                 : Subnet.parse(wish.getSubnet());
         if (subnet.isEmpty()) {
-            return new Outcome.Waits<>("no subnet is free for it; remove a network that is not needed");
+            return new Outcome.Waits<>(
+                    "no subnet is free for it that the routes of the nodes leave; remove a network that"
+                            + " is not needed, or choose other addresses with 'osmia cluster update --default-addr-pool'");
         }
         Optional<Subnet> obstacle = taken.overlapping(subnet.get());
         if (obstacle.isPresent()) {
@@ -92,12 +100,14 @@ final class NetworkPlan {
             cluster.getDefaultAddressPoolList().forEach(pool -> Subnet.parse(pool).ifPresent(pools::add));
             bits = cluster.getSubnetSize() == 0 ? bits : cluster.getSubnetSize();
         }
-        if (pools.isEmpty()) {
-            pools.add(POOL);
+        for (Subnet pool : pools.isEmpty() ? POOLS : pools) {
+            int size = NetworkUse.isIngress(network) ? Math.min(bits, Math.max(INGRESS_BITS, pool.bits() + QUARTER))
+                    : bits;
+            Optional<Subnet> free = taken.free(pool, Math.max(size, pool.bits()));
+            if (free.isPresent()) {
+                return free;
+            }
         }
-        if (NetworkUse.isIngress(network)) {
-            bits = Math.min(bits, Math.max(INGRESS_BITS, pools.getFirst().bits() + QUARTER));
-        }
-        return taken.free(pools, bits);
+        return Optional.empty();
     }
 }

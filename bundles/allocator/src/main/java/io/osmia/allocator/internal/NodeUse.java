@@ -1,6 +1,7 @@
 package io.osmia.allocator.internal;
 
 import io.osmia.roles.Subnet;
+import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.Rejections;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Task;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Which networks the tasks of each node use (rule 5.5), and which addresses the machines have outside of all networks. */
@@ -21,12 +23,15 @@ final class NodeUse {
     private final Map<String, Place> places = new HashMap<>();
     private final Map<String, TreeMap<String, Integer>> uses = new HashMap<>();
     private final Map<String, Subnet> machines = new HashMap<>();
+    /** The label with the routes of each node. */
+    private final Map<String, String> routes = new HashMap<>();
     private final TreeSet<String> changed = new TreeSet<>();
 
     void clear() {
         places.clear();
         uses.clear();
         machines.clear();
+        routes.clear();
         changed.clear();
     }
 
@@ -66,13 +71,17 @@ final class NodeUse {
         }
     }
 
-    void learn(String nodeId, @Nullable Node node) {
+    /** Returns whether routes of the node may have gone. */
+    boolean learn(String nodeId, @Nullable Node node) {
         Subnet machine = node == null ? null : Subnet.ofMachine(node.getStatus().getAddr()).orElse(null);
         if (machine == null) {
             machines.remove(nodeId);
         } else {
             machines.put(nodeId, machine);
         }
+        String now = node == null ? "" : node.getDescription().getEngine().getLabelsOrDefault(NetworkLabels.ROUTES, "");
+        String former = now.isEmpty() ? routes.remove(nodeId) : routes.put(nodeId, now);
+        return former != null && !former.equals(now);
     }
 
     Set<String> networks(String nodeId) {
@@ -88,5 +97,14 @@ final class NodeUse {
 
     Collection<Subnet> machines() {
         return machines.values();
+    }
+
+    /** The subnets that any machine has routes to, and its name servers. */
+    List<Subnet> routes() {
+        return routes.values().stream()
+                .distinct()
+                .flatMap(label -> Stream.of(label.split(",", -1)))
+                .flatMap(route -> Subnet.parse(route).stream())
+                .toList();
     }
 }

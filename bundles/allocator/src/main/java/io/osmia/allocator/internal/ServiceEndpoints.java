@@ -1,16 +1,21 @@
 package io.osmia.allocator.internal;
 
 import io.osmia.store.NetworkUse;
+import io.osmia.wire.PortNumber;
 import io.osmia.wire.swarmkit.Endpoint;
 import io.osmia.wire.swarmkit.EndpointSpec;
 import io.osmia.wire.swarmkit.NetworkAttachmentConfig;
 import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.PortConfig.PublishMode;
 import io.osmia.wire.swarmkit.Service;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 
 /** The endpoint of a service: its ports and virtual addresses (rules 5.3 and 5.4). */
@@ -32,7 +37,7 @@ final class ServiceEndpoints {
     }
 
     private static boolean needed(Service service) {
-        return service.getSpec().hasEndpoint() || !NetworkUse.named(service.getSpec()).isEmpty();
+        return service.getSpec().hasEndpoint() || !NetworkUse.overlays(service.getSpec()).isEmpty();
     }
 
     /** Where it needs a virtual address; empty while there is no ingress network although it needs one. */
@@ -45,7 +50,7 @@ final class ServiceEndpoints {
             networks.add(ledger.ingress().get());
         }
         if (service.getSpec().getEndpoint().getMode() == EndpointSpec.ResolutionMode.VIP) {
-            NetworkUse.named(service.getSpec()).forEach(network -> networks.add(network.getTarget()));
+            NetworkUse.overlays(service.getSpec()).forEach(network -> networks.add(network.getTarget()));
         }
         return Optional.of(networks);
     }
@@ -67,7 +72,7 @@ final class ServiceEndpoints {
         if (networks.isEmpty()) {
             return new Outcome.Waits<>("it publishes ports, and the ingress network is missing or has no subnet yet");
         }
-        for (NetworkAttachmentConfig network : NetworkUse.named(service.getSpec())) {
+        for (NetworkAttachmentConfig network : NetworkUse.overlays(service.getSpec())) {
             if (!ledger.allocated(network.getTarget())) {
                 return new Outcome.Waits<>("its network " + network.getTarget() + " is missing or has no subnet yet");
             }
@@ -102,18 +107,7 @@ final class ServiceEndpoints {
                         + publisher.get());
             }
         }
-        List<PortConfig> former = new ArrayList<>(service.getEndpoint().getPortsList());
-        former.removeIf(port -> chosen.stream().anyMatch(other -> samePublished(port, other)));
-        for (PortConfig port : List.copyOf(open)) {
-            Optional<PortConfig> kept = former.stream()
-                    .filter(old -> port.equals(old.toBuilder().setPublishedPort(0).build()))
-                    .findFirst();
-            if (kept.isPresent()) {
-                former.remove(kept.get());
-                open.remove(port);
-                chosen.add(kept.get());
-            }
-        }
+        keepFormer(service, chosen, open);
         ledger.publish(service.getId(), chosen);
         for (PortConfig port : open) {
             int number = ledger.freePort(service.getId(), port.getProtocol());
@@ -125,7 +119,20 @@ final class ServiceEndpoints {
         return new Outcome.Given<>(chosen);
     }
 
-    private static boolean samePublished(PortConfig one, PortConfig other) {
-        return one.getProtocol() == other.getProtocol() && one.getPublishedPort() == other.getPublishedPort();
+    /** Moves the open ports for which the service has a number already to the chosen ones, with that number. */
+    private static void keepFormer(Service service, List<PortConfig> chosen, List<PortConfig> open) {
+        Set<PortNumber> taken = new HashSet<>();
+        chosen.forEach(port -> taken.add(PortNumber.of(port)));
+        Map<PortConfig, Queue<PortConfig>> former = new HashMap<>();
+        for (PortConfig port : service.getEndpoint().getPortsList()) {
+            if (!taken.contains(PortNumber.of(port))) {
+                former.computeIfAbsent(port.toBuilder().setPublishedPort(0).build(), any -> new ArrayDeque<>())
+                        .add(port);
+            }
+        }
+        open.removeIf(port -> {
+            Queue<PortConfig> kept = former.get(port);
+            return kept != null && !kept.isEmpty() && chosen.add(kept.remove());
+        });
     }
 }

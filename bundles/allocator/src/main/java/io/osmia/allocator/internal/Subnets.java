@@ -1,7 +1,6 @@
 package io.osmia.allocator.internal;
 
 import io.osmia.roles.Subnet;
-import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -24,12 +23,8 @@ final class Subnets {
                 .or(() -> taken.headMap(subnet.base()).values().stream().filter(subnet::overlaps).findFirst());
     }
 
-    /** The first free range of this size in one of the pools, which are tried in turn. */
-    Optional<Subnet> free(Collection<Subnet> pools, int bits) {
-        return pools.stream().flatMap(pool -> free(pool, Math.max(bits, pool.bits())).stream()).findFirst();
-    }
-
-    private Optional<Subnet> free(Subnet pool, int bits) {
+    /** The first free range of this size in the pool. */
+    Optional<Subnet> free(Subnet pool, int bits) {
         Subnet candidate = new Subnet(pool.base(), bits);
         while (pool.contains(candidate)) {
             Optional<Subnet> obstacle = overlapping(candidate);

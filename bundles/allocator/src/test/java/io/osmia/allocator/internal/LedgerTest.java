@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class LedgerTest {
 
-    private final Ledger ledger = new Ledger();
+    private final Ledger ledger = new Ledger(node -> true);
 
     @Test
     void onlyWhatSomebodyHadIsGivenBack() {

@@ -9,7 +9,6 @@ import io.osmia.wire.swarmkit.EndpointSpec.ResolutionMode;
 import io.osmia.wire.swarmkit.Network;
 import io.osmia.wire.swarmkit.NetworkAttachment;
 import io.osmia.wire.swarmkit.Node;
-import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
@@ -187,6 +186,43 @@ class NetworksTest extends AllocatedCluster {
         move("b", TaskState.SHUTDOWN, "n");
         assertThat(task("d").getStatus().getState()).isEqualTo(TaskState.PENDING);
         assertThat(addresses("d")).isEqualTo(addresses("b"));
+    }
+
+    @Test
+    void theTasksOfARemovedNodeGiveTheirAddressesBack() {
+        start();
+        network("tiny", "10.9.0.0/29");
+        node("n", "192.168.0.1");
+        service("web", in("tiny"));
+        for (String id : List.of("a", "b", "c", "d")) {
+            task(id, "web");
+        }
+        simulation.settle();
+        move("a", TaskState.ORPHANED, "n");
+        task("e", "web");
+        simulation.settle();
+        assertThat(task("e").getStatus().getState()).isEqualTo(TaskState.NEW);
+        store.update(1, tx -> {
+            tx.delete(Table.NODES, "n");
+            return null;
+        });
+        simulation.settle();
+        assertThat(addresses("e")).isEqualTo(addresses("a"));
+    }
+
+    @Test
+    void predefinedNetworksNeedNoAddresses() {
+        start();
+        network("back", "");
+        service("probe", in("host"));
+        service("web", in("bridge", "back"));
+        task("p", "probe");
+        task("w", "web");
+        simulation.settle();
+        assertThat(task("p").getStatus().getState()).isEqualTo(TaskState.PENDING);
+        assertThat(task("p").getNetworks(0).getNetwork().getDriverState().getName()).isEqualTo("host");
+        assertThat(service("probe").hasEndpoint()).isFalse();
+        assertThat(addresses("w")).containsExactly("10.0.0.3/24");
     }
 
     @Test

@@ -1,36 +1,67 @@
 package io.osmia.network.internal;
 
+import io.osmia.network.Finding;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 
-/** What a machine needs for networks. */
+/** The requirements of networks on a machine. Tests of the kernel run in a temporary namespace. */
 final class Ability {
 
-    private static final List<String> PROGRAMS = List.of("ip", "bridge", "nft", "nsenter");
+    private static final Map<String, String> PACKAGES = new TreeMap<>(Map.of(
+            "ip", "iproute2", "bridge", "iproute2", "nft", "nftables", "nsenter", "util-linux", "unshare",
+            "util-linux"));
 
     private Ability() {}
 
-    /** Why this machine cannot have networks; empty when it can. */
-    static String objection(Machine machine, String user) throws InterruptedException {
+    /** Why this machine cannot have networks. */
+    static Optional<Finding> networks(Machine machine, String user) throws InterruptedException {
         if (!user.equals("root")) {
-            return "the node does not run as root";
+            return lack("networks", "the node does not run as root", "sudo osmia node");
         }
-        for (String program : PROGRAMS) {
-            if (!machine.succeeds("sh", "-c", "command -v " + program)) {
-                return "there is no program " + program
-                        + " (Debian packages iproute2, nftables and util-linux have what networks need)";
+        for (Map.Entry<String, String> program : PACKAGES.entrySet()) {
+            if (!machine.has(program.getKey())) {
+                return lack("networks", "there is no program " + program.getKey(), "apt install " + program.getValue());
             }
         }
-        // Another node of this machine may be trying the same now.
-        long own = ProcessHandle.current().pid();
-        String attempt = "osmt" + own;
         try {
-            machine.run("ip", "link", "add", attempt, "type", "vxlan", "id", Long.toString(own), "dstport", "4788");
-            machine.run("ip", "link", "del", attempt);
-            machine.run("nft", "list", "tables");
-            return "";
+            machine.run("unshare", "--net", "sh", "-c",
+                    "ip link add vx0 type vxlan id 1 dstport 4788 && nft list tables");
+            return Optional.empty();
         } catch (IOException e) {
-            return "the kernel refuses: " + e.getMessage();
+            return lack("networks", "the kernel refuses: " + e.getMessage(), "modprobe -a vxlan veth bridge nf_tables");
         }
+    }
+
+    /** Why a machine with networks cannot encrypt them. */
+    static Optional<Finding> encryption(Machine machine) throws InterruptedException {
+        if (!machine.has("wg")) {
+            return lack("encryption", "there is no program wg", "apt install wireguard-tools");
+        }
+        if (!machine.succeeds("unshare", "--net", "ip", "link", "add", "wg0", "type", "wireguard")
+                && !machine.has("wireguard-go")) {
+            return lack("encryption", "the kernel has no WireGuard", "apt install wireguard-go");
+        }
+        return Tunnel.kernelHasIpv6()
+                ? Optional.empty()
+                : lack("encryption", "the kernel was started with ipv6.disable=1, and the tunnel uses IPv6 inside",
+                        "boot with ipv6.disable_ipv6=1 instead");
+    }
+
+    /** Why tasks of a machine with networks cannot resolve names while its node is stopped. */
+    static Optional<Finding> spareNameServers(Machine machine) throws InterruptedException {
+        try {
+            machine.run(GatewayRules.spares(List.of()).replacement(), List.of("unshare", "--net", "nft", "-f", "-"));
+            return Optional.empty();
+        } catch (IOException e) {
+            return lack("names", "names do not resolve while the node restarts: " + e.getMessage(),
+                    "modprobe nft_socket");
+        }
+    }
+
+    private static Optional<Finding> lack(String subject, String text, String remedy) {
+        return Optional.of(new Finding(subject, text, remedy));
     }
 }

@@ -1,43 +1,41 @@
 package io.osmia.network.internal;
 
+import io.osmia.network.internal.Directory.Asker;
 import java.io.IOException;
-import java.net.DatagramPacket;
-import java.net.DatagramSocket;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.xbill.DNS.ARecord;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.PTRRecord;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
-/** Answers questions about names: those of the asker's networks from memory, others from the name servers of this machine. */
+/** Answers the questions of tasks: about their own networks from memory, all others with {@link OuterNames}. Thread-safe. */
 final class Answers {
 
-    private static final int SHORTEST_LIMIT = 512;
-    private static final int LONGEST = 65_535;
-    private static final int PORT = 53;
-    private static final int PATIENCE_MILLIS = 2_000;
-
     /** Tasks come and go, so an answer holds for this many seconds only. */
-    private static final long TTL = 2;
+    static final long TTL = 2;
 
-    private final Path resolvConf;
+    private static final int SHORTEST_LIMIT = 512;
+
+    private static final Pattern REVERSE =
+            Pattern.compile("(\\d+)\\.(\\d+)\\.(\\d+)\\.(\\d+)\\.in-addr\\.arpa", Pattern.CASE_INSENSITIVE);
+
+    private final OuterNames outer;
     private volatile Directory directory = Directory.EMPTY;
 
-    /** @param resolvConf names the name servers of this machine */
-    Answers(Path resolvConf) {
-        this.resolvConf = resolvConf;
+    Answers(OuterNames outer) {
+        this.outer = outer;
     }
 
     void know(Directory now) {
@@ -45,95 +43,114 @@ final class Answers {
     }
 
     /**
-     * The answer in the format of DNS; empty for what is no question.
+     * The answer in the format of DNS; empty for a packet that is no question.
      *
      * @param from address of the asker
      * @param whole whether the answer may have any length
      */
-    byte[] to(byte[] question, String from, boolean whole) {
-        Message asked;
+    byte[] to(byte[] packet, String from, boolean whole) throws InterruptedException {
+        Message question;
         try {
-            asked = new Message(question);
+            question = new Message(packet);
         } catch (IOException e) {
             return new byte[0];
         }
-        Record about = asked.getQuestion();
-        if (about == null || asked.getHeader().getFlag(Flags.QR)) {
+        if (question.getQuestion() == null || question.getHeader().getFlag(Flags.QR)) {
             return new byte[0];
         }
-        Directory known = directory;
-        Optional<List<String>> found = known.find(from, about.getName().toString(true));
-        int limit = whole ? LONGEST
-                : Math.max(SHORTEST_LIMIT, asked.getOPT() == null ? 0 : asked.getOPT().getPayloadSize());
-        if (found.isPresent()) {
-            return answer(asked, about, found.get()).toWire(limit);
-        }
-        return known.leadsOut(from)
-                ? forwarded(question).orElseGet(() -> failure(asked, Rcode.SERVFAIL).toWire(limit))
-                : failure(asked, Rcode.NXDOMAIN).toWire(limit);
+        Optional<Asker> asker = directory.asker(from);
+        Message answer = asker.isEmpty() ? reply(question, Rcode.SERVFAIL, List.of()) : answer(question, asker.get());
+        return fitted(answer, whole
+                ? Message.MAXLENGTH
+                : Math.max(SHORTEST_LIMIT, question.getOPT() == null ? 0 : question.getOPT().getPayloadSize()));
     }
 
-    private static Message failure(Message asked, int code) {
-        Message answer = new Message(asked.getHeader().getID());
-        answer.getHeader().setFlag(Flags.QR);
-        answer.getHeader().setFlag(Flags.RA);
-        if (asked.getHeader().getFlag(Flags.RD)) {
-            answer.getHeader().setFlag(Flags.RD);
+    private Message answer(Message question, Asker asker) throws InterruptedException {
+        Optional<Message> own = addresses(question, asker).or(() -> reverse(question, asker));
+        if (own.isPresent()) {
+            own.get().getHeader().setFlag(Flags.AA);
+            return own.get();
         }
-        answer.getHeader().setRcode(code);
-        answer.addRecord(asked.getQuestion(), Section.QUESTION);
-        return answer;
+        Message answer = asker.leadsOut() ? outer.answer(question, asker) : reply(question, Rcode.NXDOMAIN, List.of());
+        // A spare name server cannot tell that a name does not exist: the task may be in a network that this node is not in.
+        return answer.getRcode() == Rcode.NXDOMAIN && !asker.local() ? reply(question, Rcode.SERVFAIL, List.of())
+                : answer;
     }
 
     /** In another order each time, since many programs take the first address. */
-    private static Message answer(Message asked, Record about, List<String> addresses) {
-        Message answer = failure(asked, Rcode.NOERROR);
-        answer.getHeader().setFlag(Flags.AA);
-        if (about.getType() == Type.A || about.getType() == Type.ANY) {
-            List<String> mixed = new ArrayList<>(addresses);
-            Collections.shuffle(mixed);
-            for (String address : mixed) {
-                answer.addRecord(new ARecord(about.getName(), DClass.IN, TTL, inet(address)), Section.ANSWER);
+    private static Optional<Message> addresses(Message question, Asker asker) {
+        Record about = question.getQuestion();
+        return asker.find(about.getName().toString(true)).map(addresses -> {
+            List<Record> records = new ArrayList<>();
+            if (about.getType() == Type.A || about.getType() == Type.ANY) {
+                addresses.forEach(address -> records
+                        .add(new ARecord(about.getName(), DClass.IN, TTL, InetAddress.ofLiteral(address))));
             }
+            Collections.shuffle(records);
+            return reply(question, Rcode.NOERROR, records);
+        });
+    }
+
+    private static Optional<Message> reverse(Message question, Asker asker) {
+        Record about = question.getQuestion();
+        Matcher parts = REVERSE.matcher(about.getName().toString(true));
+        if (about.getType() != Type.PTR || !parts.matches()) {
+            return Optional.empty();
         }
+        String address = parts.replaceFirst("$4.$3.$2.$1");
+        return asker.zones().stream().filter(zone -> zone.contains(address)).findFirst()
+                .map(zone -> zone.name(address)
+                        .flatMap(Answers::absolute)
+                        .map(name -> reply(question, Rcode.NOERROR,
+                                List.of(new PTRRecord(about.getName(), DClass.IN, TTL, name))))
+                        .orElseGet(() -> reply(question, Rcode.NXDOMAIN, List.of())));
+    }
+
+    /** Empty for a text that DNS cannot carry, such as one that is too long. */
+    static Optional<Name> absolute(String text) {
+        try {
+            return Optional.of(Name.fromString(text, Name.root));
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    static Message reply(Message question, int code, List<Record> records) {
+        Message answer = new Message(question.getHeader().getID());
+        answer.getHeader().setFlag(Flags.QR);
+        answer.getHeader().setFlag(Flags.RA);
+        if (question.getHeader().getFlag(Flags.RD)) {
+            answer.getHeader().setFlag(Flags.RD);
+        }
+        answer.getHeader().setRcode(code);
+        answer.addRecord(question.getQuestion(), Section.QUESTION);
+        records.forEach(record -> answer.addRecord(record, Section.ANSWER));
         return answer;
     }
 
-    private static InetAddress inet(String address) {
-        try {
-            return InetAddress.getByName(address);
-        } catch (IOException e) {
-            throw new IllegalStateException(address + " is an address of the cluster", e);
+    /** A truncated answer keeps as many records as fit, since musl before 1.2.4 never asks again by TCP. */
+    private static byte[] fitted(Message answer, int limit) {
+        byte[] wire = answer.toWire();
+        if (wire.length <= limit) {
+            return wire;
         }
-    }
-
-    /** The same question to the name servers of this machine, one after the other. */
-    private Optional<byte[]> forwarded(byte[] question) {
-        for (String server : servers()) {
-            try (DatagramSocket socket = new DatagramSocket()) {
-                socket.setSoTimeout(PATIENCE_MILLIS);
-                // The form with two arguments reports an unreachable server by an unchecked exception.
-                socket.connect(new InetSocketAddress(InetAddress.getByName(server), PORT));
-                socket.send(new DatagramPacket(question, question.length));
-                DatagramPacket answer = new DatagramPacket(new byte[LONGEST], LONGEST);
-                socket.receive(answer);
-                return Optional.of(Arrays.copyOf(answer.getData(), answer.getLength()));
-            } catch (IOException e) {
-                // The next one may answer.
+        List<Record> records = answer.getSection(Section.ANSWER);
+        int fits = 0;
+        int tooMany = records.size() + 1;
+        while (tooMany - fits > 1) {
+            int middle = (fits + tooMany) >>> 1;
+            if (truncated(answer, records.subList(0, middle)).length <= limit) {
+                fits = middle;
+            } else {
+                tooMany = middle;
             }
         }
-        return Optional.empty();
+        return truncated(answer, records.subList(0, fits));
     }
 
-    private List<String> servers() {
-        try {
-            return Files.readAllLines(resolvConf).stream()
-                    .map(line -> line.strip().split("\\s+"))
-                    .filter(words -> words.length > 1 && words[0].equals("nameserver"))
-                    .map(words -> words[1])
-                    .toList();
-        } catch (IOException e) {
-            return List.of();
-        }
+    private static byte[] truncated(Message answer, List<Record> records) {
+        Message part = reply(answer, answer.getHeader().getRcode(), records);
+        part.getHeader().setFlag(Flags.TC);
+        return part.toWire();
     }
 }

@@ -1,5 +1,6 @@
 package io.osmia.network.internal;
 
+import io.osmia.wire.osmia.NetworkEndpoint;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -7,37 +8,52 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The names that each task can use: those of its own networks, and of no others. Immutable.
+ * The tasks that may ask this node for names, with the names of their own networks and of no others. Immutable.
  *
- * @param zones by address of the task
+ * @param askers by each of their addresses
  */
-record Directory(Map<String, List<Zone>> zones) {
+record Directory(Map<String, Asker> askers) {
 
     static final Directory EMPTY = new Directory(Map.of());
 
-    static Directory of(Iterable<KnownNetwork> networks) {
-        Map<String, List<Zone>> byTask = new HashMap<>();
-        Map<String, List<Zone>> byAddress = new HashMap<>();
-        for (KnownNetwork network : networks) {
-            Zone zone = Zone.of(network);
-            network.addresses().forEach((task, address) -> {
-                List<Zone> zones = byTask.computeIfAbsent(task, any -> new ArrayList<>());
-                zones.add(zone);
-                byAddress.put(address, zones);
-            });
+    /**
+     * @param local whether the task runs on this node; other nodes may know more of its networks
+     * @param leadsOut whether it may ask for names outside the cluster
+     */
+    record Asker(NetworkEndpoint task, boolean local, boolean leadsOut, List<Zone> zones) {
+
+        /** The addresses behind a name; empty when none of its networks has the name. */
+        Optional<List<String>> find(String name) {
+            return zones.stream().flatMap(zone -> zone.find(name).stream()).findFirst();
         }
-        return new Directory(Map.copyOf(byAddress));
     }
 
-    /** The addresses behind a name for the task with this address; empty when nobody there has the name. */
-    Optional<List<String>> find(String from, String name) {
-        return zones.getOrDefault(from, List.of()).stream()
-                .flatMap(zone -> zone.find(name).stream())
-                .findFirst();
+    /** The ingress network has no names: its tasks cannot reach each other there. */
+    static Directory of(List<KnownNetwork> networks) {
+        Map<KnownNetwork, Zone> zones = new HashMap<>();
+        Map<String, List<KnownNetwork>> byTask = new HashMap<>();
+        for (KnownNetwork network : networks) {
+            if (!network.ingress()) {
+                zones.put(network, Zone.of(network));
+            }
+            network.endpoints()
+                    .forEach(task -> byTask.computeIfAbsent(task.getTaskId(), any -> new ArrayList<>()).add(network));
+        }
+        Map<String, Asker> askers = new HashMap<>();
+        byTask.forEach((id, own) -> {
+            List<KnownNetwork> named = own.stream().filter(zones::containsKey).toList();
+            NetworkEndpoint task = own.getFirst().endpoint(id).orElseThrow();
+            Asker asker = new Asker(
+                    task,
+                    task.getNodeId().equals(own.getFirst().own().orElseThrow().getNodeId()),
+                    named.isEmpty() || !named.stream().allMatch(KnownNetwork::internal),
+                    named.stream().map(zones::get).toList());
+            own.forEach(network -> askers.put(network.endpoint(id).orElseThrow().getAddress(), asker));
+        });
+        return new Directory(askers);
     }
 
-    /** Whether the task may ask for names of the outer world. */
-    boolean leadsOut(String from) {
-        return zones.getOrDefault(from, List.of()).stream().anyMatch(zone -> !zone.internal());
+    Optional<Asker> asker(String address) {
+        return Optional.ofNullable(askers.get(address));
     }
 }

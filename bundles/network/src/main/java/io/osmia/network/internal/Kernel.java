@@ -2,71 +2,129 @@ package io.osmia.network.internal;
 
 import io.osmia.wire.osmia.NetworkPeer;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** Brings the kernel of this machine to a {@link NetworkState}. What is as it should be already is not touched. Not thread-safe. */
+/** Brings the kernel of this machine to a {@link NetworkState}. Parts that are correct already are not touched. Not thread-safe. */
 final class Kernel {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Kernel.class);
-    private static final Path SOCKETS = Path.of("/proc/self/net");
-    private static final Path FORWARDING = Path.of("/proc/sys/net/ipv4/ip_forward");
-    private static final String TASKS = "osm-t-";
+    private static final String GATEWAY = "the gateway of this node";
+    private static final String RULES = "the rules of this node";
+    private static final String FIREWALL = "the FORWARD chain of this machine";
 
     private final Machine machine;
-    private final Overlay overlay;
+    private final NetworkState state;
     private final Tunnel tunnel;
+    private final HostPortTable hostPorts;
+    private final Problems problems;
+    private final Gateway gateway;
+    private final Overlay overlay;
+    private final PortPublisher publisher;
+    private final InstalledTable spares;
+    private final TaskRules rules;
 
     /** Numbers of the networks that have a switch here, by id. */
     private final Map<String, Integer> made = new HashMap<>();
 
-    private final TaskRules rules;
+    /** Networks whose switch may differ from the state. */
+    private final Set<String> due = new TreeSet<>();
 
-    /** Nodes through which each task answers clients whose address it sees. */
-    private final Map<String, List<String>> led = new HashMap<>();
+    /** The nodes in the return routes of each task that sees the addresses of clients. */
+    private final Map<String, List<String>> returnRoutes = new HashMap<>();
 
-    private String mesh = "";
+    private Map<String, String> failedTasks = Map.of();
 
-    /** Published ports that other programs of this machine have. */
-    private List<Listener> lost = List.of();
-
-    /** Tasks with a namespace that nobody knew at the last look. */
+    /** Tasks with a namespace that were unknown at the last audit. */
     private Set<String> strays = Set.of();
 
-    Kernel(Machine machine, Overlay overlay, Tunnel tunnel) {
+    /** Grows with each gateway that this process makes or finds; 0 while there is none. */
+    private int generation;
+
+    /** @param folder the node's folder for networks */
+    Kernel(Machine machine, NetworkState state, Tunnel tunnel, HostPortTable hostPorts, Problems problems,
+            Path folder) {
+        Flows flows = new Conntrack();
         this.machine = machine;
-        this.overlay = overlay;
+        this.state = state;
         this.tunnel = tunnel;
-        this.rules = new TaskRules(machine, namespace -> Files.exists(Path.of(namespace)));
+        this.hostPorts = hostPorts;
+        this.problems = problems;
+        this.gateway = new Gateway(machine);
+        this.overlay = new Overlay(machine);
+        this.publisher = new PortPublisher(machine, flows, folder);
+        this.spares = new InstalledTable(machine.in(Gateway.NAMESPACE));
+        this.rules = new TaskRules(machine, flows, Names::exists);
     }
 
-    /** Whether the network can be used on this machine. */
-    boolean has(String network) {
-        return made.containsKey(network);
+    void changed(Set<String> networks) {
+        due.addAll(networks);
+    }
+
+    int gatewayGeneration() {
+        return generation;
+    }
+
+    /**
+     * Applies the state. A failure of one part does not keep the others from their changes.
+     *
+     * @return whether new connections now go only to the tasks that serve
+     */
+    boolean apply() throws InterruptedException {
+        if (generation == 0 && state.joined().isEmpty() && !Names.exists(Gateway.NAMESPACE)) {
+            return true; // a node without networks leaves its machine as it is
+        }
+        if (!problems.attempt(GATEWAY, this::keepGateway)) {
+            return false;
+        }
+        for (String id : List.copyOf(due)) {
+            if (problems.attempt(subject(id), () -> keepSwitch(id))) {
+                due.remove(id);
+            }
+        }
+        List<Publication> publications = publications();
+        boolean published = problems.attempt(RULES, () -> publisher.keep(state.joined(), publications));
+        problems.attempt(FIREWALL, publisher::passFirewall);
+        boolean balanced = problems.attempt("the rules of tasks", this::keepTasks);
+        problems.attempt("flows of UDP", () -> publisher.moveFlows(publications));
+        problems.attempt("return routes", this::keepReturnRoutes);
+        problems.attempt("spare name servers",
+                () -> spares.keep(GatewayRules.spares(ResolverRoute.of(state.ownTasks()).values())));
+        return published && balanced;
+    }
+
+    List<Publication> publications() {
+        return Publication.all(state.joined(), hostPorts.publications());
+    }
+
+    private static String subject(String network) {
+        return "network " + network;
+    }
+
+    private void keepGateway() throws IOException, InterruptedException {
+        if (gateway.keep() || generation == 0) {
+            generation++;
+            auditNetworks();
+        }
     }
 
     /** Makes or changes the switch of a network, or removes it when this node has no address there any more. */
-    void keep(NetworkState state, String id) throws IOException, InterruptedException {
-        var network = state.get(id);
+    private void keepSwitch(String id) throws IOException, InterruptedException {
+        Optional<KnownNetwork> network = state.get(id);
         if (network.isPresent()) {
             if (network.get().encrypted()) {
-                encrypt(state, network.get().own().orElseThrow());
+                encrypt(network.get().own().orElseThrow());
             }
-            overlay.keep(network.get());
             made.put(id, network.get().info().orElseThrow().getVni());
+            overlay.keep(network.get());
         } else {
             Integer vni = made.remove(id);
-            if (vni != null) {
+            if (vni != null && !made.containsValue(vni)) {
                 overlay.remove(vni);
             }
             state.forget(id);
@@ -74,142 +132,108 @@ final class Kernel {
     }
 
     /** One tunnel carries all encrypted networks. */
-    private void encrypt(NetworkState state, NetworkPeer own) throws IOException, InterruptedException {
+    private void encrypt(NetworkPeer own) throws IOException, InterruptedException {
         if (own.getKey().isEmpty()) {
-            throw new IOException(
-                    "this node cannot encrypt (Debian packages wireguard-tools and, for old kernels, wireguard-go)");
+            throw new IOException("this node cannot encrypt; 'osmia node doctor' on its machine tells why");
         }
         Map<String, NetworkPeer> peers = new TreeMap<>();
-        for (String id : state.ids()) {
-            state.get(id).ifPresent(
-                    network -> network.encryptedPeers().forEach(peer -> peers.put(peer.getNodeId(), peer)));
-        }
+        state.joined().forEach(network -> network.encryptedPeers().forEach(peer -> peers.put(peer.getNodeId(), peer)));
         tunnel.keep(own, peers.values());
     }
 
-    private List<KnownNetwork> present(NetworkState state) {
-        List<KnownNetwork> present = new ArrayList<>();
-        made.keySet().stream().sorted().forEach(id -> state.get(id).ifPresent(present::add));
-        return present;
-    }
-
-    /** The rules of the machine itself. */
-    void publish(NetworkState state) throws IOException, InterruptedException {
-        List<KnownNetwork> networks = present(state);
-        if (networks.isEmpty() && mesh.isEmpty()) {
-            return;
-        }
-        List<Listener> taken = Mesh.taken(networks, SOCKETS);
-        if (!taken.equals(lost)) {
-            taken.stream().filter(listener -> listener.address().isEmpty() && !lost.contains(listener)).forEach(
-                    listener -> LOG.warn(
-                            "networks: this node does not lead port {}/{} to the service that publishes it: another"
-                                    + " program of the machine listens there; publish another port, or end the program",
-                            listener.port(), listener.protocol()));
-            lost = taken;
-        }
-        String table = Mesh.table(networks, taken);
-        if (!table.equals(mesh)) {
-            Files.writeString(FORWARDING, "1");
-            machine.run(table, List.of("nft", "-f", "-"));
-            mesh = table;
+    private void keepTasks() throws IOException, InterruptedException {
+        failedTasks = rules.keep(state.ownTasks(), hostPorts::ports);
+        if (!failedTasks.isEmpty()) {
+            throw new IOException(failedTasks.toString());
         }
     }
 
-    /** The rules of the tasks that are connected. */
-    void balance(NetworkState state) throws IOException, InterruptedException {
-        rules.keep(state.ownTasks());
-    }
-
-    /** The ways back of the tasks that see the addresses of clients. */
-    void lead(NetworkState state) throws IOException, InterruptedException {
+    private void keepReturnRoutes() throws IOException, InterruptedException {
         Set<String> tasks = new TreeSet<>();
-        for (KnownNetwork network : present(state)) {
+        for (KnownNetwork network : state.joined()) {
             for (String task : network.tasksWithSource()) {
                 tasks.add(task);
-                if (Files.exists(Path.of(Names.path(Names.task(task)))) && !network.nodes().equals(led.get(task))) {
+                if (Names.exists(Names.task(task)) && !network.nodes().equals(returnRoutes.get(task))) {
                     ReturnPath.keep(machine, task, network.nodes());
-                    led.put(task, network.nodes());
+                    returnRoutes.put(task, network.nodes());
                 }
             }
         }
-        led.keySet().retainAll(tasks);
+        returnRoutes.keySet().retainAll(tasks);
     }
 
-    /** Looks for what somebody else has changed or left behind; what is missing is made again at the next occasion. */
+    /** @throws IOException when a task cannot use the network now, with the reason */
+    void requireUsable(String network) throws IOException {
+        for (String subject : List.of(GATEWAY, subject(network), RULES, FIREWALL)) {
+            problems.requireNone(subject);
+        }
+    }
+
+    /** @throws IOException when the last {@link #apply} has not given the task its rules */
+    void requireRules(String task) throws IOException {
+        if (failedTasks.containsKey(task)) {
+            throw new IOException(failedTasks.get(task));
+        }
+    }
+
+    /** The task has a new namespace, without rules. */
+    void forget(String task) {
+        rules.forget(task);
+        returnRoutes.remove(task);
+    }
+
+    /** Lets the next {@link #apply} repair the part on the machine, which firewalls and container engines change. */
+    void auditMachine() throws InterruptedException {
+        publisher.auditMachine();
+    }
+
+    /** Lets the next {@link #apply} repair the node's own namespaces. */
     void audit() throws InterruptedException {
-        overlay.doubt();
-        if (!mesh.isEmpty() && !machine.succeeds("nft", "list", "chain", "ip", "osm_mesh", "c_pub")) {
-            mesh = "";
-        }
+        gateway.audit();
         rules.audit();
-        if (!mesh.isEmpty()) {
-            letForward();
-        }
+        auditNetworks();
+    }
+
+    private void auditNetworks() throws InterruptedException {
+        overlay.audit();
+        publisher.auditGateway();
+        spares.audit();
+        due.addAll(state.ids());
     }
 
     /**
-     * Docker lets the machine forward nothing but its own packets, and a rule of another table cannot overrule that. So packets of the
-     * networks are let through in that table too.
+     * Removes the namespaces of networks and tasks that ended while the node was stopped. Call it only with a complete state. A task
+     * has to be unknown twice, since the leader may not have told of a new one yet.
      */
-    private void letForward() throws InterruptedException {
-        try {
-            String chain = machine.run("nft", "list", "chain", "ip", "filter", "FORWARD");
-            if (chain.contains("policy drop") && !chain.contains("\"osmia\"")) {
-                machine.run("nft", "insert", "rule", "ip", "filter", "FORWARD", "oifname", "osm*", "accept", "comment",
-                        "osmia");
-                machine.run("nft", "insert", "rule", "ip", "filter", "FORWARD", "iifname", "osm*", "accept", "comment",
-                        "osmia");
+    void clean() throws IOException, InterruptedException {
+        Set<String> switches = Names.namespaces(Names.NETWORK);
+        state.joined().forEach(network -> switches.remove(Integer.toString(network.info().orElseThrow().getVni())));
+        for (String vni : switches) {
+            if (vni.matches("\\d{1,8}")) {
+                overlay.remove(Integer.parseInt(vni));
             }
-        } catch (IOException e) {
-            // There is no such table: nobody else filters here.
         }
-    }
-
-    /**
-     * Removes namespaces of tasks that nobody knows, as a node leaves them that was killed while it removed a task. Each is looked at
-     * twice, since the leader may not have told of a new one yet.
-     */
-    void clean(NetworkState state) throws IOException, InterruptedException {
-        Set<String> unknown = connected();
+        Set<String> unknown = Names.namespaces(Names.TASK);
         unknown.removeAll(state.ownTasks().keySet());
         for (String task : unknown) {
             if (strays.contains(task)) {
-                new Connection(machine, task).remove();
+                hostPorts.close(task);
+                new TaskNamespace(machine, task).remove();
             }
         }
         strays = unknown;
     }
 
-    private static Set<String> connected() throws IOException {
-        Path folder = Path.of(Names.path(""));
-        Set<String> tasks = new TreeSet<>();
-        if (Files.exists(folder)) {
-            try (Stream<Path> names = Files.list(folder)) {
-                names.map(name -> name.getFileName().toString())
-                        .filter(name -> name.startsWith(TASKS))
-                        .forEach(name -> tasks.add(name.substring(TASKS.length())));
-            }
-        }
-        return tasks;
-    }
-
     /** Removes everything: this node leaves the cluster. */
-    void removeAll() throws InterruptedException {
+    void removeAll() throws IOException, InterruptedException {
         for (int vni : made.values()) {
             overlay.remove(vni);
         }
         made.clear();
         tunnel.remove();
-        machine.succeeds("nft", "delete", "table", "ip", "osm_mesh");
-        machine.succeeds("nft", "delete", "table", "inet", "osm_guard");
-        mesh = "";
-    }
-
-    /** Addresses of this node, where names are asked for. */
-    Set<String> own(NetworkState state) {
-        Set<String> own = new TreeSet<>();
-        present(state).forEach(network -> network.own().map(NetworkPeer::getAddress).ifPresent(own::add));
-        return own;
+        gateway.remove();
+        if (generation > 0) {
+            publisher.remove();
+        }
     }
 }

@@ -5,8 +5,8 @@ import io.osmia.wire.osmia.NetworkFact;
 import io.osmia.wire.osmia.NetworkPeer;
 import io.osmia.wire.osmia.NetworkService;
 import io.osmia.wire.osmia.OverlayNetwork;
-import io.osmia.wire.osmia.PublishedPort;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,17 +69,25 @@ final class KnownNetwork {
         return Optional.ofNullable(peers.get(self));
     }
 
+    boolean ingress() {
+        return info().filter(OverlayNetwork::getIngress).isPresent();
+    }
+
+    boolean internal() {
+        return info().filter(OverlayNetwork::getInternal).isPresent();
+    }
+
+    boolean hasNode(String nodeId) {
+        return peers.containsKey(nodeId);
+    }
+
     boolean encrypted() {
         return info().filter(OverlayNetwork::getEncrypted).isPresent();
     }
 
     /** Nodes that packets of an encrypted network can be sent to. */
     List<NetworkPeer> encryptedPeers() {
-        return encrypted()
-                ? peers.values().stream()
-                        .filter(peer -> !peer.getNodeId().equals(self) && !peer.getKey().isEmpty())
-                        .toList()
-                : List.of();
+        return encrypted() ? others().stream().filter(peer -> !peer.getKey().isEmpty()).toList() : List.of();
     }
 
     /** Where packets for a node are sent; empty when there is no way. */
@@ -98,9 +106,7 @@ final class KnownNetwork {
     /** Machines by the addresses that are reached through them: those of tasks and of the nodes themselves. */
     Map<String, String> remotes() {
         Map<String, String> remotes = new TreeMap<>();
-        peers.values().stream()
-                .filter(peer -> !peer.getNodeId().equals(self))
-                .forEach(peer -> remotes.put(peer.getAddress(), way(peer)));
+        others().forEach(peer -> remotes.put(peer.getAddress(), way(peer)));
         for (NetworkEndpoint endpoint : endpoints.values()) {
             NetworkPeer peer = peers.get(endpoint.getNodeId());
             if (peer != null && !endpoint.getNodeId().equals(self)) {
@@ -111,23 +117,25 @@ final class KnownNetwork {
         return remotes;
     }
 
-    /** Addresses of its tasks, by task. */
-    Map<String, String> addresses() {
-        Map<String, String> addresses = new TreeMap<>();
-        endpoints.forEach((task, endpoint) -> addresses.put(task, endpoint.getAddress()));
-        return addresses;
+    Collection<NetworkEndpoint> endpoints() {
+        return endpoints.values();
+    }
+
+    Optional<NetworkEndpoint> endpoint(String taskId) {
+        return Optional.ofNullable(endpoints.get(taskId));
+    }
+
+    /** The ports in mode ingress that lead to a task. */
+    List<Publication.Port> ports(String taskId) {
+        return endpoint(taskId).map(endpoint -> services.get(endpoint.getServiceId()))
+                .map(Publication::ports)
+                .orElse(List.of());
     }
 
     /** The tasks of this node that see the addresses of clients. */
     List<String> tasksWithSource() {
-        return endpoints.values().stream()
-                .filter(endpoint -> endpoint.getNodeId().equals(self))
-                .filter(endpoint -> {
-                    NetworkService service = services.get(endpoint.getServiceId());
-                    return service != null
-                            && service.getPortsList().stream().anyMatch(PublishedPort::getPreserveSource);
-                })
-                .map(NetworkEndpoint::getTaskId)
+        return ownTasks().stream()
+                .filter(task -> ports(task).stream().anyMatch(Publication.Port::preserveSource))
                 .toList();
     }
 
@@ -144,12 +152,9 @@ final class KnownNetwork {
                 .toList();
     }
 
-    /** Addresses of other nodes, whose names servers can stand in for this one's. */
-    List<String> others() {
-        return peers.values().stream()
-                .filter(peer -> !peer.getNodeId().equals(self))
-                .map(NetworkPeer::getAddress)
-                .toList();
+    /** The other nodes. */
+    List<NetworkPeer> others() {
+        return peers.values().stream().filter(peer -> !peer.getNodeId().equals(self)).toList();
     }
 
     Iterable<NetworkService> services() {
@@ -165,5 +170,18 @@ final class KnownNetwork {
             }
         }
         return backends;
+    }
+
+    /** The backends behind each virtual address. Those of the ingress network are only shown: tasks cannot use them. */
+    Map<String, List<String>> virtualAddresses() {
+        Map<String, List<String>> all = new TreeMap<>();
+        if (!ingress()) {
+            Map<String, List<String>> backends = backends();
+            services.values().stream()
+                    .filter(service -> !service.getVirtualAddress().isEmpty())
+                    .forEach(service -> all.put(
+                            service.getVirtualAddress(), backends.getOrDefault(service.getServiceId(), List.of())));
+        }
+        return all;
     }
 }

@@ -1,12 +1,13 @@
 package io.osmia.network.internal;
 
-import io.osmia.roles.Subnet;
 import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -16,7 +17,7 @@ import java.util.regex.Pattern;
  * @param protocol {@code tcp} or {@code udp}
  * @param address empty for all addresses of the machine
  */
-record Listener(String protocol, int port, String address) implements Comparable<Listener> {
+record Listener(String protocol, int port, String address) {
 
     /** Number, own address and port, those of the other end, state: 0A is LISTEN, and 07 a UDP socket without another end. */
     private static final Pattern SOCKET =
@@ -29,7 +30,7 @@ record Listener(String protocol, int port, String address) implements Comparable
 
     /** Those of the network namespace that the folder describes, such as {@code /proc/self/net}. */
     static Set<Listener> in(Path folder) throws IOException {
-        Set<Listener> found = new TreeSet<>();
+        Set<Listener> found = new LinkedHashSet<>();
         for (String file : List.of("tcp", "tcp6", "udp", "udp6")) {
             if (Files.exists(folder.resolve(file))) {
                 for (String line : Files.readAllLines(folder.resolve(file))) {
@@ -51,18 +52,31 @@ record Listener(String protocol, int port, String address) implements Comparable
         if (other || (protocol.equals("udp") && port >= CLIENTS)) {
             return;
         }
-        // Addresses of IPv4 have the order of bytes that the processor has.
-        int bytes = Integer.reverseBytes(Integer.parseUnsignedInt(address.substring(address.length() - 8), 16));
-        found.add(new Listener(protocol, port, all ? "" : Subnet.text(Integer.toUnsignedLong(bytes))));
+        found.add(
+                new Listener(protocol, port, all ? "" : MachineFacts.address(address.substring(address.length() - 8))));
     }
 
-    /** What packets for it have in common, for nftables. */
-    String packets() {
-        return (address.isEmpty() ? "" : "ip daddr " + address + " ") + protocol + " dport " + port;
+    /** Whether a program could listen on this port of all addresses of the machine. Always true for SCTP. */
+    static boolean isFree(String protocol, int port) {
+        try {
+            switch (protocol) {
+                case "tcp" -> new ServerSocket(port).close();
+                case "udp" -> new DatagramSocket(port).close();
+                default -> {
+                }
+            }
+            return true;
+        } catch (IOException e) {
+            return !String.valueOf(e.getMessage()).contains("in use");
+        }
     }
 
-    @Override
-    public int compareTo(Listener other) {
-        return packets().compareTo(other.packets());
+    boolean everywhere() {
+        return address.isEmpty();
+    }
+
+    /** As {@link Publication.Port#key()}. */
+    String key() {
+        return Publication.Port.key(protocol, port);
     }
 }

@@ -2,6 +2,7 @@ package io.osmia.network.internal;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Runs the programs that change the network of this machine. */
 @FunctionalInterface
@@ -10,9 +11,9 @@ interface Machine {
     /**
      * Runs a program to its end.
      *
-     * @param input what it reads; no text of users ever gets here, since these programs would take it for commands
-     * @return what it printed
-     * @throws IOException when it cannot be run or fails, with what it said about that
+     * @param input its standard input; never text of users, since these programs would take it for commands
+     * @return its output
+     * @throws IOException when it cannot be run or fails, with its output
      */
     String run(String input, List<String> command) throws IOException, InterruptedException;
 
@@ -28,5 +29,38 @@ interface Machine {
         } catch (IOException e) {
             return false;
         }
+    }
+
+    /** The output of a program that shows something; empty when it fails, as for a device that does not exist. */
+    default String shows(String... command) throws InterruptedException {
+        try {
+            return run(command);
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
+    default boolean has(String program) throws InterruptedException {
+        return succeeds("sh", "-c", "command -v " + program);
+    }
+
+    /** Runs commands of {@code ip} or {@code bridge}, one in each line, until the first failure. */
+    default void batch(String program, CharSequence lines) throws IOException, InterruptedException {
+        if (!lines.isEmpty()) {
+            run(lines.toString(), List.of(program, "-batch", "-"));
+        }
+    }
+
+    /** Sets kernel parameters, each given as a path below {@code /proc/sys/net}, {@code =} and a value. */
+    default void set(String... parameters) throws IOException, InterruptedException {
+        String script = "for p; do echo \"${p##*=}\" > \"/proc/sys/net/${p%=*}\" || exit; done";
+        run("", Stream.concat(Stream.of("sh", "-c", script, "sh"), Stream.of(parameters)).toList());
+    }
+
+    /** Runs the programs in a network namespace that {@code ip netns} knows by this name. */
+    default Machine in(String namespace) {
+        return (input, command) -> run(
+                input,
+                Stream.concat(Stream.of("nsenter", "--net=" + Names.path(namespace)), command.stream()).toList());
     }
 }

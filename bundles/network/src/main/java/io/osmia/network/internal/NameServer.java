@@ -1,156 +1,140 @@
 package io.osmia.network.internal;
 
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
-import java.net.DatagramPacket;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
-import java.net.SocketAddress;
-import java.net.SocketException;
+import java.net.InetSocketAddress;
+import java.net.StandardProtocolFamily;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channel;
+import java.nio.channels.DatagramChannel;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Listens for questions about names at this node's address in each network. */
+/** Listens for questions about names, by UDP and TCP. */
 final class NameServer implements AutoCloseable {
 
+    static final int PORT = 53;
+
     private static final Logger LOG = LoggerFactory.getLogger(NameServer.class);
-    private static final int PORT = 53;
-    private static final int LONGEST = 65_535;
-    private static final int PATIENCE_MILLIS = 10_000;
+    private static final int LONGEST_QUESTION = 4_096;
+    private static final int IDLE_MILLIS = 10_000;
+
+    /** Questions and connections of one task at a time. Each may hold sockets, and a task must not use up those of the node. */
+    private static final int MOST_OPEN = 256;
 
     private final Answers answers;
-    private final int port;
+    private final DatagramChannel packets;
+    private final ServerSocketChannel connections;
+    private final Map<String, Integer> open = new ConcurrentHashMap<>();
 
-    /** By address; only the thread of the networks uses it. */
-    private final Map<String, Listener> listeners = new HashMap<>();
-
-    NameServer(Answers answers) {
-        this(answers, PORT);
+    private interface Conversation {
+        void run() throws IOException, InterruptedException;
     }
 
-    NameServer(Answers answers, int port) {
+    /** @param namespace as for {@link Namespaces#open} */
+    NameServer(Answers answers, String namespace, InetSocketAddress address) throws IOException, InterruptedException {
         this.answers = answers;
-        this.port = port;
+        packets = Namespaces.open(namespace, () -> DatagramChannel.open(StandardProtocolFamily.INET));
+        try {
+            packets.bind(address);
+            connections = Namespaces.open(namespace, () -> ServerSocketChannel.open(StandardProtocolFamily.INET));
+        } catch (IOException | InterruptedException e) {
+            close(packets);
+            throw e;
+        }
+        try {
+            connections.bind(packets.getLocalAddress());
+        } catch (IOException e) {
+            close();
+            throw e;
+        }
+        Thread.ofVirtual().name("names-udp").start(() -> repeat(packets, this::receive));
+        Thread.ofVirtual().name("names-tcp").start(() -> repeat(connections, this::accept));
     }
 
-    /** Listens at these addresses and no others. */
-    void listen(Set<String> addresses) {
-        listeners.entrySet().removeIf(old -> {
-            boolean unwanted = !addresses.contains(old.getKey());
-            if (unwanted) {
-                old.getValue().close();
-            }
-            return unwanted;
-        });
-        Set<String> missing = new HashSet<>(addresses);
-        missing.removeAll(listeners.keySet());
-        for (String address : missing) {
+    private static void repeat(Channel channel, Conversation step) {
+        while (channel.isOpen()) {
+            attempt(step);
+        }
+    }
+
+    private static void attempt(Conversation conversation) {
+        try {
+            conversation.run();
+        } catch (IOException | InterruptedException e) {
+            LOG.debug("networks: a question about a name is not answered: {}", e.toString());
+        }
+    }
+
+    /** Runs the conversation on its own thread; false when the asker has too many. */
+    private boolean begin(String asker, Conversation conversation) {
+        Runnable end = () -> open.computeIfPresent(asker, (any, count) -> count == 1 ? null : count - 1);
+        if (open.merge(asker, 1, Integer::sum) > MOST_OPEN) {
+            end.run();
+            return false;
+        }
+        Thread.ofVirtual().name("names-answer").start(() -> {
             try {
-                listeners.put(address, new Listener(InetAddress.getByName(address)));
-            } catch (IOException e) {
-                LOG.warn("networks: no names at {}: port {}: {}", address, port, e.getMessage());
+                attempt(conversation);
+            } finally {
+                end.run();
+            }
+        });
+        return true;
+    }
+
+    private void receive() throws IOException {
+        ByteBuffer buffer = ByteBuffer.allocate(LONGEST_QUESTION);
+        InetSocketAddress from = (InetSocketAddress) packets.receive(buffer);
+        byte[] question = Arrays.copyOf(buffer.array(), buffer.position());
+        String asker = from.getAddress().getHostAddress();
+        begin(asker, () -> {
+            byte[] answer = answers.to(question, asker, false);
+            if (answer.length > 0) {
+                packets.send(ByteBuffer.wrap(answer), from);
+            }
+        });
+    }
+
+    private void accept() throws IOException {
+        SocketChannel connection = connections.accept();
+        String asker = connection.socket().getInetAddress().getHostAddress();
+        if (!begin(asker, () -> converse(connection, asker))) {
+            connection.close();
+        }
+    }
+
+    private void converse(SocketChannel connection, String asker) throws IOException, InterruptedException {
+        try (connection) {
+            connection.socket().setSoTimeout(IDLE_MILLIS);
+            DataInputStream in = new DataInputStream(connection.socket().getInputStream());
+            while (true) {
+                byte[] answer = answers.to(in.readNBytes(in.readUnsignedShort()), asker, true);
+                if (answer.length == 0) {
+                    return;
+                }
+                connection.write(framed(answer));
             }
         }
+    }
+
+    /** A message with its length in front, as TCP carries it. */
+    static ByteBuffer framed(byte[] message) {
+        return ByteBuffer.allocate(Short.BYTES + message.length).putShort((short) message.length).put(message).flip();
+    }
+
+    private static void close(Channel channel) {
+        attempt(channel::close);
     }
 
     @Override
     public void close() {
-        listeners.values().forEach(Listener::close);
-        listeners.clear();
-    }
-
-    private final class Listener implements AutoCloseable {
-
-        private final DatagramSocket packets;
-        private final ServerSocket connections;
-
-        Listener(InetAddress address) throws IOException {
-            packets = new DatagramSocket(port, address);
-            try {
-                connections = new ServerSocket(port, 0, address);
-            } catch (IOException e) {
-                packets.close();
-                throw e;
-            }
-            Thread.ofVirtual().name("names-udp").start(this::receive);
-            Thread.ofVirtual().name("names-tcp").start(this::accept);
-        }
-
-        private void receive() {
-            DatagramPacket packet = new DatagramPacket(new byte[LONGEST], LONGEST);
-            while (!packets.isClosed()) {
-                try {
-                    packet.setLength(LONGEST);
-                    packets.receive(packet);
-                    byte[] question = Arrays.copyOf(packet.getData(), packet.getLength());
-                    SocketAddress from = packet.getSocketAddress();
-                    String asker = packet.getAddress().getHostAddress();
-                    Thread.ofVirtual().start(() -> reply(from, answers.to(question, asker, false)));
-                } catch (IOException e) {
-                    LOG.debug("networks: a question about a name was lost: {}", e.toString());
-                }
-            }
-        }
-
-        private void reply(SocketAddress to, byte[] answer) {
-            try {
-                if (answer.length > 0) {
-                    packets.send(new DatagramPacket(answer, answer.length, to));
-                }
-            } catch (IOException e) {
-                LOG.debug("networks: an answer about a name was lost: {}", e.toString());
-            }
-        }
-
-        private void accept() {
-            while (!connections.isClosed()) {
-                try {
-                    Socket connection = connections.accept();
-                    Thread.ofVirtual().start(() -> converse(connection));
-                } catch (SocketException e) {
-                    return;
-                } catch (IOException e) {
-                    LOG.debug("networks: a question about a name was lost: {}", e.toString());
-                }
-            }
-        }
-
-        private void converse(Socket connection) {
-            try (connection;
-                    DataInputStream in = new DataInputStream(connection.getInputStream());
-                    DataOutputStream out = new DataOutputStream(connection.getOutputStream())) {
-                connection.setSoTimeout(PATIENCE_MILLIS);
-                while (true) {
-                    byte[] question = in.readNBytes(in.readUnsignedShort());
-                    byte[] answer = answers.to(question, connection.getInetAddress().getHostAddress(), true);
-                    if (answer.length == 0) {
-                        return;
-                    }
-                    out.writeShort(answer.length);
-                    out.write(answer);
-                    out.flush();
-                }
-            } catch (IOException e) {
-                // The asker has what it wanted, or does not wait any more.
-            }
-        }
-
-        @Override
-        public void close() {
-            packets.close();
-            try {
-                connections.close();
-            } catch (IOException e) {
-                LOG.debug("networks: {}", e.toString());
-            }
-        }
+        close(packets);
+        close(connections);
     }
 }

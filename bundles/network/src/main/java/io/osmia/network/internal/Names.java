@@ -1,21 +1,30 @@
 package io.osmia.network.internal;
 
 import io.osmia.roles.Subnet;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
-/**
- * Names of what this node makes in the kernel. Nothing else of the machine is ever touched. They are made of numbers and task ids, so
- * that no text of users gets into a command.
- */
+/** Names of the node's objects in the kernel. They are made of numbers and task ids, so that no text of users gets into a command. */
 final class Names {
 
-    /** Of the interfaces of this machine in the networks. */
-    static final String HOST = "osm";
+    /** Prefix of the gateway's interfaces in the networks. */
+    static final String INTERFACE = "osm";
 
-    /** Of the namespaces that are switches. */
+    /** Prefix of the namespaces that are switches. */
     static final String NETWORK = "osm-n-";
 
+    /** Prefix of the namespaces of tasks. */
+    static final String TASK = "osm-t-";
+
+    /** Prefix of the WireGuard device. */
+    static final String TUNNEL = "osw";
+
     private static final String NAMESPACES = "/run/netns/";
-    private static final String TASK = "osm-t-";
 
     private Names() {}
 
@@ -24,14 +33,14 @@ final class Names {
         return NETWORK + vni;
     }
 
-    /** The interface of this machine in a network. */
-    static String host(int vni) {
-        return HOST + vni;
+    /** The gateway's interface in a network. */
+    static String gatewayInterface(int vni) {
+        return INTERFACE + vni;
     }
 
-    /** The encrypted way out of this machine. The program behind it needs names that differ between network namespaces too. */
+    /** The WireGuard device. The program behind it needs names that differ between network namespaces too. */
     static String tunnel(String address) {
-        return "osw" + hex(address);
+        return TUNNEL + hex(address);
     }
 
     static String task(String id) {
@@ -45,16 +54,33 @@ final class Names {
         return NAMESPACES + namespace;
     }
 
+    static boolean exists(String namespace) {
+        return Files.exists(Path.of(path(namespace)));
+    }
+
+    /** The names of the namespaces with this prefix, without the prefix. */
+    static Set<String> namespaces(String prefix) throws IOException {
+        Set<String> found = new TreeSet<>();
+        if (Files.exists(Path.of(NAMESPACES))) {
+            try (Stream<Path> files = Files.list(Path.of(NAMESPACES))) {
+                files.map(file -> file.getFileName().toString())
+                        .filter(name -> name.matches(prefix + "[a-z0-9]{1,40}"))
+                        .forEach(name -> found.add(name.substring(prefix.length())));
+            }
+        }
+        return found;
+    }
+
     /** The end of a task's interface that is in the switch. */
     static String port(String address) {
         return "t" + hex(address);
     }
 
     static String hex(String address) {
-        return "%08x".formatted(number(address));
+        return HexFormat.of().toHexDigits((int) number(address));
     }
 
-    /** The hardware address follows from the other one, so that a task that moves needs no new entries for it (ARP). */
+    /** The hardware address follows from the IP address, so that neighbours need no new ARP entry when an address moves. */
     static String mac(String address) {
         long number = number(address);
         return "02:42:%02x:%02x:%02x:%02x".formatted(

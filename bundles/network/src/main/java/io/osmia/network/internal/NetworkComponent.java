@@ -1,79 +1,130 @@
 package io.osmia.network.internal;
 
 import io.grpc.Channel;
+import io.grpc.Status;
 import io.osmia.agent.TaskNetworks;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.TaskNetwork;
+import io.osmia.network.Finding;
 import io.osmia.roles.ManagerLink;
 import io.osmia.roles.NodeSettings;
-import io.osmia.roles.StandingCall;
 import io.osmia.roles.WorkerRole;
+import io.osmia.wire.NetworkLabels;
+import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.metatype.annotations.AttributeDefinition;
+import org.osgi.service.metatype.annotations.Designate;
+import org.osgi.service.metatype.annotations.ObjectClassDefinition;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The networks of this node. Stopping it touches no interface, table or connection. */
-@Component(service = {TaskNetworks.class, ManagerLink.class})
+@Component(service = {TaskNetworks.class, ManagerLink.class}, configurationPid = "io.osmia.network")
+@Designate(ocd = NetworkComponent.Config.class)
 public final class NetworkComponent implements TaskNetworks, ManagerLink {
 
+    private static final Logger LOG = LoggerFactory.getLogger(NetworkComponent.class);
+
+    /** The pause before the next question while there is no leader. */
+    private static final Duration PAUSE = Duration.ofMillis(200);
+
+    /** Settings, file {@code conf/io.osmia.network.cfg}. */
+    @ObjectClassDefinition(name = "Networks", description = "The networks of this node")
+    @interface Config {
+        @AttributeDefinition(description = "UDP port for encrypted networks", min = "1", max = "65535")
+        int wireguard_port() default Tunnel.DEFAULT_PORT;
+
+        @AttributeDefinition(description = "Seconds that a task waits before its stop signal until all nodes have withdrawn it", min = "0", max = "3600")
+        int drain_timeout() default 10;
+    }
+
+    private final Duration drainTimeout;
     private final Claim claim;
-    private final NetworkLoop loop;
-    // guarded by this
-    private @Nullable StandingCall following;
+    private final TaskConnector connector;
+    private final Map<String, String> encryption;
+    /** Written while holding the lock of this. */
+    private volatile @Nullable LeaderCalls leader;
 
     @Activate
-    public NetworkComponent(@Reference WorkerRole role, @Reference NodeSettings settings)
+    public NetworkComponent(@Reference WorkerRole role, @Reference NodeSettings settings, Config config)
             throws IOException, InterruptedException {
         Machine machine = new Programs();
+        Path folder = folder(settings.stateDir());
+        Tunnel tunnel = new Tunnel(machine, folder, role.nodeId(), config.wireguard_port());
+        drainTimeout = Duration.ofSeconds(config.drain_timeout());
         claim = claim(machine, settings.stateDir());
-        Path folder = settings.stateDir().resolve("worker").resolve("networks");
-        loop = new NetworkLoop(
-                role.nodeId(),
-                folder,
-                machine,
-                new Overlay(machine, ProcessHandle.current().pid()),
-                claim.objection());
-        if (loop.objection().isEmpty()) {
-            loop.start();
+        connector = new TaskConnector(role.nodeId(), folder, machine, tunnel);
+        if (objection().isEmpty()) {
+            Files.createDirectories(folder);
+            encryption = encryption(machine, tunnel, config.wireguard_port());
+            connector.start();
+        } else {
+            encryption = Map.of();
         }
     }
 
+    static Path folder(Path stateDir) {
+        return stateDir.resolve("worker").resolve("networks");
+    }
+
     private static Claim claim(Machine machine, Path stateDir) throws InterruptedException {
-        String objection = Ability.objection(machine, System.getProperty("user.name", ""));
-        if (!objection.isEmpty()) {
-            return Claim.refused(objection);
+        Optional<Finding> lack = Ability.networks(machine, System.getProperty("user.name", ""));
+        if (lack.isPresent()) {
+            return Claim.refused(lack.get().toString());
         }
         try {
-            boolean inUse = machine.run("ip", "-oneline", "link", "show").lines()
-                    .anyMatch(line -> line.matches("\\d+: " + Names.HOST + "\\d.*"));
+            boolean inUse = !Names.namespaces(Names.NETWORK).isEmpty()
+                    && machine.run("ip", "-oneline", "link", "show").lines()
+                            .anyMatch(line -> line.matches("\\d+: " + Names.INTERFACE + "\\d.*"));
             return Claim.of(Claim.file(), stateDir, inUse);
         } catch (IOException e) {
             return Claim.refused("other nodes of this machine cannot be told of them: " + e);
         }
     }
 
+    /** The labels that tell other nodes how to encrypt for this one, or why they cannot. */
+    private static Map<String, String> encryption(Machine machine, Tunnel tunnel, int port)
+            throws InterruptedException {
+        Optional<Finding> lack = Ability.encryption(machine);
+        try {
+            return lack.isPresent()
+                    ? Map.of(NetworkLabels.KEY_OFF, lack.get().toString())
+                    : Map.of(NetworkLabels.KEY, tunnel.publicKey(), NetworkLabels.TUNNEL_PORT, Integer.toString(port));
+        } catch (IOException e) {
+            return Map.of(NetworkLabels.KEY_OFF, String.valueOf(e.getMessage()));
+        }
+    }
+
     @Override
     public synchronized void up(Channel manager) {
-        follow(null);
-        if (loop.objection().isEmpty()) {
-            follow(Following.begin(manager, loop::learn));
+        hangUp();
+        if (objection().isEmpty()) {
+            leader = new LeaderCalls(manager, connector.loop()::learn);
         }
     }
 
     @Override
     public synchronized void down(Channel manager) {
-        follow(null);
+        hangUp();
     }
 
-    private void follow(@Nullable StandingCall next) {
-        StandingCall former = following;
-        following = next;
+    private void hangUp() {
+        LeaderCalls former = leader;
+        leader = null;
         if (former != null) {
             former.close();
         }
@@ -81,43 +132,82 @@ public final class NetworkComponent implements TaskNetworks, ManagerLink {
 
     @Override
     public String objection() {
-        return loop.objection();
+        return claim.objection();
     }
 
     @Override
-    public String publicKey() {
-        return loop.publicKey();
+    public Map<String, String> labels() {
+        Map<String, String> labels = new HashMap<>(encryption);
+        labels.put(NetworkLabels.ROUTES, MachineFacts.routes());
+        return labels;
     }
 
     @Override
     public TaskNetwork of(String taskId) {
-        return loop.of(taskId);
+        return connector.of(taskId);
     }
 
     @Override
     public void prepare(Task task) throws ExecutorException, InterruptedException {
-        loop.prepare(task);
+        requireNetworks(task);
+        connector.prepare(task);
     }
 
     @Override
-    public void connect(Task task, OptionalLong holder) throws ExecutorException, InterruptedException {
-        loop.connect(task, holder);
+    public void connect(Task task, OptionalLong holder, List<PortConfig> hostPorts)
+            throws ExecutorException, InterruptedException {
+        requireNetworks(task);
+        connector.connect(task, holder, hostPorts);
+    }
+
+    private void requireNetworks(Task task) throws ExecutorException {
+        if (!objection().isEmpty()) {
+            throw ExecutorException.temporary("task " + task.getId() + ": this node has no networks: " + objection());
+        }
+    }
+
+    @Override
+    public List<PortConfig> hostPorts(String taskId) {
+        return connector.hostPorts(taskId);
+    }
+
+    @Override
+    public void awaitWithdrawal(String taskId) throws InterruptedException {
+        long end = System.nanoTime() + drainTimeout.toNanos();
+        for (long left = drainTimeout.toNanos(); left > 0; left = end - System.nanoTime()) {
+            LeaderCalls calls = leader;
+            Status answer = calls == null ? Status.UNAVAILABLE : calls.awaitWithdrawal(taskId, Duration.ofNanos(left));
+            // A leader of an earlier version does not know the call.
+            if (answer.isOk() || answer.getCode() == Status.Code.UNIMPLEMENTED) {
+                return;
+            }
+            Thread.sleep(PAUSE);
+        }
+        if (drainTimeout.isPositive()) {
+            LOG.warn("networks: task {} is stopped although not all nodes have confirmed its withdrawal within {} s;"
+                    + " see drain.timeout in io.osmia.network.cfg", taskId, drainTimeout.toSeconds());
+        }
     }
 
     @Override
     public void disconnect(String taskId) throws InterruptedException {
-        loop.disconnect(taskId);
+        if (objection().isEmpty()) {
+            connector.disconnect(taskId);
+        }
     }
 
     @Override
     public void leave() throws InterruptedException {
-        loop.leave();
+        if (objection().isEmpty()) {
+            connector.leave();
+        }
     }
 
     @Deactivate
-    synchronized void stop() throws IOException {
-        follow(null);
-        loop.close();
-        claim.close();
+    synchronized void stop() throws IOException, InterruptedException {
+        hangUp();
+        try (claim) {
+            connector.close();
+        }
     }
 }

@@ -68,13 +68,16 @@ final class NetworkState {
                 .filter(network -> network.info().isPresent() && network.own().isPresent());
     }
 
+    /** All networks in which this node has an address, in the order of their ids. */
+    List<KnownNetwork> joined() {
+        return networks.keySet().stream().flatMap(id -> get(id).stream()).toList();
+    }
+
     /** The networks of each task of this node. */
     Map<String, List<KnownNetwork>> ownTasks() {
         Map<String, List<KnownNetwork>> tasks = new TreeMap<>();
-        for (KnownNetwork network : networks.values()) {
-            if (network.info().isPresent()) {
-                network.ownTasks().forEach(task -> tasks.computeIfAbsent(task, any -> new ArrayList<>()).add(network));
-            }
+        for (KnownNetwork network : joined()) {
+            network.ownTasks().forEach(task -> tasks.computeIfAbsent(task, any -> new ArrayList<>()).add(network));
         }
         return tasks;
     }

@@ -9,9 +9,11 @@ import java.net.NetworkInterface;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Keeps the switches of networks as they should be. Each is a bridge in a namespace of its own, out of reach of whatever else filters
@@ -20,10 +22,10 @@ import java.util.regex.Pattern;
  */
 final class Overlay {
 
-    private static final int PORT = 4789;
+    static final int PORT = 4789;
 
-    /** Encrypted networks have a port of their own: only packets that come through the tunnel are let in there. */
-    static final int ENCRYPTED_PORT = 4790;
+    /** The port of encrypted networks, in the gateway; only the tunnel leads there. */
+    private static final int ENCRYPTED_PORT = 4790;
 
     /** What VXLAN adds to a packet, over IPv4 and over IPv6. */
     private static final int ENVELOPE = 50;
@@ -32,10 +34,9 @@ final class Overlay {
 
     private static final int USUAL_MTU = 1500;
     private static final Pattern WAY = Pattern.compile(
-            "02:42:([0-9a-f]{2}):([0-9a-f]{2}):([0-9a-f]{2}):([0-9a-f]{2}) dst ([0-9a-f.:]+) self");
+            "02:42:([0-9a-f]{2}):([0-9a-f]{2}):([0-9a-f]{2}):([0-9a-f]{2}) dst ([0-9a-f.:]+) .*self");
 
     private final Machine machine;
-    private final long process;
 
     /** By number of the network: the machine behind each address, as the kernel knows it. */
     private final Map<Integer, Map<String, String>> known = new HashMap<>();
@@ -43,10 +44,8 @@ final class Overlay {
     /** This node in each network, as it was when its switch was made or found. */
     private final Map<Integer, NetworkPeer> self = new HashMap<>();
 
-    /** @param process one in the network namespace of this node */
-    Overlay(Machine machine, long process) {
+    Overlay(Machine machine) {
         this.machine = machine;
-        this.process = process;
     }
 
     /** The greatest packet of the network. */
@@ -76,77 +75,97 @@ final class Overlay {
         NetworkPeer own = network.own().orElseThrow();
         int vni = info.getVni();
         if (!known.containsKey(vni) || !own.equals(self.get(vni))) {
-            if (!isThere(vni, own, network.local())) {
-                remove(vni);
-                make(info, own, network.local());
+            Subnet subnet = Subnet.parse(info.getSubnet()).orElseThrow();
+            if (subnet.reserved().isPresent()) {
+                throw new IOException("its subnet " + subnet + " overlaps the reserved range " + subnet.reserved().get()
+                        + "; create the network again with another subnet");
             }
+            known.remove(vni);
+            int mtu = mtu(info, own);
+            keepBridge(vni, mtu);
+            keepVxlan(info, network.local(), mtu);
+            keepGatewayPort(vni, own.getAddress(), subnet.bits(), mtu);
             known.put(vni, ways(vni));
             self.put(vni, own);
         }
         remotes(vni, network.remotes());
     }
 
-    /** Looks at the kernel again at the next occasion, in case somebody has changed it. */
-    void doubt() {
+    /** Lets the next {@link #keep} look at the kernel again. */
+    void audit() {
         known.clear();
     }
 
-    private boolean isThere(int vni, NetworkPeer own, String local) throws InterruptedException {
-        try {
-            return machine.run("ip", "-n", Names.network(vni), "-d", "link", "show", "dev", "vx0")
-                    .contains(" local " + local + " ")
-                    && machine.run("ip", "addr", "show", "dev", Names.host(vni))
-                            .contains(" " + own.getAddress() + "/");
-        } catch (IOException e) {
-            return false;
+    private Machine inSwitch(int vni) {
+        return machine.in(Names.network(vni));
+    }
+
+    // Each of the three parts is repaired by itself, so that the interfaces of tasks stay. A part is set up last: one that is up is
+    // complete.
+
+    private void keepBridge(int vni, int mtu) throws IOException, InterruptedException {
+        if (inSwitch(vni).shows("ip", "link", "show", "dev", "br0", "up").isBlank()) {
+            remove(vni);
+            machine.run("ip", "netns", "add", Names.network(vni));
+            inSwitch(vni).batch("ip",
+                    "link add br0 mtu %d type bridge mcast_snooping 0%nlink set br0 up%n".formatted(mtu));
         }
     }
 
-    private void make(OverlayNetwork info, NetworkPeer own, String local) throws IOException, InterruptedException {
+    private void keepVxlan(OverlayNetwork info, String local, int mtu) throws IOException, InterruptedException {
         int vni = info.getVni();
-        String namespace = Names.network(vni);
-        String host = Names.host(vni);
-        String mac = Names.mac(own.getAddress());
-        int mtu = mtu(info, own);
-        int bits = Subnet.parse(info.getSubnet()).orElseThrow().bits();
-        machine.run("ip", "netns", "add", namespace);
+        Machine inside = inSwitch(vni);
+        String present = inside.shows("ip", "-d", "link", "show", "dev", "vx0", "up");
+        if (present.contains(" local " + local + " ")
+                && present.contains("link-netns " + Gateway.NAMESPACE) == info.getEncrypted()) {
+            return;
+        }
         // The socket of a VXLAN stays in the namespace in which it was made.
-        machine.run(
-                """
-                        link add vx%d mtu %d type vxlan id %d local %s dstport %d nolearning proxy
-                        link set vx%d netns %s name vx0
-                        """
-                        .formatted(
-                                vni, mtu, vni, local, info.getEncrypted() ? ENCRYPTED_PORT : PORT, vni, namespace),
-                List.of("ip", "-batch", "-"));
-        machine.run(
-                """
-                        link set lo up
-                        link add br0 mtu %d type bridge mcast_snooping 0
-                        link set vx0 master br0 up
-                        link set br0 up
-                        link add hp0 mtu %d type veth peer name %s address %s mtu %d netns %d
-                        link set hp0 master br0 up
-                        """
-                        .formatted(mtu, mtu, host, mac, mtu, process),
-                List.of("ip", "-n", namespace, "-batch", "-"));
-        machine.run(
-                """
-                        link set dev vx0 learning off flood off mcast_flood off neigh_suppress on
-                        link set dev hp0 learning off flood off mcast_flood off
-                        fdb replace %s dev hp0 master static
-                        """
-                        .formatted(mac),
-                List.of("bridge", "-n", namespace, "-batch", "-"));
-        machine.run(
-                "addr replace %s/%d dev %s%nlink set %s up%n".formatted(own.getAddress(), bits, host, host),
-                List.of("ip", "-batch", "-"));
+        Machine home = info.getEncrypted() ? machine.in(Gateway.NAMESPACE) : machine;
+        inside.succeeds("ip", "link", "del", "vx0");
+        home.succeeds("ip", "link", "del", "vx" + vni);
+        home.batch("ip", """
+                link add vx%1$d mtu %2$d type vxlan id %1$d local %3$s dstport %4$d nolearning proxy
+                link set vx%1$d netns %5$s name vx0
+                """.formatted(vni, mtu, local, info.getEncrypted() ? ENCRYPTED_PORT : PORT, Names.network(vni)));
+        inside.batch("ip", "link set vx0 master br0\n");
+        inside.batch("bridge", "link set dev vx0 learning off flood off mcast_flood off neigh_suppress on\n");
+        inside.batch("ip", "link set vx0 up\n");
+    }
+
+    /** Deleting the former port also takes the interface and route away that earlier versions gave the machine. */
+    private void keepGatewayPort(int vni, String address, int bits, int mtu) throws IOException, InterruptedException {
+        Machine gateway = machine.in(Gateway.NAMESPACE);
+        Machine inside = inSwitch(vni);
+        String name = Names.gatewayInterface(vni);
+        if (gateway.shows("ip", "addr", "show", "dev", name, "up").contains(" " + address + "/")) {
+            return;
+        }
+        String mac = Names.mac(address);
+        inside.succeeds("ip", "link", "del", "hp0");
+        inside.batch("ip", """
+                link add hp0 mtu %1$d type veth peer name %2$s address %3$s mtu %1$d netns %4$s
+                link set hp0 master br0 up
+                """.formatted(mtu, name, mac, Gateway.NAMESPACE));
+        inside.batch("bridge", staticPort("hp0", mac));
+        gateway.batch("ip", "addr replace %s/%d dev %s%nlink set %s up%n".formatted(address, bits, name, name));
+    }
+
+    /** Commands of {@code bridge} for a port that gets the frames for one hardware address and no others. */
+    static String staticPort(String port, String mac) {
+        return """
+                link set dev %1$s learning off flood off mcast_flood off
+                fdb replace %2$s dev %1$s master static
+                """.formatted(port, mac);
     }
 
     /** The machine behind each address as the kernel has it. */
     private Map<String, String> ways(int vni) throws IOException, InterruptedException {
         Map<String, String> ways = new TreeMap<>();
-        String table = machine.run("bridge", "-n", Names.network(vni), "fdb", "show", "dev", "vx0");
+        String table = inSwitch(vni).run("bridge", "fdb", "show", "dev", "vx0");
+        Set<String> neighbours = inSwitch(vni).run("ip", "neigh", "show", "dev", "vx0").lines()
+                .map(line -> line.split(" ", 2)[0])
+                .collect(Collectors.toSet());
         for (MatchResult way : WAY.matcher(table).results().toList()) {
             long address = 0;
             for (int part = 1; part <= 4; part++) {
@@ -154,6 +173,7 @@ final class Overlay {
             }
             ways.put(Subnet.text(address), way.group(5));
         }
+        ways.keySet().retainAll(neighbours); // written last, so an entry without one is incomplete
         return ways;
     }
 
@@ -180,24 +200,18 @@ final class Overlay {
             }
         });
         known.remove(vni); // unknown until all of it has succeeded
-        batch("bridge", vni, ways);
-        batch("ip", vni, neighbours);
+        inSwitch(vni).batch("bridge", ways);
+        inSwitch(vni).batch("ip", neighbours);
         forced("bridge", vni, oldWays);
         forced("ip", vni, oldNeighbours);
         known.put(vni, new TreeMap<>(wanted));
-    }
-
-    private void batch(String program, int vni, StringBuilder lines) throws IOException, InterruptedException {
-        if (!lines.isEmpty()) {
-            machine.run(lines.toString(), List.of(program, "-n", Names.network(vni), "-batch", "-"));
-        }
     }
 
     /** What is to be removed may be gone already. */
     private void forced(String program, int vni, StringBuilder lines) throws InterruptedException {
         if (!lines.isEmpty()) {
             try {
-                machine.run(lines.toString(), List.of(program, "-n", Names.network(vni), "-force", "-batch", "-"));
+                inSwitch(vni).run(lines.toString(), List.of(program, "-force", "-batch", "-"));
             } catch (IOException e) {
                 // The program says so of each line that found nothing.
             }
@@ -207,10 +221,9 @@ final class Overlay {
     /** Removes the switch, with the interfaces of tasks that are in it. */
     void remove(int vni) throws InterruptedException {
         known.remove(vni);
-        String namespace = Names.network(vni);
-        // In this order: the kernel removes a namespace later, and would still have the number of the VXLAN then.
-        machine.succeeds("ip", "-n", namespace, "link", "del", "vx0");
-        machine.succeeds("ip", "link", "del", Names.host(vni));
-        machine.succeeds("ip", "netns", "del", namespace);
+        // The kernel removes a namespace later; until then the number of the VXLAN and the gateway's interface would be taken.
+        inSwitch(vni).succeeds("ip", "link", "del", "vx0");
+        inSwitch(vni).succeeds("ip", "link", "del", "hp0");
+        machine.succeeds("ip", "netns", "del", Names.network(vni));
     }
 }

@@ -42,12 +42,9 @@ final class ReturnPath {
 
     /** Changes the namespace; repeating it changes nothing. */
     static void keep(Machine machine, String task, List<String> nodes) throws IOException, InterruptedException {
-        String namespace = Names.task(task);
-        String enter = "--net=" + Names.path(namespace);
-        machine.run(
-                "nsenter", enter, "sh", "-c",
-                "for i in all eth0; do echo 0 > /proc/sys/net/ipv4/conf/$i/rp_filter; done");
-        String present = machine.run("ip", "-n", namespace, "rule", "show");
+        Machine inside = machine.in(Names.task(task));
+        inside.set("ipv4/conf/all/rp_filter=0", "ipv4/conf/eth0/rp_filter=0");
+        String present = inside.run("ip", "rule", "show");
         StringBuilder routes = new StringBuilder();
         for (String node : nodes) {
             String mark = mark(node);
@@ -58,7 +55,7 @@ final class ReturnPath {
                 routes.append("rule add fwmark ").append(mark).append(" lookup ").append(table).append('\n');
             }
         }
-        machine.run(routes.toString(), List.of("ip", "-n", namespace, "-batch", "-"));
-        machine.run(rules(nodes), List.of("nsenter", enter, "nft", "-f", "-"));
+        inside.batch("ip", routes);
+        inside.run(rules(nodes), List.of("nft", "-f", "-"));
     }
 }

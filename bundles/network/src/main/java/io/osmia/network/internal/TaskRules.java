@@ -5,18 +5,22 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Keeps the rules in the namespaces of this node's tasks as they should be. Not thread-safe. */
+/** Keeps the {@link TaskTable} in the namespace of each task of this node. Not thread-safe. */
 final class TaskRules {
+
+    private static final Logger LOG = LoggerFactory.getLogger(TaskRules.class);
 
     /** The kernel takes some 15 ms for each change, in which it mostly waits. */
     private static final int AT_ONCE = 8;
@@ -24,16 +28,51 @@ final class TaskRules {
     /** Not virtual ones, which wait for each other on a busy machine. */
     private static final ThreadFactory THREADS = Thread.ofPlatform().name("task-rules-", 0).daemon(true).factory();
 
+    /** Lets questions to 127.0.0.11 leave the namespace; the table drops packets for loopback addresses from outside. */
+    private static final String LOCALNET = "ipv4/conf/all/route_localnet=";
+
     private final Machine machine;
+    private final Flows flows;
     private final Predicate<String> present;
+    private final Map<String, Installed> installed = new HashMap<>();
 
-    /** Addresses of tasks behind each virtual address, as the rules of each task have them. */
-    private final Map<String, Map<String, List<String>>> written = new HashMap<>();
-
-    /** @param present whether there is a namespace at this path */
-    TaskRules(Machine machine, Predicate<String> present) {
+    /** @param present whether there is a namespace with this name */
+    TaskRules(Machine machine, Flows flows, Predicate<String> present) {
         this.machine = machine;
+        this.flows = flows;
         this.present = present;
+    }
+
+    /** The rules of one task. */
+    private final class Installed {
+
+        private final String namespace;
+        private final InstalledTable table;
+
+        /** The virtual addresses as the flows have them; null before the first table. */
+        private @Nullable Map<String, List<String>> tracked;
+
+        Installed(String task) {
+            namespace = Names.task(task);
+            table = new InstalledTable(machine.in(namespace));
+        }
+
+        void keep(RuleTable wanted, Map<String, List<String>> virtual) throws IOException, InterruptedException {
+            table.keep(wanted);
+            if (tracked == null) {
+                machine.in(namespace).set(LOCALNET + 1);
+                tracked = Map.of();
+            }
+            if (TaskTable.outdatesFlows(tracked, virtual)) {
+                try {
+                    flows.remove(namespace, TaskTable.stale(tracked, virtual));
+                } catch (IOException e) {
+                    // The task may have ended. A lasting cause is reported for the gateway's flows.
+                    LOG.debug("networks: flows in {} are kept: {}", namespace, e.getMessage());
+                }
+            }
+            tracked = virtual;
+        }
     }
 
     /**
@@ -41,60 +80,72 @@ final class TaskRules {
      * meanwhile do not matter.
      *
      * @param tasks the networks of each task
+     * @param hostPorts the ports in mode host of a task
+     * @return the reason for each task whose rules are not up to date
      */
-    void keep(Map<String, List<KnownNetwork>> tasks) throws IOException, InterruptedException {
-        written.keySet().retainAll(tasks.keySet());
-        Map<String, Future<Map<String, List<String>>>> changes = new TreeMap<>();
+    Map<String, String> keep(Map<String, List<KnownNetwork>> tasks, Function<String, List<Publication.Port>> hostPorts)
+            throws InterruptedException {
+        Map<String, ResolverRoute> routes = ResolverRoute.of(tasks);
+        Map<List<KnownNetwork>, Map<String, List<String>>> shared = new HashMap<>();
+        Map<String, Future<?>> changes = new TreeMap<>();
         try (ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE, THREADS)) {
             tasks.forEach((task, networks) -> {
-                String namespace = Names.path(Names.task(task));
-                Map<String, List<String>> wanted = Balancer.of(networks);
-                String change = change(written.get(task), wanted);
-                if (!present.test(namespace)) {
-                    written.remove(task);
-                } else if (!change.isEmpty()) {
-                    written.remove(task); // unknown until the change has succeeded
+                if (present.test(Names.task(task))) {
+                    Map<String, List<String>> virtual = shared.computeIfAbsent(networks, TaskRules::virtualAddresses);
+                    ResolverRoute route = Objects.requireNonNull(routes.get(task));
+                    RuleTable wanted = TaskTable.of(task, networks, virtual, route, hostPorts.apply(task));
+                    Installed rules = installed.computeIfAbsent(task, Installed::new);
                     changes.put(task, threads.submit(() -> {
-                        machine.run(change, List.of("nsenter", "--net=" + namespace, "nft", "-f", "-"));
-                        return wanted;
+                        rules.keep(wanted, virtual);
+                        return task;
                     }));
                 }
             });
-            take(changes);
+            installed.keySet().retainAll(changes.keySet());
+            return failures(changes);
         }
     }
 
-    private static String change(@Nullable Map<String, List<String>> former, Map<String, List<String>> wanted) {
-        return former == null
-                ? "table ip osm_vip\ndelete table ip osm_vip\n" + Balancer.frame() + Balancer.change(Map.of(), wanted)
-                : Balancer.change(former, wanted);
+    private static Map<String, List<String>> virtualAddresses(List<KnownNetwork> networks) {
+        Map<String, List<String>> all = new TreeMap<>();
+        networks.forEach(network -> all.putAll(network.virtualAddresses()));
+        return all;
     }
 
-    private void take(Map<String, Future<Map<String, List<String>>>> changes) throws IOException, InterruptedException {
-        @Nullable IOException failure = null;
-        for (Map.Entry<String, Future<Map<String, List<String>>>> change : changes.entrySet()) {
+    private Map<String, String> failures(Map<String, Future<?>> changes) throws InterruptedException {
+        Map<String, String> failures = new TreeMap<>();
+        for (Map.Entry<String, Future<?>> change : changes.entrySet()) {
             try {
-                written.put(change.getKey(), change.getValue().get());
+                change.getValue().get();
             } catch (ExecutionException e) {
-                if (present.test(Names.path(Names.task(change.getKey())))) {
-                    failure = new IOException(
-                            "task " + change.getKey() + ": " + Objects.requireNonNullElse(e.getCause(), e).getMessage(),
-                            e);
+                if (present.test(Names.task(change.getKey()))) {
+                    failures.put(change.getKey(),
+                            String.valueOf(Objects.requireNonNullElse(e.getCause(), e).getMessage()));
                 }
             }
         }
-        if (failure != null) {
-            throw failure;
+        return failures;
+    }
+
+    /** The task has a new namespace. */
+    void forget(String task) {
+        installed.remove(task);
+    }
+
+    /** Lets the next {@link #keep} restore rules that somebody has removed. */
+    void audit() throws InterruptedException {
+        for (Installed rules : installed.values()) {
+            rules.table.audit();
         }
     }
 
-    /** Looks for tasks whose rules somebody has removed; they get them again at the next occasion. */
-    void audit() throws InterruptedException {
-        for (String task : Set.copyOf(written.keySet())) {
-            String namespace = "--net=" + Names.path(Names.task(task));
-            if (!machine.succeeds("nsenter", namespace, "nft", "list", "chain", "ip", "osm_vip", "c_out")) {
-                written.remove(task);
-            }
+    /** Removes the rules from the namespace of a container that keeps running. */
+    static void remove(Machine inside) throws InterruptedException {
+        try {
+            inside.set(LOCALNET + 0);
+            inside.run("nft", "delete", "table", "ip", TaskTable.NAME);
+        } catch (IOException e) {
+            // The container has ended, or never had the rules.
         }
     }
 }

@@ -5,42 +5,40 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Collection;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The encrypted way to other nodes (WireGuard), for networks that ask for it. Each node has an address in it that follows from its id,
- * and packets of encrypted networks are sent to these addresses only. The key never leaves the node. Not thread-safe.
+ * and packets of encrypted networks are sent to these addresses only. The device is in the gateway, so its addresses depend neither on
+ * the machine's firewall nor on its settings for IPv6; its socket is on the machine. The key never leaves the node. Not thread-safe.
  */
 final class Tunnel {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Tunnel.class);
-
-    static final int PORT = 51_820;
+    static final int DEFAULT_PORT = 51_820;
 
     /** What WireGuard adds to a packet over IPv6. */
     static final int ENVELOPE = 80;
-
-    private static final String ABLE = "ip link add osmw$$ type wireguard 2>/dev/null && ip link del osmw$$"
-            + " || command -v wireguard-go || { echo 'neither the kernel nor a program wireguard-go can do it'; exit 1; }";
 
     private static final String PREFIX = "fd6f:736d:6961:1";
     private static final int GROUPS = 4;
 
     private final Machine machine;
     private final Path keyFile;
+    private final Machine gateway;
     private final String self;
+    private final int port;
     private String configured = "";
     private String device = "";
 
-    Tunnel(Machine machine, Path folder, String self) {
+    /** @param port the UDP port of this node */
+    Tunnel(Machine machine, Path folder, String self, int port) {
         this.machine = machine;
+        this.gateway = machine.in(Gateway.NAMESPACE);
+        this.port = port;
         this.keyFile = folder.resolve("key");
         this.self = self;
     }
@@ -60,21 +58,21 @@ final class Tunnel {
         return address.toString();
     }
 
-    /** The public key of this node; empty when this machine cannot encrypt. */
-    String publicKey() throws InterruptedException {
-        try {
-            machine.run("sh", "-c", ABLE);
-            if (!Files.exists(keyFile)) {
-                Files.createFile(
-                        keyFile, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-                Files.writeString(keyFile, machine.run("wg", "genkey"), StandardOpenOption.TRUNCATE_EXISTING);
-            }
-            return machine.run(Files.readString(keyFile), List.of("wg", "pubkey")).strip();
-        } catch (IOException e) {
-            LOG.info("networks: no encryption on this node (Debian packages wireguard-tools, wireguard-go): {}",
-                    e.getMessage());
-            return "";
+    /** False when the kernel was started with {@code ipv6.disable=1}. */
+    static boolean kernelHasIpv6() {
+        return Files.exists(Path.of("/proc/sys/net/ipv6"));
+    }
+
+    /** The public key of this node; its private key is made at the first call. */
+    String publicKey() throws IOException, InterruptedException {
+        if (!Files.exists(keyFile) || Files.size(keyFile) == 0) {
+            String key = machine.run("wg", "genkey");
+            Files.deleteIfExists(keyFile);
+            Files.createFile(
+                    keyFile, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            Files.writeString(keyFile, key);
         }
+        return machine.run(Files.readString(keyFile), List.of("wg", "pubkey")).strip();
     }
 
     /**
@@ -85,20 +83,27 @@ final class Tunnel {
     void keep(NetworkPeer own, Collection<NetworkPeer> peers) throws IOException, InterruptedException {
         device = Names.tunnel(own.getMachine());
         StringBuilder config = new StringBuilder("[Interface]\nPrivateKey = " + Files.readString(keyFile).strip()
-                + "\nListenPort = " + PORT + "\n");
+                + "\nListenPort = " + port + "\n");
         StringBuilder routes = new StringBuilder();
         for (NetworkPeer peer : peers) {
             String address = address(peer.getNodeId());
             config.append("[Peer]\nPublicKey = ").append(key(peer)).append("\nAllowedIPs = ").append(address)
-                    .append("/128\nEndpoint = ").append(peer.getMachine()).append(':').append(PORT).append('\n');
+                    .append("/128\nEndpoint = ").append(peer.getMachine()).append(':')
+                    .append(peer.getTunnelPort() == 0 ? DEFAULT_PORT : peer.getTunnelPort()).append('\n');
             routes.append("route replace ").append(address).append("/128 dev ").append(device).append('\n');
         }
-        if (configured.contentEquals(config) && machine.succeeds("ip", "link", "show", "dev", device)) {
+        boolean present = gateway.succeeds("ip", "link", "show", "dev", device);
+        if (configured.contentEquals(config) && present) {
             return;
         }
-        make(Overlay.underlay(own).getMTU() - ENVELOPE);
-        machine.run(config.toString(), List.of("wg", "syncconf", device, "/dev/stdin"));
-        machine.run(routes.toString(), List.of("ip", "-6", "-batch", "-"));
+        if (!present) {
+            make();
+        }
+        gateway.set("ipv6/conf/" + device + "/disable_ipv6=0");
+        gateway.run(config.toString(), List.of("wg", "syncconf", device, "/dev/stdin"));
+        gateway.batch("ip", "link set %1$s mtu %2$d up%naddr replace %3$s/128 dev %1$s nodad%n"
+                .formatted(device, Overlay.underlay(own).getMTU() - ENVELOPE, address(self)));
+        gateway.batch("ip", routes);
         configured = config.toString();
     }
 
@@ -110,21 +115,25 @@ final class Tunnel {
         return peer.getKey();
     }
 
-    /** With the kernel's own, or with the program that does the same where the kernel has none. */
-    private void make(int mtu) throws IOException, InterruptedException {
-        if (!machine.succeeds("ip", "link", "show", "dev", device)
-                && !machine.succeeds("ip", "link", "add", device, "type", "wireguard")) {
-            machine.run(
-                    "env", "WG_I_PREFER_BUGGY_USERSPACE_TO_POLISHED_KMOD=1", "setsid", "wireguard-go", device);
+    /** The kernel's device, or that of wireguard-go where the kernel has none. Earlier versions left theirs on the machine. */
+    private void make() throws IOException, InterruptedException {
+        if (!machine.succeeds("ip", "link", "show", "dev", device)) {
+            // wireguard-go would only write this failure to its own log.
+            if (!Listener.isFree("udp", port)) {
+                throw new IOException("another program has UDP port " + port
+                        + ", which WireGuard needs; set wireguard.port in io.osmia.network.cfg");
+            }
+            if (!machine.succeeds("ip", "link", "add", device, "type", "wireguard")) {
+                machine.run("env", "WG_I_PREFER_BUGGY_USERSPACE_TO_POLISHED_KMOD=1", "setsid", "wireguard-go", device);
+            }
         }
-        machine.run("ip", "-6", "addr", "replace", address(self) + "/128", "dev", device, "nodad");
-        machine.run("ip", "link", "set", device, "mtu", Integer.toString(mtu), "up");
+        machine.run("ip", "link", "set", device, "netns", Gateway.NAMESPACE);
     }
 
     /** Removes the device; a program behind it ends with it. */
     void remove() throws InterruptedException {
         if (!device.isEmpty()) {
-            machine.succeeds("ip", "link", "del", device);
+            gateway.succeeds("ip", "link", "del", device);
             configured = "";
         }
     }

@@ -1,6 +1,9 @@
 package io.osmia.network.internal;
 
+import io.osmia.roles.Subnet;
+import io.osmia.wire.osmia.NetworkEndpoint;
 import io.osmia.wire.osmia.NetworkService;
+import io.osmia.wire.osmia.OverlayNetwork;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -9,35 +12,85 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The names in one network, in lower case, with their addresses. Immutable.
+ * The names in one network, in lower case. Immutable.
  *
- * @param names services and aliases; {@code tasks.NAME} stands for the tasks themselves
- * @param internal whether names of the outer world are unknown here
+ * @param suffix a dot and the name of the network, which every name may have at its end
+ * @param addresses by name
+ * @param names by address, for reverse look-ups
  */
-record Zone(Map<String, List<String>> names, boolean internal) {
+record Zone(String suffix, Subnet subnet, Map<String, List<String>> addresses, Map<String, String> names) {
 
     private static final String TASKS = "tasks.";
 
+    /** A name of a service hides an equal host name. */
     static Zone of(KnownNetwork network) {
-        Map<String, List<String>> names = new HashMap<>();
-        Map<String, List<String>> backends = network.backends();
-        // Host names of tasks, unless their spec has another one.
-        network.addresses().forEach((task, address) -> names.put(task, List.of(address)));
-        for (NetworkService service : network.services()) {
-            List<String> tasks = backends.getOrDefault(service.getServiceId(), List.of());
-            String virtual = service.getVirtualAddress();
-            for (String name : service.getNamesList()) {
-                String key = name.toLowerCase(Locale.ROOT);
-                names.computeIfAbsent(key, any -> new ArrayList<>())
-                        .addAll(virtual.isEmpty() ? tasks : List.of(virtual));
-                names.computeIfAbsent(TASKS + key, any -> new ArrayList<>()).addAll(tasks);
+        OverlayNetwork info = network.info().orElseThrow();
+        Map<String, List<String>> addresses = hostnames(network);
+        Map<String, String> names = new HashMap<>();
+        Map<String, List<String>> starting = new HashMap<>();
+        for (NetworkEndpoint task : network.endpoints()) {
+            String name = task.getName().isEmpty() ? task.getTaskId() : lower(task.getName());
+            addresses.put(task.getTaskId(), List.of(task.getAddress()));
+            addresses.put(name, List.of(task.getAddress()));
+            names.put(task.getAddress(), name);
+            if (!task.getLeaving()) {
+                add(starting, task.getServiceId(), List.of(task.getAddress()));
             }
         }
-        return new Zone(Map.copyOf(names), network.info().orElseThrow().getInternal());
+        Map<String, List<String>> backends = network.backends();
+        Map<String, List<String>> services = new HashMap<>();
+        for (NetworkService service : network.services()) {
+            List<String> serving = backends.getOrDefault(service.getServiceId(), List.of());
+            List<String> listed = service.getListStarting()
+                    ? starting.getOrDefault(service.getServiceId(), List.of())
+                    : serving;
+            String virtual = service.getVirtualAddress();
+            for (String name : service.getNamesList()) {
+                add(services, name, virtual.isEmpty() ? serving : List.of(virtual));
+                add(services, TASKS + name, listed);
+                names.putIfAbsent(virtual, lower(name));
+            }
+        }
+        addresses.putAll(services);
+        return new Zone("." + lower(info.getName()), Subnet.parse(info.getSubnet()).orElseThrow(), addresses, names);
     }
 
-    /** Empty for a name that nobody has here; an empty list when there is nobody behind it now. */
+    /** While a task is replaced, two have the same host name; it stands for the one that serves, else for the one that starts. */
+    private static Map<String, List<String>> hostnames(KnownNetwork network) {
+        Map<String, List<String>> serving = new HashMap<>();
+        Map<String, List<String>> all = new HashMap<>();
+        for (NetworkEndpoint task : network.endpoints()) {
+            if (!task.getHostname().isEmpty() && !task.getLeaving()) {
+                add(task.getServing() ? serving : all, task.getHostname(), List.of(task.getAddress()));
+            }
+        }
+        all.putAll(serving);
+        return all;
+    }
+
+    private static void add(Map<String, List<String>> map, String name, List<String> addresses) {
+        map.computeIfAbsent(lower(name), any -> new ArrayList<>()).addAll(addresses);
+    }
+
+    private static String lower(String name) {
+        return name.toLowerCase(Locale.ROOT);
+    }
+
+    /** Empty for an unknown name; an empty list for a name without any task. */
     Optional<List<String>> find(String name) {
-        return Optional.ofNullable(names.get(name.toLowerCase(Locale.ROOT)));
+        String key = lower(name);
+        return Optional.ofNullable(addresses.get(key))
+                .or(() -> Optional.of(key)
+                        .filter(qualified -> qualified.endsWith(suffix))
+                        .map(qualified -> addresses.get(qualified.substring(0, qualified.length() - suffix.length()))));
+    }
+
+    boolean contains(String address) {
+        return Subnet.address(address).stream().anyMatch(subnet::contains);
+    }
+
+    /** The name of an address, with that of the network. */
+    Optional<String> name(String address) {
+        return Optional.ofNullable(names.get(address)).map(name -> name + suffix);
     }
 }

@@ -6,7 +6,9 @@ import io.osmia.wire.osmia.NetworkNews;
 import io.osmia.wire.osmia.NetworkPeer;
 import io.osmia.wire.osmia.NetworkService;
 import io.osmia.wire.osmia.OverlayNetwork;
+import io.osmia.wire.osmia.PublishedPort;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** What a leader tells, for tests. */
 final class Facts {
@@ -62,6 +64,27 @@ final class Facts {
                         .setVirtualAddress(virtual)
                         .addAllNames(List.of(names)))
                 .build();
+    }
+
+    static NetworkFact with(NetworkFact task, Consumer<NetworkEndpoint.Builder> change) {
+        NetworkFact.Builder changed = task.toBuilder();
+        change.accept(changed.getEndpointBuilder());
+        return changed.build();
+    }
+
+    /** A service in the ingress network. */
+    static NetworkFact publishing(String service, PublishedPort.Builder... ports) {
+        NetworkFact.Builder fact = service("ingress", service, "10.1.0.2").toBuilder();
+        List.of(ports).forEach(fact.getServiceBuilder()::addPorts);
+        return fact.build();
+    }
+
+    static PublishedPort.Builder tcp(int published, int target) {
+        return PublishedPort.newBuilder().setPublished(published).setTarget(target);
+    }
+
+    static PublishedPort.Builder udp(int published, int target) {
+        return tcp(published, target).setProtocol(PublishedPort.Protocol.UDP);
     }
 
     static NetworkNews news(NetworkFact... facts) {

@@ -1,23 +1,23 @@
 package io.osmia.network.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.osmia.wire.osmia.NetworkNews;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class OverlayTest {
 
     private final List<String> commands = new ArrayList<>();
-    private String table = "";
+    private final Map<String, String> shown = new TreeMap<>();
     private final Machine machine = (input, command) -> {
-        String words = String.join(" ", command);
+        String words = String.join(" ", command).replace("nsenter --net=/run/netns/", "");
         if (words.contains(" show ")) {
-            if (table.isEmpty() && !words.contains("fdb")) {
-                throw new IOException("there is no such thing");
-            }
-            return words.contains("fdb") ? table : " local 127.0.0.1 inet 10.0.0.2/24";
+            return shown.getOrDefault(words, "");
         }
         commands.add((words + "\n" + input).strip());
         return "";
@@ -35,10 +35,10 @@ class OverlayTest {
 
     @Test
     void aSwitchIsMadeOnceAndThenChanged() throws Exception {
-        Overlay overlay = new Overlay(machine, 7);
+        Overlay overlay = new Overlay(machine);
         keep(overlay);
         assertThat(commands).contains("ip netns add osm-n-4096").last().isEqualTo("""
-                ip -n osm-n-4096 -batch -
+                osm-n-4096 ip -batch -
                 neigh replace 10.0.0.3 lladdr 02:42:0a:00:00:03 dev vx0 nud permanent""");
         keep(overlay);
         assertThat(commands).isEmpty();
@@ -47,11 +47,40 @@ class OverlayTest {
         assertThat(commands).hasSize(2).allMatch(command -> command.contains("-force") && command.contains(" del "));
     }
 
+    private void aSwitchExists() {
+        shown.put("osm-n-4096 ip link show dev br0 up", "2: br0: <UP>");
+        shown.put("osm-n-4096 ip -d link show dev vx0 up", "vxlan id 4096 local 127.0.0.1 srcport 0 0");
+        shown.put("osm-n-4096 bridge fdb show dev vx0", """
+                02:42:0a:00:00:03 master br0 static
+                02:42:0a:00:00:03 dst 192.168.0.2 link-netnsid 0 self permanent
+                02:42:0a:00:00:09 dst 192.168.0.9 link-netnsid 0 self permanent
+                """);
+        shown.put("osm-n-4096 ip neigh show dev vx0",
+                "10.0.0.3 lladdr 02:42:0a:00:00:03\n10.0.0.9 lladdr 02:42:0a:00:00:09\n");
+    }
+
     @Test
     void aNewProcessTakesOverWhatItFinds() throws Exception {
-        table = "02:42:0a:00:00:03 dst 192.168.0.2 self permanent\n02:42:0a:00:00:09 dst 192.168.0.9 self permanent\n";
-        keep(new Overlay(machine, 7));
+        aSwitchExists();
+        shown.put("osm-gw ip addr show dev osm4096 up", "inet 10.0.0.2/24");
+        keep(new Overlay(machine));
         assertThat(commands).hasSize(2)
                 .allMatch(command -> command.contains("02:42:0a:00:00:09") || command.contains("10.0.0.9"));
+    }
+
+    @Test
+    void theSwitchOfAnEarlierVersionKeepsItsTasksAndGetsAPortInTheGateway() throws Exception {
+        aSwitchExists();
+        keep(new Overlay(machine));
+        assertThat(commands).contains("osm-n-4096 ip link del hp0")
+                .anyMatch(command -> command.contains("netns osm-gw"))
+                .noneMatch(command -> command.contains("netns del") || command.contains("del vx0"));
+    }
+
+    @Test
+    void aStoredNetworkWithAReservedSubnetIsNotMade() {
+        state.learn(Facts.news(Facts.network("back", 4096, "127.0.0.0/24")));
+        assertThatThrownBy(() -> keep(new Overlay(machine))).hasMessageContaining("reserved range 127.0.0.0/8");
+        assertThat(commands).isEmpty();
     }
 }

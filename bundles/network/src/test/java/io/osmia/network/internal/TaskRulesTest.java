@@ -1,10 +1,9 @@
 package io.osmia.network.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
@@ -27,9 +26,12 @@ class TaskRulesTest {
                 if (refusing.contains(task)) {
                     throw new IOException("not now");
                 }
-                changed.add(task);
+                if (!input.isEmpty()) {
+                    changed.add(task);
+                }
                 return "";
             },
+            (namespace, stale) -> {},
             this::isThere);
 
     private final NetworkState state = Facts.state(
@@ -42,36 +44,42 @@ class TaskRulesTest {
             Facts.task("back", "d", "web", "me", "10.0.0.5", true));
 
     private boolean isThere(String namespace) {
-        return !absent.contains(namespace.replace("/run/netns/osm-t-", ""));
+        return !absent.contains(namespace.replace("osm-t-", ""));
+    }
+
+    private Map<String, String> failures = Map.of();
+
+    private Map<String, String> keep(TaskRules kept) throws InterruptedException {
+        return kept.keep(state.ownTasks(), task -> List.of());
     }
 
     private List<String> kept() throws IOException, InterruptedException {
         changed.clear();
-        rules.keep(state.ownTasks());
+        failures = keep(rules);
         return changed.stream().sorted().toList();
     }
 
     @Test
     void aFailureDoesNotKeepTheOtherTasksWaiting() throws Exception {
         refusing.add("a");
-        assertThatThrownBy(this::kept).hasMessage("task a: not now");
-        assertThat(changed).containsExactlyInAnyOrder("b", "c");
+        assertThat(kept()).containsExactly("b", "c");
+        assertThat(failures).isEqualTo(Map.of("a", "not now"));
         refusing.clear();
         assertThat(kept()).containsExactly("a");
         assertThat(kept()).isEmpty();
     }
 
     @Test
-    void aTaskMayEndWhileItGetsItsRules() {
+    void aTaskMayEndWhileItGetsItsRules() throws Exception {
         TaskRules late = new TaskRules((input, command) -> {
             absent.addAll(Set.of("a", "b", "c"));
             throw new IOException("no such namespace");
-        }, this::isThere);
-        assertThatCode(() -> late.keep(state.ownTasks())).doesNotThrowAnyException();
+        }, (namespace, stale) -> {}, this::isThere);
+        assertThat(keep(late)).isEmpty();
     }
 
     @Test
-    void tasksGetTheirRulesAtTheSameTime() {
+    void tasksGetTheirRulesAtTheSameTime() throws Exception {
         CyclicBarrier all = new CyclicBarrier(3);
         TaskRules together = new TaskRules((input, command) -> {
             try {
@@ -80,7 +88,7 @@ class TaskRulesTest {
             } catch (BrokenBarrierException | TimeoutException e) {
                 throw new IOException(e);
             }
-        }, this::isThere);
-        assertThatCode(() -> together.keep(state.ownTasks())).doesNotThrowAnyException();
+        }, (namespace, stale) -> {}, this::isThere);
+        assertThat(keep(together)).isEmpty();
     }
 }

@@ -5,6 +5,7 @@ import static io.osmia.scheduler.internal.Scene.named;
 import static io.osmia.scheduler.internal.Scene.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.wire.ExecutorClaims;
+import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.swarmkit.EngineDescription;
 import io.osmia.wire.swarmkit.GenericResource;
 import io.osmia.wire.swarmkit.Mount;
@@ -200,7 +201,7 @@ class FiltersTest {
             engine.putAllLabels(new ExecutorClaims("docker", true, Set.of("*"), Set.of(), true).labels());
             engine.addPluginsBuilder().setType("Executor").setName("docker@1");
             if (encrypts) {
-                engine.putLabels(ExecutorClaims.NETWORK_KEY, "key");
+                engine.putLabels(NetworkLabels.KEY, "key");
             }
         };
     }

@@ -43,7 +43,9 @@ public final class ContainerFields {
             "resources.memory_swappiness",
             "log_driver",
             "ports",
-            "networks");
+            "networks",
+            "networks.host",
+            "networks.bridge");
 
     private ContainerFields() {}
 }

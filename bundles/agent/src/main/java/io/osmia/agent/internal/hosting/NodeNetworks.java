@@ -1,24 +1,32 @@
 package io.osmia.agent.internal.hosting;
 
 import io.osmia.agent.TaskNetworks;
+import io.osmia.api.executor.Dns;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExecutorTask;
 import io.osmia.api.executor.OwnNamespace;
 import io.osmia.api.executor.TaskController;
+import io.osmia.api.executor.TaskNetwork;
 import io.osmia.api.executor.Workload;
 import io.osmia.roles.Subnet;
+import io.osmia.wire.PredefinedNetworks;
+import io.osmia.wire.swarmkit.PortConfig;
+import io.osmia.wire.swarmkit.PortStatus;
 import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
+import io.osmia.wire.swarmkit.TaskStatus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** The networks of this node's tasks, which may come after the first task. Tasks without networks need none of this. Thread-safe. */
 public final class NodeNetworks {
 
-    /** Between the moment when a task leaves the balancers of all nodes and its signal to stop, for those on their way to it. */
-    private static final Duration DRAIN = Duration.ofSeconds(1);
+    /** Between the withdrawal of a task from the rules of all nodes and its stop signal, for connections on their way to it. */
+    private static final Duration IN_FLIGHT = Duration.ofSeconds(1);
 
     private static final String UNTOLD =
             "this cluster's managers are SwarmKit's, which do not tell nodes of Osmia about networks";
@@ -56,14 +64,15 @@ public final class NodeNetworks {
         return networks == null ? "they have not started" : networks.objection();
     }
 
-    /** The key with which other nodes encrypt packets for this one; empty when there is none. */
-    public String publicKey() {
+    /** As {@link TaskNetworks#labels}. */
+    public Map<String, String> labels() {
         TaskNetworks networks = present;
-        return networks == null ? "" : networks.publicKey();
+        return networks == null ? Map.of() : networks.labels();
     }
 
-    private static boolean needed(Task task) {
-        return task.getNetworksCount() > 0;
+    /** Whether the task is in a network that the node has to make. */
+    public static boolean needed(Task task) {
+        return !PredefinedNetworks.overlays(task).isEmpty();
     }
 
     private TaskNetworks get(Task task) throws ExecutorException {
@@ -74,19 +83,25 @@ public final class NodeNetworks {
         return networks;
     }
 
-    /** The task as executors see it, with its network. Its programs can resolve their own host name, which many of them do. */
+    /**
+     * The task as executors see it, with its network. Its programs can resolve their own host name, which many of them do. Ports
+     * and name servers of a task with a network are the node's work; a task in the machine's network opens its ports itself.
+     */
     public ExecutorTask with(Task task, ExecutorTask mapped) throws ExecutorException {
         if (!needed(task)) {
-            return mapped;
+            String predefined = PredefinedNetworks.only(task);
+            return mapped.with(new TaskNetwork("", "", predefined))
+                    .with(predefined.equals(PredefinedNetworks.HOST) ? List.of() : mapped.ports());
         }
         Workload workload = mapped.workload();
         String hostname = workload.hostname().isEmpty() ? task.getId() : workload.hostname();
         List<String> hosts = new ArrayList<>(workload.hosts());
         // The last one: the first may be that of published ports.
-        task.getNetworks(task.getNetworksCount() - 1).getAddressesList().stream()
+        PredefinedNetworks.overlays(task).getLast().getAddressesList().stream()
                 .findFirst()
                 .ifPresent(address -> hosts.add(Subnet.withoutBits(address) + " " + hostname));
-        return mapped.with(workload.toBuilder().hostname(hostname).hosts(hosts).build())
+        return mapped.with(workload.toBuilder().hostname(hostname).hosts(hosts).dns(Dns.DEFAULT).build())
+                .with(List.of())
                 .with(get(task).of(task.getId()));
     }
 
@@ -99,26 +114,40 @@ public final class NodeNetworks {
             }
             get(task).prepare(task);
             if (!(controller instanceof OwnNamespace)) {
-                get(task).connect(task, OptionalLong.empty());
+                get(task).connect(task, OptionalLong.empty(), List.of());
             }
         }
     }
 
-    /** Before the controller starts the workload. */
-    public void start(Task task, TaskController controller) throws ExecutorException, InterruptedException {
+    /** Before the controller starts the workload. Its ports open only now: the task that it replaces may have had them so far. */
+    public void start(Task task, TaskController controller, List<PortConfig> hostPorts)
+            throws ExecutorException, InterruptedException {
         if (needed(task)) {
             get(task).connect(
                     task,
                     controller instanceof OwnNamespace own
                             ? OptionalLong.of(own.namespaceHolder())
-                            : OptionalLong.empty());
+                            : OptionalLong.empty(),
+                    hostPorts);
         }
     }
 
-    /** Before a running workload is stopped. */
+    /** The status of a running task with the ports in mode host that the node has opened for it. */
+    public TaskStatus withPorts(String taskId, TaskStatus status) {
+        TaskNetworks networks = present;
+        List<PortConfig> ports = networks == null ? List.of() : networks.hostPorts(taskId);
+        return ports.isEmpty() ? status
+                : status.toBuilder().setPortStatus(PortStatus.newBuilder().addAllPorts(ports)).build();
+    }
+
+    /** Before a running workload is stopped. The leader only withdraws a task that it wants stopped itself. */
     public void drain(Task task) throws InterruptedException {
         if (needed(task)) {
-            Thread.sleep(DRAIN);
+            TaskNetworks networks = present;
+            if (networks != null && task.getDesiredState().getNumber() >= TaskState.SHUTDOWN_VALUE) {
+                networks.awaitWithdrawal(task.getId());
+            }
+            Thread.sleep(IN_FLIGHT);
         }
     }
 

@@ -6,6 +6,8 @@ import io.osmia.api.executor.ExecutorDescription;
 import io.osmia.roles.Credentials;
 import io.osmia.templates.TaskData;
 import io.osmia.wire.ExecutorClaims;
+import io.osmia.wire.NetworkLabels;
+import io.osmia.wire.PredefinedNetworks;
 import io.osmia.wire.swarmkit.EngineDescription;
 import io.osmia.wire.swarmkit.NodeDescription;
 import io.osmia.wire.swarmkit.NodeTLSInfo;
@@ -16,6 +18,7 @@ import java.util.Comparator;
 import java.util.Locale;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The description of this node (rule 6.11.10). It is computed anew each time; equal descriptions are equal messages.
@@ -25,8 +28,6 @@ public final class NodeDescriber {
     private static final long NANO = 1_000_000_000L;
     private static final String EXECUTOR_LABEL = "osmia.executor.";
     private static final String NETWORK = "Network";
-    /** Why the node has no networks. */
-    private static final String NO_NETWORKS = "osmia.networks.off";
     private static final String ENGINE_LABEL = "osmia.engine.";
 
     private final String hostname;
@@ -93,6 +94,9 @@ public final class NodeDescriber {
                         executor.plugins().stream()
                                 .filter(offered -> !offered.type().equals(NETWORK)) // those of an engine are not used
                                 .forEach(offered -> plugins.add(plugin(offered.type(), offered.name())));
+                        Stream.of(PredefinedNetworks.HOST, PredefinedNetworks.BRIDGE)
+                                .filter(network -> executor.honours().contains("networks." + network))
+                                .forEach(network -> plugins.add(plugin(NETWORK, network)));
                         labels.putAll(executor.labels());
                         if (!executor.engineVersion().isEmpty()) {
                             labels.put(ENGINE_LABEL + executor.kind(), executor.engineVersion());
@@ -104,12 +108,9 @@ public final class NodeDescriber {
         String lack = executors.networks().objection();
         if (lack.isEmpty()) {
             plugins.add(plugin(NETWORK, "overlay"));
-            String key = executors.networks().publicKey();
-            if (!key.isEmpty()) {
-                labels.put(ExecutorClaims.NETWORK_KEY, key);
-            }
+            labels.putAll(executors.networks().labels());
         } else {
-            labels.put(NO_NETWORKS, lack);
+            labels.put(NetworkLabels.OFF, lack);
         }
         executors.claims().forEach(claims -> labels.putAll(claims.labels()));
         if (plugins.isEmpty() && labels.isEmpty()) {

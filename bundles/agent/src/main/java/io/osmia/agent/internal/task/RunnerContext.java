@@ -53,7 +53,7 @@ record RunnerContext(
     ExecutorTask map(Task task, ContainerSpec container) throws ExecutorException {
         ExecutorTask mapped = TaskMapping.task(task, container, nodeId());
         List<TaskFile> files =
-                payloads.files(TaskMapping.templateData(task, node), TaskMapping.container(task), container);
+                payloads.files(TaskData.of(task, node), TaskMapping.container(task), container);
         ExecutorTask supplied = executors.volumes().with(task, mapped.withFiles(files));
         return executors.networks().with(task, supplied);
     }
@@ -61,7 +61,7 @@ record RunnerContext(
     /** The container spec of the task with its templates expanded (rule 9.6.3). */
     ContainerSpec container(Task task) throws ExecutorException {
         try {
-            return ContainerTemplates.expand(TaskMapping.container(task), TaskMapping.templateData(task, node));
+            return ContainerTemplates.expand(TaskMapping.container(task), TaskData.of(task, node));
         } catch (TemplateException e) {
             throw new ExecutorException(e.getMessage(), false, e);
         }

@@ -6,6 +6,7 @@ import io.osmia.agent.internal.journal.JournalEntry;
 import io.osmia.agent.internal.task.Wishes.Wish;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExecutorTask;
+import io.osmia.api.executor.OwnNamespace;
 import io.osmia.api.executor.TaskController;
 import io.osmia.api.executor.TaskHandle;
 import io.osmia.wire.swarmkit.Task;
@@ -114,7 +115,8 @@ final class TaskLife {
         boolean stopping = desired.getNumber() >= TaskState.SHUTDOWN_VALUE;
         if (known.ended()) {
             if (hold.installed().isPresent()) {
-                // An ended task is kept as history only, which needs no thread.
+                // An ended task is kept as history only, which needs neither a thread nor a namespace.
+                releaseNamespace(wish);
                 hold.release();
             }
             wishes.awaitChange(wish.version());
@@ -124,6 +126,17 @@ final class TaskLife {
             advance(wish, desired, hold.controller().orElseThrow());
         } else {
             attachment.attach(wish, desired);
+        }
+    }
+
+    /** Also disconnects a task that ended while the node was stopped. After a failure the removal of the task does the rest. */
+    private void releaseNamespace(Wish wish) throws AbandonedException, InterruptedException {
+        networks().end(known.task());
+        if (hold.controller().orElse(null) instanceof OwnNamespace own && NodeNetworks.needed(known.task())) {
+            wishes.perform(wish.version(), true, "release namespace", hold, () -> {
+                own.releaseNamespace();
+                return new StepOutcome.Done();
+            });
         }
     }
 
@@ -199,7 +212,7 @@ final class TaskLife {
                     attachment.prepared();
                 }
                 context.executors().volumes().prepare(known.task());
-                networks().start(known.task(), controller);
+                networks().start(known.task(), controller, TaskMapping.hostPorts(known.task()));
                 controller.start();
             }
             case AWAIT -> {

@@ -10,7 +10,6 @@ import io.osmia.api.executor.Port;
 import io.osmia.api.executor.TaskResources;
 import io.osmia.api.executor.Workload;
 import io.osmia.templates.TaskData;
-import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.GenericResource;
 import io.osmia.wire.swarmkit.PortConfig;
@@ -111,9 +110,12 @@ public final class TaskMapping {
     }
 
     /** The ports to publish on this host. */
-    static List<Port> ports(Task task) {
-        return allPorts(task).stream()
-                .filter(port -> port.getPublishMode() == PortConfig.PublishMode.HOST)
+    static List<PortConfig> hostPorts(Task task) {
+        return allPorts(task).stream().filter(port -> port.getPublishMode() == PortConfig.PublishMode.HOST).toList();
+    }
+
+    private static List<Port> ports(Task task) {
+        return hostPorts(task).stream()
                 .map(port -> new Port(
                         port.getName(),
                         ContainerParts.protocol(port.getProtocol()),
@@ -133,23 +135,7 @@ public final class TaskMapping {
 
     /** Name of the workload at runtime (rule 1.2.7). */
     static String name(Task task, String nodeId) {
-        if (!task.getAnnotations().getName().isEmpty()) {
-            return task.getAnnotations().getName();
-        }
-        return task.getServiceAnnotations().getName() + "." + slot(task, nodeId) + "." + task.getId();
-    }
-
-    private static String slot(Task task, String nodeId) {
-        return task.getSlot() == 0 ? nodeId : Long.toUnsignedString(task.getSlot());
-    }
-
-    /** What the task's templates can refer to (rule 9.6.2). */
-    static TaskData templateData(Task task, TaskData.Node node) {
-        Annotations service = task.getServiceAnnotations();
-        return new TaskData(
-                new TaskData.Service(task.getServiceId(), service.getName(), service.getLabelsMap()),
-                node,
-                new TaskData.Task(task.getId(), name(task, node.id()), slot(task, node.id())));
+        return TaskData.of(task, new TaskData.Node(nodeId, "", "", "")).task().name();
     }
 
     /** Digest of the task's spec, hex. Equal specs have equal digests, whatever the order of their map entries. */

@@ -140,7 +140,7 @@ final class TaskRecord {
 
     /** Writes and reports the status. STARTING and final states are on disk before they are reported. */
     void to(TaskStatus next) throws IOException, InterruptedException {
-        TaskStatus complete = withWorkload(next);
+        TaskStatus complete = context.executors().networks().withPorts(id, withWorkload(next));
         if (complete.equals(status)) {
             troubles.settle(status);
             return;

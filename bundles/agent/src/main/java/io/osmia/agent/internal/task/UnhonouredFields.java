@@ -5,6 +5,8 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Duration;
 import com.google.protobuf.Int64Value;
 import com.google.protobuf.Message;
+import io.osmia.agent.internal.hosting.NodeNetworks;
+import io.osmia.wire.PredefinedNetworks;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.Driver;
 import io.osmia.wire.swarmkit.HealthConfig;
@@ -38,12 +40,18 @@ final class UnhonouredFields {
 
     /** Protocol name of the first field that is set and not supported. */
     static Optional<String> first(Task task, ContainerSpec container, Set<String> honours) {
+        // The node resolves the names and publishes the ports of a task with a network.
+        boolean connected = NodeNetworks.needed(task);
+        String predefined = PredefinedNetworks.only(task);
         return files(task, container)
-                .or(() -> firstOf(container, "", honours))
+                .or(() -> firstOf(connected ? container.toBuilder().clearDnsConfig().build() : container, "", honours))
                 .or(() -> resources(task.getSpec().getResources(), honours))
                 .or(() -> logDriver(task, honours))
-                .or(() -> ports(task, honours))
-                .or(() -> honours.contains("networks") ? Optional.empty() : cluster(task));
+                .or(() -> connected || predefined.equals(PredefinedNetworks.HOST) ? Optional.empty()
+                        : ports(task, honours))
+                .or(() -> predefined.isEmpty()
+                        ? cluster(task).filter(any -> !honours.contains("networks"))
+                        : Optional.of("networks." + predefined).filter(field -> !honours.contains(field)));
     }
 
     /** Managers do not look into the payload of a generic task, so they would not send what it refers to. */
@@ -98,7 +106,8 @@ final class UnhonouredFields {
     }
 
     private static Optional<String> ports(Task task, Set<String> honours) {
-        return TaskMapping.ports(task).isEmpty() || honours.contains("ports") ? Optional.empty() : Optional.of("ports");
+        return TaskMapping.hostPorts(task).isEmpty() || honours.contains("ports") ? Optional.empty()
+                : Optional.of("ports");
     }
 
     /** What needs an executor that can join networks. */

@@ -9,12 +9,18 @@ import io.osmia.api.executor.ExecutorTask;
 import io.osmia.api.executor.OwnNamespace;
 import io.osmia.api.executor.TaskController;
 import io.osmia.api.executor.TaskNetwork;
+import io.osmia.wire.PredefinedNetworks;
 import io.osmia.wire.swarmkit.ContainerSpec;
+import io.osmia.wire.swarmkit.Endpoint;
 import io.osmia.wire.swarmkit.NetworkAttachment;
+import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
+import io.osmia.wire.swarmkit.TaskStatus;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
@@ -25,6 +31,7 @@ class NodeNetworksTest {
             Task.newBuilder().setId("t").addNetworks(NetworkAttachment.getDefaultInstance()).build();
 
     private final List<String> calls = new ArrayList<>();
+    private List<PortConfig> opened = List.of();
     private final NodeNetworks networks = new NodeNetworks();
     private final TaskNetworks recording = new TaskNetworks() {
         @Override
@@ -33,8 +40,8 @@ class NodeNetworksTest {
         }
 
         @Override
-        public String publicKey() {
-            return "";
+        public Map<String, String> labels() {
+            return Map.of();
         }
 
         @Override
@@ -48,8 +55,19 @@ class NodeNetworksTest {
         }
 
         @Override
-        public void connect(Task task, OptionalLong holder) {
+        public void connect(Task task, OptionalLong holder, List<PortConfig> hostPorts) {
             calls.add("connect " + task.getId() + (holder.isPresent() ? " to " + holder.getAsLong() : ""));
+            opened = hostPorts;
+        }
+
+        @Override
+        public List<PortConfig> hostPorts(String taskId) {
+            return opened;
+        }
+
+        @Override
+        public void awaitWithdrawal(String taskId) {
+            calls.add("withdraw " + taskId);
         }
 
         @Override
@@ -70,7 +88,7 @@ class NodeNetworksTest {
 
     private void live(Task task, TaskController controller) throws Exception {
         networks.prepare(task, controller);
-        networks.start(task, controller);
+        networks.start(task, controller, List.of());
         networks.end(task);
     }
 
@@ -130,5 +148,38 @@ class NodeNetworksTest {
         assertThat(networks.told(true)).isTrue();
         networks.prepare(CONNECTED, controller(TaskController.class));
         assertThat(calls).containsExactly("prepare t", "connect t");
+    }
+
+    @Test
+    void theNodeAndNotTheExecutorPublishesThePortsOfATaskWithANetwork() throws Exception {
+        networks.come(recording);
+        PortConfig port = PortConfig.newBuilder().setPublishMode(PortConfig.PublishMode.HOST).setTargetPort(80).build();
+        Task task = CONNECTED.toBuilder().setEndpoint(Endpoint.newBuilder().addPorts(port)).build();
+        ContainerSpec spec = ContainerSpec.newBuilder()
+                .setDnsConfig(ContainerSpec.DNSConfig.newBuilder().addNameservers("10.9.9.9"))
+                .build();
+        ExecutorTask mapped = networks.with(task, TaskMapping.task(task, spec, "me"));
+        assertThat(mapped.ports()).isEmpty();
+        assertThat(mapped.workload().dns().nameservers()).isEmpty();
+        networks.start(task, controller(TaskController.class), List.of(port));
+        assertThat(networks.withPorts("t", TaskStatus.getDefaultInstance()).getPortStatus().getPortsList())
+                .containsExactly(port);
+    }
+
+    @Test
+    void aPredefinedNetworkIsTheWorkOfTheExecutor() throws Exception {
+        Task task = ALONE.toBuilder()
+                .addNetworks(NetworkAttachment.newBuilder().setNetwork(PredefinedNetworks.get("host").orElseThrow()))
+                .build();
+        live(task, controller(TaskController.class));
+        assertThat(networks.with(task, TaskMapping.task(task, ContainerSpec.getDefaultInstance(), "me")).network())
+                .isEqualTo(new TaskNetwork("", "", "host"));
+    }
+
+    @Test
+    void aTaskThatTheLeaderStopsWaitsForItsWithdrawal() throws Exception {
+        networks.come(recording);
+        networks.drain(CONNECTED.toBuilder().setDesiredState(TaskState.SHUTDOWN).build());
+        assertThat(calls).containsExactly("withdraw t");
     }
 }

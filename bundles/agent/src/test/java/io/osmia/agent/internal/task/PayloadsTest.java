@@ -6,6 +6,7 @@ import io.osmia.agent.internal.hosting.Executors;
 import io.osmia.agent.internal.journal.TaskJournal;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.TaskFile;
+import io.osmia.templates.TaskData;
 import io.osmia.wire.swarmkit.Assignment;
 import io.osmia.wire.swarmkit.AssignmentChange;
 import io.osmia.wire.swarmkit.AssignmentChange.AssignmentAction;
@@ -34,7 +35,7 @@ class PayloadsTest {
 
     private List<TaskFile> files(ContainerSpec spec) throws ExecutorException {
         return payloads.files(
-                TaskMapping.templateData(Tasks.task("t", TaskState.RUNNING, spec), Tasks.ME), spec, spec);
+                TaskData.of(Tasks.task("t", TaskState.RUNNING, spec), Tasks.ME), spec, spec);
     }
 
     private TaskFile file(String secretId) throws ExecutorException {

@@ -2,6 +2,7 @@ package io.osmia.control.internal.calls;
 
 import io.osmia.ca.CaConfiguration;
 import io.osmia.ca.CaRefusedException;
+import io.osmia.control.internal.rules.AddressPools;
 import io.osmia.control.internal.rules.ClusterRules;
 import io.osmia.control.internal.rules.Refusal;
 import io.osmia.control.internal.support.SupportedFields;
@@ -72,6 +73,10 @@ public final class ClusterCalls {
         Cluster stored = existing(tx.get(Table.CLUSTERS, request.getClusterId()), request);
         Cluster.Builder changed = Blacklist.purged(stored, store.now()).toBuilder();
         changed.setSpec(request.getSpec());
+        AddressPools pools = AddressPools.of(request.getSpec());
+        if (!pools.equals(AddressPools.of(stored.getSpec()))) {
+            pools.writeTo(changed);
+        }
         changed.setRootCa(root.toBuilder().setJoinTokens(rotated(root.getJoinTokens(), request.getRotation())));
         boolean locked = request.getSpec().getEncryptionConfig().getAutoLockManagers();
         List<EncryptionKey> keys = unlockKeys(stored, locked, request.getRotation().getManagerUnlockKey());

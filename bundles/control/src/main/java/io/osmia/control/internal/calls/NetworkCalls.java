@@ -9,6 +9,8 @@ import io.osmia.store.By;
 import io.osmia.store.NetworkUse;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
+import io.osmia.store.View;
+import io.osmia.wire.PredefinedNetworks;
 import io.osmia.wire.swarmkit.CreateNetworkRequest;
 import io.osmia.wire.swarmkit.CreateNetworkResponse;
 import io.osmia.wire.swarmkit.GetNetworkRequest;
@@ -35,8 +37,15 @@ public final class NetworkCalls {
 
     public GetNetworkResponse get(GetNetworkRequest request) {
         return GetNetworkResponse.newBuilder()
-                .setNetwork(StoreAccess.existing(store.view(), Table.NETWORKS, request.getNetworkId()))
+                .setNetwork(existing(store.view(), request.getNetworkId()))
                 .build();
+    }
+
+    /** Clients try a word as an id first, so a predefined network must not hide a stored one with its name. */
+    private static Network existing(View view, String id) {
+        return PredefinedNetworks.get(id)
+                .filter(any -> view.find(Table.NETWORKS, By.name(id)).isEmpty())
+                .orElseGet(() -> StoreAccess.existing(view, Table.NETWORKS, id));
     }
 
     public ListNetworksResponse list(ListNetworksRequest request) {
@@ -106,7 +115,7 @@ public final class NetworkCalls {
     /** Rule 1.6.3. */
     public RemoveNetworkResponse remove(RemoveNetworkRequest request) {
         store.write(tx -> {
-            Network network = StoreAccess.existing(tx, Table.NETWORKS, request.getNetworkId());
+            Network network = existing(tx, request.getNetworkId());
             Refusal.raise(inUse(tx, network));
             tx.delete(Table.NETWORKS, network.getId());
             return network;
@@ -117,7 +126,7 @@ public final class NetworkCalls {
     private static Optional<Refusal> inUse(Tx tx, Network network) {
         String id = network.getId();
         var annotations = network.getSpec().getAnnotations();
-        if (annotations.getLabelsOrDefault(NetworkRules.PREDEFINED, "").equals("true")) {
+        if (annotations.getLabelsOrDefault(PredefinedNetworks.LABEL, "").equals("true")) {
             return Optional.of(Refusal.precondition(
                     "network " + id + " (" + annotations.getName()
                             + ") is a swarm predefined network and cannot be removed"));

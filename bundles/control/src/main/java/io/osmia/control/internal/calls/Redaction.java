@@ -2,6 +2,7 @@ package io.osmia.control.internal.calls;
 
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Secret;
+import java.util.List;
 
 /** What callers may see of objects that hold secrets. */
 public final class Redaction {
@@ -30,10 +31,11 @@ public final class Redaction {
     }
 
     private static Cluster.Builder addressPool(Cluster.Builder shown, Cluster cluster) {
-        return cluster.getDefaultAddressPoolCount() == 0
-                ? shown.addDefaultAddressPool(DEFAULT_POOL).setSubnetSize(DEFAULT_SUBNET_SIZE)
-                : shown.addAllDefaultAddressPool(cluster.getDefaultAddressPoolList())
-                        .setSubnetSize(cluster.getSubnetSize());
+        return shown
+                .addAllDefaultAddressPool(
+                        cluster.getDefaultAddressPoolCount() == 0 ? List.of(DEFAULT_POOL)
+                                : cluster.getDefaultAddressPoolList())
+                .setSubnetSize(cluster.getSubnetSize() == 0 ? DEFAULT_SUBNET_SIZE : cluster.getSubnetSize());
     }
 
     /** The port in use, also where none was chosen. */

@@ -7,6 +7,7 @@ import io.osmia.store.NetworkUse;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
+import io.osmia.wire.PortNumber;
 import io.osmia.wire.swarmkit.Network;
 import io.osmia.wire.swarmkit.NetworkAttachmentConfig;
 import io.osmia.wire.swarmkit.NetworkSpec;
@@ -15,7 +16,9 @@ import io.osmia.wire.swarmkit.PortConfig.PublishMode;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -32,7 +35,7 @@ final class ServiceNetworks {
      * @param stored its present spec: what that says already is not judged again
      */
     static void prepare(Tx tx, ServiceSpec spec, ServiceSpec stored, Ids ids) {
-        List<NetworkAttachmentConfig> news = new ArrayList<>(NetworkUse.named(spec));
+        List<NetworkAttachmentConfig> news = new ArrayList<>(NetworkUse.overlays(spec));
         news.removeAll(NetworkUse.named(stored));
         for (NetworkAttachmentConfig config : news) {
             Network network = tx.get(Table.NETWORKS, config.getTarget());
@@ -44,6 +47,13 @@ final class ServiceNetworks {
                         + network.getSpec().getAnnotations().getName() + '"')
                         .exception();
             }
+        }
+        List<NetworkAttachmentConfig> overlays = NetworkUse.overlays(spec);
+        if (!overlays.isEmpty() && overlays.size() < NetworkUse.named(spec).size() && overlays.stream()
+                .map(config -> tx.get(Table.NETWORKS, config.getTarget()))
+                .allMatch(network -> network != null && network.getSpec().getInternal())) {
+            throw Refusal.invalid("network bridge cannot be the only way out of a task with internal networks;"
+                    + " add a network that is not internal instead").exception();
         }
         if (NetworkUse.publishes(spec) && NetworkUse.ingress(tx).isEmpty()) {
             makeIngress(tx, ids);
@@ -72,22 +82,25 @@ final class ServiceNetworks {
                 || spec.getEndpoint().getPortsList().stream().noneMatch(port -> port.getPublishedPort() != 0)) {
             return Optional.empty();
         }
+        Map<PortNumber, PortConfig> wanted = new HashMap<>();
+        spec.getEndpoint().getPortsList().stream()
+                .filter(port -> port.getPublishedPort() != 0)
+                .forEach(port -> wanted.put(PortNumber.of(port), port));
         return view.find(Table.SERVICES, By.ALL).stream()
                 .filter(other -> !other.getId().equals(serviceId))
-                .flatMap(other -> spec.getEndpoint().getPortsList().stream()
-                        .flatMap(port -> conflict(port, other).stream()))
+                .flatMap(other -> conflict(wanted, other).stream())
                 .findFirst();
     }
 
-    private static Optional<Refusal> conflict(PortConfig port, Service other) {
+    private static Optional<Refusal> conflict(Map<PortNumber, PortConfig> wanted, Service other) {
         return Stream.concat(
                 other.getSpec().getEndpoint().getPortsList().stream(), other.getEndpoint().getPortsList().stream())
-                .filter(theirs -> port.getPublishedPort() != 0
-                        && theirs.getPublishedPort() == port.getPublishedPort()
-                        && theirs.getProtocol() == port.getProtocol()
-                        && (onAll(theirs) || onAll(port)))
+                .filter(theirs -> {
+                    PortConfig port = wanted.get(PortNumber.of(theirs));
+                    return port != null && (onAll(theirs) || onAll(port));
+                })
                 .findFirst()
-                .map(theirs -> Refusal.invalid("port '" + port.getPublishedPort() + "' is already in use by service '"
+                .map(theirs -> Refusal.invalid("port '" + theirs.getPublishedPort() + "' is already in use by service '"
                         + other.getSpec().getAnnotations().getName() + "' (" + other.getId() + ") as "
                         + (onAll(theirs) ? "an ingress port" : "a host-published port")));
     }

@@ -21,6 +21,7 @@ public final class ClusterRules {
         return Refusal.first(
                 () -> expiry(spec.getCaConfig()),
                 () -> acceptance(spec),
+                () -> AddressPools.of(spec).check(),
                 () -> heartbeat(spec.getDispatcher().getHeartbeatPeriod()),
                 () -> Refusal.when(
                         !spec.getAnnotations().getName().equals(NAME),

@@ -2,6 +2,7 @@ package io.osmia.control.internal.rules;
 
 import io.osmia.roles.Subnet;
 import io.osmia.store.NetworkUse;
+import io.osmia.wire.PredefinedNetworks;
 import io.osmia.wire.swarmkit.Driver;
 import io.osmia.wire.swarmkit.IPAMConfig;
 import io.osmia.wire.swarmkit.IPAMOptions;
@@ -12,13 +13,11 @@ import java.util.Set;
 /** What a network spec must satisfy by itself, in the order of rules 1.6.1 and 5.6.12. */
 public final class NetworkRules {
 
-    public static final String PREDEFINED = "com.docker.swarm.predefined";
-
     private static final String OVERLAY = "overlay";
     private static final String IPAM = "default";
 
     /** The smallest subnet has room for a gateway, a service, a node and some tasks. */
-    private static final int MOST_BITS = 29;
+    static final int MOST_BITS = 29;
 
     /** Every host of the internet has to handle packets of this size (RFC 791); the packets of jumbo frames end at the other. */
     private static final int LEAST_MTU = 576;
@@ -32,8 +31,8 @@ public final class NetworkRules {
                 () -> Refusal.when(
                         spec.getAttachable() && spec.getIngress(), "ingress network cannot be attachable"),
                 () -> AnnotationRules.check(spec.getAnnotations()),
-                () -> spec.getAnnotations().containsLabels(PREDEFINED)
-                        ? Optional.of(Refusal.denied("label " + PREDEFINED
+                () -> spec.getAnnotations().containsLabels(PredefinedNetworks.LABEL)
+                        ? Optional.of(Refusal.denied("label " + PredefinedNetworks.LABEL
                                 + " is for internally created predefined networks and cannot be applied by users"))
                         : Optional.empty(),
                 () -> driver(spec),
@@ -103,6 +102,7 @@ public final class NetworkRules {
                 () -> Refusal.when(
                         subnet.orElseThrow().bits() > MOST_BITS,
                         before + "subnet " + config.getSubnet() + " is too small, the smallest ends in /" + MOST_BITS),
+                () -> reserved(subnet.orElseThrow(), before),
                 () -> Refusal.when(
                         range.isEmpty() && !config.getRange().isEmpty(),
                         before + "invalid range " + config.getRange()),
@@ -110,6 +110,12 @@ public final class NetworkRules {
                         range.filter(part -> !subnet.orElseThrow().contains(part)).isPresent(),
                         before + "subnet " + config.getSubnet() + " does not contain range " + config.getRange()),
                 () -> gateway(subnet.orElseThrow(), config.getGateway(), before));
+    }
+
+    static Optional<Refusal> reserved(Subnet subnet, String before) {
+        return subnet.reserved()
+                .map(range -> Refusal.invalid(before + "subnet " + subnet + " overlaps the reserved range "
+                        + range + "; choose private addresses, such as 10.9.0.0/24"));
     }
 
     private static Optional<Refusal> gateway(Subnet subnet, String gateway, String before) {

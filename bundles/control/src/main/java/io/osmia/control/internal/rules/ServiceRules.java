@@ -1,19 +1,12 @@
 package io.osmia.control.internal.rules;
 
-import io.osmia.wire.swarmkit.EndpointSpec;
-import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.ReplicatedJob;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.UpdateConfig;
-import java.util.HashSet;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
 
 /** What a service spec must satisfy by itself, in the order of rule 1.4. */
 public final class ServiceRules {
-
-    private static final int HIGHEST_PORT = 65_535;
 
     private ServiceRules() {}
 
@@ -23,7 +16,7 @@ public final class ServiceRules {
                 () -> TaskRules.check(spec.getAnnotations(), spec.getTask()),
                 () -> mode(spec),
                 () -> updates(spec),
-                () -> endpoint(spec.getEndpoint()));
+                () -> EndpointRules.check(spec));
     }
 
     /** Rule 1.4.9; counts are unsigned on the wire and a peer may have put a negative number there. */
@@ -59,31 +52,5 @@ public final class ServiceRules {
                 () -> Refusal.when(
                         !(ratio >= 0 && ratio <= 1),
                         "TaskSpec: update-maxfailureratio cannot be less than 0 or bigger than 1"));
-    }
-
-    /** Rule 1.4.11. */
-    private static Optional<Refusal> endpoint(EndpointSpec endpoint) {
-        boolean ingress = endpoint.getPortsList().stream()
-                .anyMatch(port -> port.getPublishMode() == PortConfig.PublishMode.INGRESS);
-        return Refusal.first(
-                () -> Refusal.when(
-                        endpoint.getMode() == EndpointSpec.ResolutionMode.DNSRR && ingress,
-                        "EndpointSpec: port published with ingress mode can't be used with dnsrr mode"),
-                () -> Refusal.when(
-                        publishesTwice(endpoint), "EndpointSpec: duplicate published ports provided"),
-                () -> endpoint.getPortsList().stream()
-                        .flatMap(port -> Stream.of(port.getTargetPort(), port.getPublishedPort()))
-                        .filter(number -> Integer.compareUnsigned(number, HIGHEST_PORT) > 0)
-                        .findFirst()
-                        .map(number -> Refusal.invalid("EndpointSpec: there is no port "
-                                + Integer.toUnsignedString(number) + ", the highest is " + HIGHEST_PORT)));
-    }
-
-    private static boolean publishesTwice(EndpointSpec endpoint) {
-        record Published(int port, int protocol) {}
-        Set<Published> seen = new HashSet<>();
-        return !endpoint.getPortsList().stream()
-                .filter(port -> port.getPublishedPort() != 0)
-                .allMatch(port -> seen.add(new Published(port.getPublishedPort(), port.getProtocolValue())));
     }
 }

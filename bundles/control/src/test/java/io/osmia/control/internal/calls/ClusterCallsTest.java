@@ -3,6 +3,7 @@ package io.osmia.control.internal.calls;
 import static io.osmia.control.internal.TestCluster.ID;
 import static io.osmia.control.internal.TestCluster.refusalOf;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Duration;
@@ -11,6 +12,7 @@ import com.google.protobuf.util.Timestamps;
 import io.osmia.ca.RootCa;
 import io.osmia.control.internal.TestCluster;
 import io.osmia.store.Table;
+import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.swarmkit.BlacklistedCertificate;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.ClusterSpec;
@@ -285,5 +287,25 @@ class ClusterCallsTest {
                 .setClusterId(ID)
                 .setClusterVersion(stored.getMeta().getVersion())
                 .setSpec(spec);
+    }
+
+    private Cluster pool(String pools, String maskLength) {
+        ClusterSpec.Builder spec = get(ID).getSpec().toBuilder();
+        spec.getAnnotationsBuilder().putLabels(NetworkLabels.POOL, pools).putLabels(NetworkLabels.POOL_MASK_LENGTH,
+                maskLength);
+        stored = update(spec.build());
+        return stored;
+    }
+
+    @Test
+    void labelsSetTheAddressPools() {
+        Cluster changed = pool("172.20.0.0/14, 192.168.0.0/16", "26");
+        assertThat(changed.getDefaultAddressPoolList()).containsExactly("172.20.0.0/14", "192.168.0.0/16");
+        assertThat(changed.getSubnetSize()).isEqualTo(26);
+        assertThat(pool("", "").getDefaultAddressPoolList()).containsExactly("10.0.0.0/8");
+        assertThatThrownBy(() -> pool("172.20.0.1/14", "")).hasMessageContaining("is not a subnet");
+        assertThatThrownBy(() -> pool("127.0.0.0/8", "")).hasMessageContaining("reserved range");
+        assertThatThrownBy(() -> pool("10.0.0.0/25", "")).hasMessageContaining("smaller than one subnet of /24");
+        assertThatThrownBy(() -> pool("10.0.0.0/8", "30")).hasMessageContaining("from 8 to 29");
     }
 }

@@ -3,6 +3,7 @@ package io.osmia.control.internal.calls;
 import static io.osmia.control.internal.TestCluster.refusalOf;
 import static io.osmia.control.internal.TestCluster.spec;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 import io.osmia.control.internal.TestCluster;
 import io.osmia.store.NetworkUse;
@@ -368,5 +369,28 @@ class NetworkCallsTest {
         String refusal = "INVALID_ARGUMENT: port '80' is already in use";
         assertThat(refusalOf(() -> update(after, scaled))).startsWith(refusal);
         assertThat(refusalOf(() -> update(two, scaled))).as("with an old version").startsWith(refusal);
+    }
+
+    @Test
+    void aSubnetWithAFixedPurposeIsRefused() {
+        for (String subnet : List.of("127.0.0.0/24", "169.254.111.0/24", "224.0.0.0/24", "0.0.0.0/0")) {
+            assertThatThrownBy(() -> create(network("odd", subnet))).hasMessageContaining("reserved range");
+        }
+    }
+
+    @Test
+    void predefinedNetworksAreFoundAndUsedButNotRemoved() {
+        GetNetworkRequest host = GetNetworkRequest.newBuilder().setNetworkId("host").build();
+        assertThat(cluster.api.getNetwork(host).getNetwork().getSpec().getAnnotations().getLabelsMap())
+                .containsKey(PREDEFINED);
+        assertThat(create(in("probe", "host")).getId()).isNotEmpty();
+        assertThatThrownBy(() -> remove("bridge")).hasMessageContaining("predefined network");
+        ServiceSpec.Builder closed = in("closed", create(network("inner").setInternal(true)).getId());
+        closed.getTaskBuilder().addNetworksBuilder().setTarget("bridge");
+        closed.getTaskBuilder().getContainerBuilder().setImage("nginx");
+        assertThatThrownBy(() -> create(closed)).hasMessageContaining("only way out");
+        create(network("host"));
+        assertThatThrownBy(() -> cluster.api.getNetwork(host)).as("the name is a stored network's")
+                .hasMessageContaining("NOT_FOUND");
     }
 }

@@ -20,6 +20,10 @@ final class Follower {
     private final Set<Key> due = new LinkedHashSet<>();
     private Set<String> networks = Set.of();
     private boolean complete = true;
+    /** Versions of the store: the latest that the node is to confirm, that it was asked to confirm, and that it has confirmed. */
+    private long wanted;
+    private long asked;
+    private long confirmed;
 
     Follower(String nodeId, Sink<NetworkNews> sink, NetworkFacts facts) {
         this.nodeId = nodeId;
@@ -65,9 +69,19 @@ final class Follower {
         }
     }
 
+    /** Whether the node's rules reflect this version; if not, the next {@link #flush} asks it to confirm. */
+    boolean hasConfirmed(long version) {
+        wanted = Math.max(wanted, version);
+        return confirmed >= version;
+    }
+
+    void confirm(long version) {
+        confirmed = Math.max(confirmed, Math.min(version, asked));
+    }
+
     /** Tells what there is to tell, as far as the connection takes it. */
     void flush(View view) {
-        while ((complete || !due.isEmpty()) && sink.ready()) {
+        while ((complete || !due.isEmpty() || asked < wanted) && sink.ready()) {
             NetworkNews.Builder news = NetworkNews.newBuilder().setComplete(complete);
             var keys = due.iterator();
             for (int i = 0; i < MOST && keys.hasNext(); i++) {
@@ -76,7 +90,11 @@ final class Follower {
                 facts.of(view, key).ifPresentOrElse(news::addFacts, () -> news.addGone(key.toString()));
             }
             complete = false;
-            sink.send(news.build());
+            if (due.isEmpty() && asked < wanted) {
+                asked = view.version();
+                news.setConfirm(asked);
+            }
+            sink.send(news.setContinued(!due.isEmpty()).build());
         }
     }
 }

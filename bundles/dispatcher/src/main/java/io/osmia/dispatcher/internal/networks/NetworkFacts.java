@@ -5,7 +5,10 @@ import io.osmia.store.By;
 import io.osmia.store.NetworkUse;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.ExecutorClaims;
+import io.osmia.templates.TaskData;
+import io.osmia.templates.Template;
+import io.osmia.templates.TemplateException;
+import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.PortNames;
 import io.osmia.wire.Rejections;
 import io.osmia.wire.osmia.NetworkEndpoint;
@@ -14,10 +17,12 @@ import io.osmia.wire.osmia.NetworkPeer;
 import io.osmia.wire.osmia.NetworkService;
 import io.osmia.wire.osmia.OverlayNetwork;
 import io.osmia.wire.osmia.PublishedPort;
+import io.osmia.wire.swarmkit.ContainerSpec.DNSConfig;
 import io.osmia.wire.swarmkit.Endpoint.VirtualIP;
 import io.osmia.wire.swarmkit.Network;
 import io.osmia.wire.swarmkit.NetworkAttachment;
 import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.NodeDescription;
 import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.PortConfig.PublishMode;
@@ -26,6 +31,7 @@ import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -34,6 +40,8 @@ import org.jspecify.annotations.Nullable;
 
 /** What is to be told of the networks of the cluster: functions of its state. */
 final class NetworkFacts {
+
+    private static final int HIGHEST_PORT = 65_535;
 
     /** Address of a machine by node id, where the node object does not have it. */
     private final UnaryOperator<String> machines;
@@ -75,7 +83,7 @@ final class NetworkFacts {
     static Set<String> networks(Service service) {
         Set<String> ids = new TreeSet<>();
         service.getEndpoint().getVirtualIpsList().forEach(vip -> ids.add(vip.getNetworkId()));
-        NetworkUse.named(service.getSpec()).forEach(network -> ids.add(network.getTarget()));
+        NetworkUse.overlays(service.getSpec()).forEach(network -> ids.add(network.getTarget()));
         return ids;
     }
 
@@ -142,20 +150,36 @@ final class NetworkFacts {
                         .setNodeId(node.getId())
                         .setAddress(address)
                         .setMachine(known.isEmpty() ? node.getStatus().getAddr() : known)
-                        .setKey(key(node))
+                        .setKey(label(node, NetworkLabels.KEY))
+                        .setTunnelPort(port(label(node, NetworkLabels.TUNNEL_PORT)))
+                        .setDown(isDown(node))
                         .build());
     }
 
-    static String key(Node node) {
-        return node.getDescription().getEngine().getLabelsOrDefault(ExecutorClaims.NETWORK_KEY, "");
+    private static String label(Node node, String key) {
+        return node.getDescription().getEngine().getLabelsOrDefault(key, "");
+    }
+
+    private static int port(String text) {
+        return text.matches("[0-9]{1,5}") && Integer.parseInt(text) <= HIGHEST_PORT ? Integer.parseInt(text) : 0;
+    }
+
+    /** Whether two versions of a node give the same facts. */
+    static boolean samePeer(Node one, Node other) {
+        return one.getStatus().getAddr().equals(other.getStatus().getAddr())
+                && isDown(one) == isDown(other)
+                && label(one, NetworkLabels.KEY).equals(label(other, NetworkLabels.KEY))
+                && label(one, NetworkLabels.TUNNEL_PORT).equals(label(other, NetworkLabels.TUNNEL_PORT))
+                && one.getAttachmentsList().equals(other.getAttachmentsList());
     }
 
     /** From the choice of its node until it has ended: others must know the way to it before its first packet. */
     private static Optional<NetworkEndpoint> endpoint(View view, String network, Task task) {
-        TaskState state = task.getStatus().getState();
         if (task.getNodeId().isEmpty() || Rejections.isOver(task)) {
             return Optional.empty();
         }
+        Node node = view.get(Table.NODES, task.getNodeId());
+        DNSConfig dns = task.getSpec().getContainer().getDnsConfig();
         return address(network, task.getNetworksList())
                 .map(address -> NetworkEndpoint.newBuilder()
                         .setNetworkId(network)
@@ -163,10 +187,40 @@ final class NetworkFacts {
                         .setServiceId(task.getServiceId())
                         .setNodeId(task.getNodeId())
                         .setAddress(address)
-                        .setServing(state == TaskState.RUNNING
-                                && !isDown(view.get(Table.NODES, task.getNodeId()))
-                                && task.getDesiredState().getNumber() <= TaskState.COMPLETE_VALUE)
+                        .setServing(serves(view, task))
+                        .setLeaving(leaves(view, task))
+                        .setName(task.getServiceId().isEmpty() ? ""
+                                : data(task, Node.getDefaultInstance()).task().name())
+                        .setHostname(node == null ? "" : hostname(task, node))
+                        .addAllNameServers(dns.getNameserversList())
+                        .addAllSearch(dns.getSearchList())
                         .build());
+    }
+
+    /** Whether nodes send new connections to the task. */
+    static boolean serves(View view, Task task) {
+        return task.getStatus().getState() == TaskState.RUNNING && !leaves(view, task);
+    }
+
+    private static boolean leaves(View view, Task task) {
+        return task.getDesiredState().getNumber() > TaskState.COMPLETE_VALUE
+                || isDown(view.get(Table.NODES, task.getNodeId()));
+    }
+
+    private static String hostname(Task task, Node node) {
+        String hostname = task.getSpec().getContainer().getHostname();
+        try {
+            return Template.is(hostname) ? Template.parse(hostname).expand(data(task, node).fields(), Map.of())
+                    : hostname;
+        } catch (TemplateException e) {
+            return ""; // its node rejects the task with this error
+        }
+    }
+
+    private static TaskData data(Task task, Node node) {
+        NodeDescription description = node.getDescription();
+        return TaskData.of(task, new TaskData.Node(task.getNodeId(), description.getHostname(),
+                description.getPlatform().getArchitecture(), description.getPlatform().getOs()));
     }
 
     static boolean isDown(@Nullable Node node) {
@@ -201,7 +255,8 @@ final class NetworkFacts {
             }
         }
         if (named) {
-            told.addAllNames(names);
+            told.addAllNames(names).setListStarting(Boolean.parseBoolean(
+                    service.getSpec().getAnnotations().getLabelsOrDefault(NetworkLabels.LIST_STARTING, "")));
         } else {
             ports(service).forEach(told::addPorts); // only the ingress network is one that the spec does not name
         }

@@ -32,6 +32,7 @@ final class NetworkFeed implements Reactor {
 
     private final NetworkFacts facts;
     private final Map<String, Follower> followers = new LinkedHashMap<>();
+    private final Withdrawals withdrawals = new Withdrawals(followers);
     private View view;
 
     NetworkFeed(NetworkFacts facts, View view) {
@@ -72,10 +73,22 @@ final class NetworkFeed implements Reactor {
         followers.values().removeIf(follower -> follower.sink() == sink);
     }
 
+    void confirm(String nodeId, long version) {
+        Follower follower = followers.get(nodeId);
+        if (follower != null) {
+            follower.confirm(version);
+        }
+    }
+
+    Withdrawals withdrawals() {
+        return withdrawals;
+    }
+
     /** Ends all calls; nobody may follow after this. */
     void stop() {
         followers.values().forEach(follower -> follower.sink().end(STOPPED));
         followers.clear();
+        withdrawals.stop();
     }
 
     @Override
@@ -105,11 +118,7 @@ final class NetworkFeed implements Reactor {
                 NetworkFacts.networks(task).forEach(network -> changed(new Key(network, Table.TASKS, task.getId())));
             }
         }
-        boolean same = former != null
-                && former.getStatus().getAddr().equals(node.getStatus().getAddr())
-                && NetworkFacts.key(former).equals(NetworkFacts.key(node))
-                && former.getAttachmentsList().equals(node.getAttachmentsList());
-        if (same && change.kind() == Change.Kind.UPDATE) {
+        if (former != null && change.kind() == Change.Kind.UPDATE && NetworkFacts.samePeer(former, node)) {
             return;
         }
         Set<String> networks = new TreeSet<>(NetworkFacts.networks(node));
@@ -131,6 +140,7 @@ final class NetworkFeed implements Reactor {
 
     @Override
     public void tick(Instant now) {
+        withdrawals.answer(view);
         followers.values().forEach(follower -> follower.flush(view));
     }
 

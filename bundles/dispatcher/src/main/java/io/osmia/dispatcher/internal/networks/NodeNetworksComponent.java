@@ -15,6 +15,10 @@ import io.osmia.roles.Membership;
 import io.osmia.roles.Registration;
 import io.osmia.store.Store;
 import io.osmia.store.loop.StoreLoop;
+import io.osmia.wire.osmia.AwaitWithdrawalRequest;
+import io.osmia.wire.osmia.AwaitWithdrawalResponse;
+import io.osmia.wire.osmia.ConfirmNetworksRequest;
+import io.osmia.wire.osmia.ConfirmNetworksResponse;
 import io.osmia.wire.osmia.FollowNetworksRequest;
 import io.osmia.wire.osmia.NetworkNews;
 import io.osmia.wire.osmia.NodeNetworksGrpc;
@@ -67,6 +71,30 @@ public final class NodeNetworksComponent implements BindableService {
                 Sink<NetworkNews> sink = new CallSink<>(
                         observer, () -> loop.post(() -> {}), gone -> loop.post(() -> feed.gone(gone)));
                 if (!entrance.post(() -> feed.follow(nodeId, sink))) {
+                    sink.end(NetworkFeed.STOPPED);
+                }
+            }
+
+            @Override
+            public void confirm(ConfirmNetworksRequest request, StreamObserver<ConfirmNetworksResponse> observer) {
+                if (Identity.known(observer)) {
+                    String nodeId = Caller.current().nodeId();
+                    entrance.post(() -> feed.confirm(nodeId, request.getVersion()));
+                    observer.onNext(ConfirmNetworksResponse.getDefaultInstance());
+                    observer.onCompleted();
+                }
+            }
+
+            @Override
+            public void awaitWithdrawal(AwaitWithdrawalRequest request,
+                    StreamObserver<AwaitWithdrawalResponse> observer) {
+                if (!Identity.known(observer)) {
+                    return;
+                }
+                String nodeId = Caller.current().nodeId();
+                // After a cancellation the loop only has to wake up, and then drops the call.
+                Sink<AwaitWithdrawalResponse> sink = new CallSink<>(observer, () -> {}, gone -> loop.post(() -> {}));
+                if (!entrance.post(() -> feed.withdrawals().await(nodeId, request.getTaskId(), sink))) {
                     sink.end(NetworkFeed.STOPPED);
                 }
             }

@@ -7,11 +7,15 @@ import io.osmia.store.NetworkUse;
 import io.osmia.store.Store;
 import io.osmia.store.Table;
 import io.osmia.store.loop.Simulation;
+import io.osmia.wire.NetworkLabels;
+import io.osmia.wire.osmia.AwaitWithdrawalResponse;
+import io.osmia.wire.osmia.NetworkEndpoint;
 import io.osmia.wire.osmia.NetworkFact;
 import io.osmia.wire.osmia.NetworkNews;
 import io.osmia.wire.swarmkit.Network;
 import io.osmia.wire.swarmkit.NetworkAttachment;
 import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.PortConfig.PublishMode;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
@@ -37,6 +41,8 @@ class NetworkFeedTest {
 
         private final TreeMap<String, NetworkFact> facts = new TreeMap<>();
         private final List<Status> ends = new ArrayList<>();
+        private final List<Boolean> continued = new ArrayList<>();
+        private long toConfirm;
         private int messages;
         private boolean ready = true;
 
@@ -48,6 +54,8 @@ class NetworkFeedTest {
         @Override
         public void send(NetworkNews news) {
             messages++;
+            continued.add(news.getContinued());
+            toConfirm = Math.max(toConfirm, news.getConfirm());
             if (news.getComplete()) {
                 facts.clear();
             }
@@ -219,5 +227,92 @@ class NetworkFeedTest {
         feed.stop();
         assertThat(first.ends).extracting(Status::getDescription).containsExactly("the node has called again");
         assertThat(second.ends).containsExactly(NetworkFeed.STOPPED);
+    }
+
+    @Test
+    void aStateOfSeveralMessagesIsMarkedAsOne() {
+        for (int i = 0; i < 1_500; i++) {
+            create(Table.TASKS, task("many" + i, "worker", "10.0.0.9/24"));
+        }
+        assertThat(follow("worker").continued).containsExactly(true, false);
+    }
+
+    @Test
+    void anEndpointHasTheNamesOfItsTask() {
+        Task.Builder task = task("db", "worker", "10.0.0.9/24").toBuilder().setSlot(2);
+        task.getServiceAnnotationsBuilder().setName("shop");
+        task.getSpecBuilder().getContainerBuilder().setHostname("db-{{.Task.Slot}}").getDnsConfigBuilder()
+                .addNameservers("10.9.9.9");
+        create(Table.TASKS, task.build());
+        NetworkEndpoint endpoint = follow("worker").facts.get("back/task/db").getEndpoint();
+        assertThat(List.of(endpoint.getName(), endpoint.getHostname(), endpoint.getNameServers(0)))
+                .containsExactly("shop.2.db", "db-2", "10.9.9.9");
+    }
+
+    /** Asks for the withdrawal of task t2, and returns the ends of the call. */
+    private List<Status> withdraw() {
+        List<Status> ends = new ArrayList<>();
+        feed.withdrawals().await("worker", "t2", new Sink<>() {
+            @Override
+            public boolean ready() {
+                return true;
+            }
+
+            @Override
+            public void send(AwaitWithdrawalResponse response) {}
+
+            @Override
+            public boolean cancelled() {
+                return false;
+            }
+
+            @Override
+            public void end(Status status) {
+                ends.add(status);
+            }
+        });
+        feed.tick(Instant.EPOCH);
+        return ends;
+    }
+
+    private void confirms(String node) {
+        change(Table.NODES, node, it -> {
+            Node.Builder labelled = it.toBuilder();
+            labelled.getDescriptionBuilder().getEngineBuilder().putLabels(NetworkLabels.ROUTES, "");
+            return labelled.build();
+        });
+    }
+
+    @Test
+    void aWithdrawalWaitsForEveryNodeOfTheNetwork() {
+        List.of("manager", "worker", "idle").forEach(this::confirms);
+        change(Table.TASKS, "t2",
+                task -> task.toBuilder().setStatus(task.getStatus().toBuilder().setState(TaskState.RUNNING)).build());
+        Known worker = follow("worker");
+        List<Status> ends = withdraw();
+        assertThat(worker.toConfirm).as("the task still serves").isZero();
+        change(Table.TASKS, "t2", task -> task.toBuilder().setDesiredState(TaskState.SHUTDOWN).build());
+        assertThat(worker.facts.get("back/task/t2").getEndpoint().getServing()).isFalse();
+        feed.confirm("worker", worker.toConfirm);
+        feed.tick(Instant.EPOCH);
+        assertThat(ends).as("the manager is not connected").isEmpty();
+        Known manager = follow("manager");
+        feed.confirm("manager", manager.toConfirm - 1);
+        feed.tick(Instant.EPOCH);
+        assertThat(ends).isEmpty();
+        feed.confirm("manager", manager.toConfirm);
+        feed.tick(Instant.EPOCH);
+        assertThat(ends).containsExactly(Status.OK);
+    }
+
+    @Test
+    void aWithdrawalWaitsNeitherForEarlierVersionsNorForANodeThatIsDown() {
+        confirms("manager");
+        List<Status> ends = withdraw();
+        assertThat(ends).isEmpty();
+        change(Table.NODES, "manager",
+                node -> node.toBuilder().setStatus(node.getStatus().toBuilder().setState(NodeStatus.State.DOWN))
+                        .build());
+        assertThat(ends).containsExactly(Status.OK);
     }
 }

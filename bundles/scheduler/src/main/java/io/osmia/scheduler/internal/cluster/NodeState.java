@@ -3,7 +3,7 @@ package io.osmia.scheduler.internal.cluster;
 import io.osmia.api.NodeFacts;
 import io.osmia.api.ResourceAmounts;
 import io.osmia.api.scheduling.NodeTasks;
-import io.osmia.wire.ExecutorClaims;
+import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.swarmkit.GenericResource;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeSpec;
@@ -178,7 +178,7 @@ public final class NodeState {
 
     /** Whether it can encrypt the packets of networks. */
     public boolean encrypts() {
-        return node.getDescription().getEngine().containsLabels(ExecutorClaims.NETWORK_KEY);
+        return node.getDescription().getEngine().containsLabels(NetworkLabels.KEY);
     }
 
     /** Whether the node exists. */

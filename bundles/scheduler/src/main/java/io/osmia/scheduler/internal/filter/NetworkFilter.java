@@ -4,6 +4,8 @@ import io.osmia.scheduler.internal.cluster.NodeState;
 import io.osmia.store.NetworkUse;
 import io.osmia.wire.ExecutorClaims;
 import io.osmia.wire.ExecutorNeed;
+import io.osmia.wire.NetworkLabels;
+import io.osmia.wire.PredefinedNetworks;
 import io.osmia.wire.swarmkit.Task;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +18,7 @@ import java.util.Optional;
 record NetworkFilter(ExecutorNeed need, boolean encrypted) implements Filter {
 
     static Optional<Filter> of(Task task, ExecutorNeed need) {
-        return task.getNetworksCount() == 0
+        return PredefinedNetworks.overlays(task).isEmpty()
                 ? Optional.empty()
                 : Optional.of(new NetworkFilter(
                         need,
@@ -39,7 +41,14 @@ record NetworkFilter(ExecutorNeed need, boolean encrypted) implements Filter {
         List<NodeState> plain = encrypted ? failing.stream().filter(node -> !node.encrypts()).toList() : List.of();
         return plain.isEmpty()
                 ? Filter.on("its executor cannot join networks", failing)
-                : Filter.on("no encryption", plain) + " (install wireguard-tools)";
+                : Filter.on("no encryption", plain)
+                        + reason(plain, NetworkLabels.KEY_OFF, " (install wireguard-tools)");
+    }
+
+    /** The reason that the first of the nodes gives in one of its labels. */
+    static String reason(List<NodeState> nodes, String label, String otherwise) {
+        String reason = nodes.getFirst().node().getDescription().getEngine().getLabelsOrDefault(label, "");
+        return reason.isEmpty() ? otherwise : " (" + reason + ")";
     }
 
     @Override

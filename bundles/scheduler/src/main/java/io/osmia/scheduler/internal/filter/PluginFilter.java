@@ -1,6 +1,7 @@
 package io.osmia.scheduler.internal.filter;
 
 import io.osmia.scheduler.internal.cluster.NodeState;
+import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.swarmkit.EngineDescription;
 import io.osmia.wire.swarmkit.Mount;
 import io.osmia.wire.swarmkit.NetworkAttachment;
@@ -74,7 +75,9 @@ record PluginFilter(Set<String> needed, String logDriver) implements Filter {
                 .filter(plugin -> !has(there, plugin))
                 .findFirst()
                 .map(plugin -> plugin.equals(OVERLAY)
-                        ? ": " + plugin + ", which nodes have that run as root"
+                        ? ": " + plugin
+                                + NetworkFilter.reason(failing, NetworkLabels.OFF,
+                                        ", which nodes have that run as root")
                         : ": " + plugin)
                 .orElse(": " + LOG_TYPE + logDriver);
     }

@@ -9,7 +9,6 @@ import io.osmia.api.executor.HealthCheck;
 import io.osmia.api.executor.Port;
 import io.osmia.api.executor.Privileges;
 import io.osmia.api.executor.Workload;
-import io.osmia.executor.shared.NetworkRules;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -90,7 +89,6 @@ record ContainerRequest(String name, String image, ObjectNode body, ApiVersion n
         if (task.resources().swapBytes().orElse(-1) >= 0 && task.resources().limits().memoryBytes() == 0) {
             throw refused(task, "a swap limit needs a memory limit");
         }
-        NetworkRules.check(task, why -> refused(task, why));
     }
 
     /** Checks the syntax, because parts of the reference become parts of the engine's URLs. */
@@ -142,6 +140,7 @@ record ContainerRequest(String name, String image, ObjectNode body, ApiVersion n
             host.put("NetworkMode", "container:" + PauseContainer.name(task.name()));
             return;
         }
+        text(host, "NetworkMode", task.network().predefined());
         text(body, "Hostname", workload.hostname());
         ports(body, host, task.ports());
         strings(host, "Dns", workload.dns().nameservers());

@@ -134,6 +134,11 @@ final class DockerController implements TaskController, OwnNamespace {
     }
 
     @Override
+    public void releaseNamespace() throws ExecutorException, InterruptedException {
+        remove(pause.name(), container -> container.pausesFor(id));
+    }
+
+    @Override
     public void start() throws ExecutorException, InterruptedException {
         try (Bells.Bell bell = host.bells().listen(name)) {
             if (startOnce()) {
@@ -344,7 +349,7 @@ final class DockerController implements TaskController, OwnNamespace {
         shutdown();
         remove(name, container -> container.isOf(id));
         // Looked for in any case, because the agent may know nothing but the id of a task that it removes.
-        remove(pause.name(), container -> container.pausesFor(id));
+        releaseNamespace();
         host.files().remove(id);
         host.claims().forget(name);
     }

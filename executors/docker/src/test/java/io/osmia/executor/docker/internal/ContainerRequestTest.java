@@ -188,9 +188,8 @@ class ContainerRequestTest {
         assertThat(body.path("HostConfig")).isEqualTo(json("{'Mounts':[{'Type':'bind','Source':'/run/resolv.conf',"
                 + "'Target':'/etc/resolv.conf','ReadOnly':true,'BindOptions':{'Propagation':'rprivate'}}],"
                 + "'NetworkMode':'container:web.1.task1.network'}"));
-        assertThatThrownBy(() -> body(task.with(List.of(new Port("", Port.Protocol.TCP, 80, 8080)))))
-                .isInstanceOfSatisfying(ExecutorException.class, e -> assertThat(e.temporary()).isFalse())
-                .hasMessageContaining("port 80 in mode host");
+        assertThat(body(task.with(new TaskNetwork("", "", "host"))).at("/HostConfig/NetworkMode").asText())
+                .isEqualTo("host");
     }
 
     @Test

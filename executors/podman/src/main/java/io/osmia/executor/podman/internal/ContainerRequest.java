@@ -8,7 +8,6 @@ import io.osmia.api.executor.ExecutorTask;
 import io.osmia.api.executor.Port;
 import io.osmia.api.executor.Privileges;
 import io.osmia.api.executor.Workload;
-import io.osmia.executor.shared.NetworkRules;
 import io.osmia.executor.shared.SignalNumbers;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +59,6 @@ final class ContainerRequest {
         if (!isName(task.name())) {
             throw Refusals.never("container name '" + task.name() + "' is not one");
         }
-        NetworkRules.check(task, Refusals::never);
         Workload workload = task.workload();
         JsonObject request = new JsonObject();
         request.addProperty("name", task.name());
@@ -139,6 +137,8 @@ final class ContainerRequest {
         Json.addUnlessEmpty(request, "sysctl", workload.sysctls());
         if (!task.network().isNone()) {
             request.add("netns", Json.object(Map.of("nsmode", "path", "value", task.network().namespace())));
+        } else if (!task.network().predefined().isEmpty()) {
+            request.add("netns", Json.object(Map.of("nsmode", task.network().predefined())));
         } else if (!network.isEmpty()) {
             request.add("netns", Json.object(Map.of("nsmode", network)));
         }

@@ -180,7 +180,10 @@ class ContainerRequestTest {
         assertThat(request.get("mounts")).isEqualTo(JsonParser.parseString("""
                 [{type:'bind',source:'/run/resolv.conf',destination:'/etc/resolv.conf',
                   options:['bind','rprivate','ro','z']}]"""));
-        refused(task.with(List.of(new Port("", Port.Protocol.TCP, 80, 8080))), "port 80 in mode host");
+        assertThat(ContainerRequest
+                .of(task.with(new TaskNetwork("", "", "host")), "5f", "localhost/x:1", HealthSettings.NONE,
+                        "bridge")
+                .get("netns")).isEqualTo(JsonParser.parseString("{nsmode:'host'}"));
     }
 
     @Test

@@ -67,7 +67,8 @@ public final class ProcessExecutor implements Executor, TaskOutput, TaskStatisti
             "ulimits",
             "pidsLimit",
             "resources.nano_cpus",
-            "resources.memory_bytes");
+            "resources.memory_bytes",
+            "networks.host");
 
     /** Fields that are only supported for isolated processes. */
     private static final Set<String> HONOURS_ISOLATED = Stream.concat(

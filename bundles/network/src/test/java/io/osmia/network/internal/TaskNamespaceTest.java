@@ -1,7 +1,7 @@
 package io.osmia.network.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.network.internal.Connection.Link;
+import io.osmia.network.internal.TaskNamespace.Link;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,12 +9,12 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 /** A container that its engine has connected to another network as well. */
-class ConnectionTest {
+class TaskNamespaceTest {
 
     private final List<String> commands = new ArrayList<>();
     private String interfaces = "2: eth0@if9: <UP> mtu 1500 \\    link/ether 02:42:ac:11:00:02 link-netnsid 0\n";
-    private final Connection connection = new Connection((input, command) -> {
-        String words = String.join(" ", command);
+    private final TaskNamespace connection = new TaskNamespace((input, command) -> {
+        String words = String.join(" ", command).replace("nsenter --net=/run/netns/", "");
         if (words.contains("link show dev")) {
             throw new IOException("there is no such interface");
         }
@@ -39,9 +39,10 @@ class ConnectionTest {
     void itIsLeftAsItWas() throws Exception {
         interfaces += "3: osm0@if4: <UP> mtu 1450 \\    link/ether 02:42:0a:00:00:09 link-netns osm-n-4096\n";
         connection.remove();
-        assertThat(commands).containsExactly(
-                "ip -n osm-t-a1 link del osm0",
-                "nsenter --net=/run/netns/osm-t-a1 nft delete table ip osm_vip",
-                "ip netns del osm-t-a1");
+        assertThat(commands).satisfiesExactly(
+                command -> assertThat(command).isEqualTo("osm-t-a1 ip link del osm0"),
+                command -> assertThat(command).endsWith("route_localnet=0"),
+                command -> assertThat(command).isEqualTo("osm-t-a1 nft delete table ip osm_vip"),
+                command -> assertThat(command).isEqualTo("ip netns del osm-t-a1"));
     }
 }

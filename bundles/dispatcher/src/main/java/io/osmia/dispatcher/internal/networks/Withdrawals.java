@@ -1,0 +1,100 @@
+package io.osmia.dispatcher.internal.networks;
+
+import io.grpc.Status;
+import io.osmia.dispatcher.internal.Sink;
+import io.osmia.store.By;
+import io.osmia.store.Table;
+import io.osmia.store.View;
+import io.osmia.wire.NetworkLabels;
+import io.osmia.wire.osmia.AwaitWithdrawalResponse;
+import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.Task;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Calls of nodes that are about to stop a task (rule 5.7). Each is answered when all nodes in the task's networks have confirmed a
+ * state in which the task does not serve. Used by the thread of the {@link NetworkFeed}.
+ */
+final class Withdrawals {
+
+    private final Map<String, Follower> followers;
+    private final List<Call> calls = new ArrayList<>();
+
+    private static final class Call {
+        private final String nodeId;
+        private final String taskId;
+        private final Sink<AwaitWithdrawalResponse> sink;
+        /** A version of the store in which the task does not serve; 0 while it does. */
+        private long version;
+
+        Call(String nodeId, String taskId, Sink<AwaitWithdrawalResponse> sink) {
+            this.nodeId = nodeId;
+            this.taskId = taskId;
+            this.sink = sink;
+        }
+    }
+
+    private record Question(Set<String> networks, long version) {}
+
+    /** @param followers by node id */
+    Withdrawals(Map<String, Follower> followers) {
+        this.followers = followers;
+    }
+
+    void await(String nodeId, String taskId, Sink<AwaitWithdrawalResponse> sink) {
+        calls.add(new Call(nodeId, taskId, sink));
+    }
+
+    /** Answers the calls that are done, and asks the nodes that the others wait for. */
+    void answer(View view) {
+        Map<Question, Boolean> answers = new HashMap<>();
+        calls.removeIf(call -> {
+            boolean done = !call.sink.cancelled() && isWithdrawn(view, call, answers);
+            if (done) {
+                call.sink.send(AwaitWithdrawalResponse.getDefaultInstance());
+                call.sink.end(Status.OK);
+            }
+            return done || call.sink.cancelled();
+        });
+    }
+
+    private boolean isWithdrawn(View view, Call call, Map<Question, Boolean> answers) {
+        Task task = view.get(Table.TASKS, call.taskId);
+        if (task == null || !task.getNodeId().equals(call.nodeId)) {
+            return true;
+        }
+        if (NetworkFacts.serves(view, task)) {
+            return false; // the node has heard of the stop before this loop
+        }
+        call.version = call.version == 0 ? view.version() : call.version;
+        return answers.computeIfAbsent(
+                new Question(NetworkFacts.networks(task), call.version), question -> allConfirm(view, question));
+    }
+
+    /** A node that is not connected still has its rules, so it is waited for until it is DOWN. */
+    private boolean allConfirm(View view, Question question) {
+        boolean all = true;
+        for (Node node : view.find(Table.NODES, By.ALL)) {
+            if (confirms(node) && node.getAttachmentsList().stream()
+                    .anyMatch(attachment -> question.networks().contains(attachment.getNetwork().getId()))) {
+                Follower follower = followers.get(node.getId());
+                all &= follower != null && follower.hasConfirmed(question.version());
+            }
+        }
+        return all;
+    }
+
+    /** Nodes without networks and nodes of earlier versions never confirm. */
+    private static boolean confirms(Node node) {
+        return !NetworkFacts.isDown(node) && node.getDescription().getEngine().containsLabels(NetworkLabels.ROUTES);
+    }
+
+    void stop() {
+        calls.forEach(call -> call.sink.end(NetworkFeed.STOPPED));
+        calls.clear();
+    }
+}

@@ -1,0 +1,35 @@
+package io.osmia.network.internal;
+
+import java.io.IOException;
+import java.util.function.Predicate;
+
+/**
+ * The flows that the kernel tracks. Address translation is decided by the first packet of a flow, and a flow of UDP has no end:
+ * after a change of the rules, a client that keeps its socket stays with the former target until its flow is removed.
+ */
+@FunctionalInterface
+interface Flows {
+
+    /**
+     * @param protocol {@code tcp}, {@code udp}, {@code sctp}, or empty for another one
+     * @param destination the address to which the client sends
+     * @param target the address that gets the packets, after translation
+     */
+    record Flow(String protocol, String destination, int port, String target, int targetPort) {
+
+        boolean udp() {
+            return protocol.equals("udp");
+        }
+
+        boolean translated() {
+            return !target.equals(destination);
+        }
+    }
+
+    /**
+     * Removes flows; the next packet of each passes the rules again.
+     *
+     * @param namespace as for {@link Namespaces#open}
+     */
+    void remove(String namespace, Predicate<Flow> stale) throws IOException, InterruptedException;
+}

@@ -1,0 +1,101 @@
+package io.osmia.network.internal;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Two rules in the FORWARD chain of iptables that accept the gateway's packets. Docker and ufw give that chain the policy DROP, which
+ * no rule of another table can overrule. The two stand last, so DOCKER-USER and the operator's own rules decide first.
+ */
+final class ForwardChains {
+
+    private static final String COMMENT = "-m comment --comment osmia";
+    private static final List<String> RULES = Stream.of("-i", "-o")
+            .map(side -> "-A FORWARD " + side + " " + Gateway.MACHINE_LINK + " " + COMMENT + " -j ACCEPT")
+            .toList();
+
+    /** A rule that treats all remaining packets as refused. */
+    private static final Pattern FINAL = Pattern.compile("-A FORWARD -j (DROP|REJECT.*|ufw-after-logging-forward)");
+
+    private final Machine machine;
+    private final Path legacyTables;
+
+    /** @param legacyTables the file {@code /proc/self/net/ip_tables_names} */
+    ForwardChains(Machine machine, Path legacyTables) {
+        this.machine = machine;
+        this.legacyTables = legacyTables;
+    }
+
+    /**
+     * The machine's default backend gets the rules even while its chain is empty, since Docker may start later. The other backend
+     * gets them only when it is in use: asking the legacy one would load its kernel modules.
+     */
+    private List<String> programs() throws IOException, InterruptedException {
+        List<String> programs = new ArrayList<>();
+        String version = machine.shows("iptables", "--version").toLowerCase(Locale.ROOT);
+        if (!version.isEmpty()) {
+            programs.add("iptables");
+        }
+        if (version.contains("nf_tables")) {
+            if (Files.exists(legacyTables) && Files.readAllLines(legacyTables).contains("filter")) {
+                programs.add("iptables-legacy");
+            }
+        } else if (machine.succeeds("nft", "list", "chain", "ip", "filter", "FORWARD") && machine.has("iptables-nft")) {
+            programs.add("iptables-nft");
+        }
+        return programs;
+    }
+
+    void keep() throws IOException, InterruptedException {
+        for (String program : programs()) {
+            List<String> rules = rules(program);
+            List<String> foreign = rules.stream().filter(rule -> !rule.contains(COMMENT)).toList();
+            int position = (int) foreign.stream().takeWhile(FINAL.asMatchPredicate().negate()).count();
+            if (!inPlace(rules)) {
+                delete(program, rules);
+                for (String rule : RULES) {
+                    run(program, rule.replace("-A FORWARD", "-I FORWARD " + ++position));
+                }
+            }
+        }
+    }
+
+    /** Rules that somebody has appended later may stand behind the two; moving them would interrupt traffic. */
+    private static boolean inPlace(List<String> rules) {
+        int first = rules.indexOf(RULES.getFirst());
+        return rules.stream().filter(rule -> rule.contains(COMMENT)).toList().equals(RULES)
+                && rules.lastIndexOf("-A FORWARD -j DOCKER-USER") < first
+                && rules.subList(0, first).stream().noneMatch(FINAL.asMatchPredicate());
+    }
+
+    private List<String> rules(String program) throws IOException, InterruptedException {
+        return machine.run(program, "--wait", "10", "-S", "FORWARD").lines()
+                .filter(line -> line.startsWith("-A "))
+                .toList();
+    }
+
+    /** By content and not by number, which a concurrent change by Docker would shift. */
+    private void delete(String program, List<String> rules) throws IOException, InterruptedException {
+        for (String rule : rules) {
+            if (rule.contains(COMMENT)) {
+                run(program, rule.replaceFirst("-A", "-D"));
+            }
+        }
+    }
+
+    private void run(String program, String words) throws IOException, InterruptedException {
+        machine.run((program + " --wait 10 " + words).split(" "));
+    }
+
+    void remove() throws IOException, InterruptedException {
+        for (String program : programs()) {
+            delete(program, rules(program));
+        }
+    }
+}

@@ -1,0 +1,140 @@
+package io.osmia.network.internal;
+
+import io.osmia.network.internal.Publication.Port;
+import io.osmia.wire.osmia.TaskHostPorts;
+import io.osmia.wire.swarmkit.PortConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
+
+/**
+ * The ports in mode host of this node's tasks with networks. The leader does not know the numbers that the node chooses, so each
+ * task's ports are in a file. Thread-safe, with one thread that opens ports.
+ */
+final class HostPortTable {
+
+    /** Above the ports that the kernel and container engines choose. */
+    private static final int FIRST = 61_000;
+    private static final int LAST = 65_535;
+
+    private final Path folder;
+    private final BiPredicate<String, Integer> free;
+    private final Map<String, TaskHostPorts> tasks = new ConcurrentSkipListMap<>();
+
+    /** A program of the machine has the port. */
+    static final class PortInUseException extends IOException {
+
+        private static final long serialVersionUID = 1;
+
+        PortInUseException(String message) {
+            super(message);
+        }
+    }
+
+    /** @param free as {@link Listener#isFree} */
+    HostPortTable(Path folder, BiPredicate<String, Integer> free) {
+        this.folder = folder;
+        this.free = free;
+    }
+
+    private Path file(String task) {
+        return folder.resolve(Names.task(task) + ".ports");
+    }
+
+    /** @param connected the tasks that have a namespace; after a restart of the machine there are none */
+    void load(Set<String> connected) throws IOException {
+        for (String task : connected) {
+            if (Files.exists(file(task))) {
+                tasks.put(task, TaskHostPorts.parseFrom(Files.readAllBytes(file(task))));
+            }
+        }
+    }
+
+    /**
+     * Reserves the ports of a task, and chooses the numbers that it leaves open. Does nothing when the task has its ports.
+     *
+     * @param others the publications of this node
+     * @throws IOException when another task still has one of the ports
+     */
+    void open(String task, TaskHostPorts wanted, List<Publication> others) throws IOException {
+        if (tasks.containsKey(task)) {
+            return;
+        }
+        Set<String> used = new HashSet<>();
+        others.forEach(other -> other.ports().forEach(port -> used.add(port.key())));
+        for (PortConfig port : wanted.getPortsList()) {
+            if (port.getPublishedPort() != 0) {
+                reserve(protocol(port), port.getPublishedPort(), used);
+            }
+        }
+        TaskHostPorts.Builder given = wanted.toBuilder();
+        for (PortConfig.Builder port : given.getPortsBuilderList()) {
+            if (port.getPublishedPort() == 0) {
+                port.setPublishedPort(choose(protocol(port.build()), used));
+            }
+        }
+        Path draft = Path.of(file(task) + ".new");
+        Files.write(draft, given.build().toByteArray());
+        Files.move(draft, file(task), StandardCopyOption.ATOMIC_MOVE);
+        tasks.put(task, given.build());
+    }
+
+    private void reserve(String protocol, int port, Set<String> used) throws IOException {
+        if (!used.add(Port.key(protocol, port))) {
+            throw new IOException("port " + port + "/" + protocol + " of this node still leads to another task");
+        }
+        if (!free.test(protocol, port)) {
+            throw new PortInUseException("port " + port + "/" + protocol
+                    + " is in use by a program of this machine; end that program, or publish another port");
+        }
+    }
+
+    private int choose(String protocol, Set<String> used) throws IOException {
+        return IntStream.rangeClosed(FIRST, LAST)
+                .filter(port -> used.add(Port.key(protocol, port)) && free.test(protocol, port))
+                .findFirst()
+                .orElseThrow(() -> new IOException("no port from " + FIRST + " to " + LAST + " is free on this node"));
+    }
+
+    private static String protocol(PortConfig port) {
+        return port.getProtocol().name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns whether the task had ports. */
+    boolean close(String task) throws IOException {
+        boolean had = tasks.remove(task) != null;
+        Files.deleteIfExists(file(task));
+        return had;
+    }
+
+    List<PortConfig> of(String task) {
+        return tasks.getOrDefault(task, TaskHostPorts.getDefaultInstance()).getPortsList();
+    }
+
+    List<Port> ports(String task) {
+        return ports(tasks.getOrDefault(task, TaskHostPorts.getDefaultInstance()));
+    }
+
+    private static List<Port> ports(TaskHostPorts open) {
+        return open.getPortsList().stream()
+                .map(port -> new Port(
+                        protocol(port), port.getPublishedPort(), port.getTargetPort(), open.getPreserveSource()))
+                .toList();
+    }
+
+    List<Publication> publications() {
+        return tasks.entrySet().stream()
+                .map(task -> new Publication(
+                        "t_" + task.getKey(), ports(task.getValue()), List.of(task.getValue().getAddress())))
+                .toList();
+    }
+}

@@ -1,0 +1,91 @@
+package io.osmia.network.internal;
+
+import io.osmia.roles.Subnet;
+import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The interfaces, addresses and routes of the machine itself. */
+final class MachineFacts {
+
+    static final Path NET = Path.of("/proc/self/net");
+
+    /** The name servers behind the stub of systemd-resolved. */
+    private static final Path RESOLVED = Path.of("/run/systemd/resolve/resolv.conf");
+
+    /** Wider routes stand for a default route, as those of VPN clients do. */
+    private static final int WIDEST = 8;
+
+    /** Keeps the node's description small on a machine with many routes; the widest are reported. */
+    private static final int MOST_ROUTES = 64;
+
+    private MachineFacts() {}
+
+    /** Interfaces with an IPv4 address, except loopback and the node's own. A name that a rule cannot hold is left out. */
+    static List<String> interfaces() throws IOException {
+        return NetworkInterface.networkInterfaces()
+                .filter(one -> one.inetAddresses().anyMatch(Inet4Address.class::isInstance))
+                .map(NetworkInterface::getName)
+                .filter(name -> name.matches("[\\w.@+-]+") && !name.matches("lo|" + Names.INTERFACE + "\\d+"))
+                .sorted()
+                .toList();
+    }
+
+    static Set<String> addresses() throws IOException {
+        return NetworkInterface.networkInterfaces()
+                .flatMap(NetworkInterface::inetAddresses)
+                .map(InetAddress::getHostAddress)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** The value of the node's label with its routes and name servers. */
+    static String routes() {
+        List<String> table;
+        try {
+            table = Files.readAllLines(NET.resolve("route"), StandardCharsets.ISO_8859_1);
+        } catch (IOException e) {
+            table = List.of();
+        }
+        return routes(table, Stream.of(ResolvConf.MACHINE, RESOLVED)
+                .flatMap(file -> ResolvConf.read(file).servers().stream())
+                .toList());
+    }
+
+    /** @param table the lines of {@code /proc/net/route} */
+    static String routes(List<String> table, List<String> nameServers) {
+        List<Subnet> all = new ArrayList<>();
+        nameServers.forEach(server -> Subnet.parse(server + "/32").ifPresent(all::add));
+        for (String line : table.stream().skip(1).toList()) {
+            String[] columns = line.split("\\s+", -1);
+            if (columns.length > 7 && !columns[0].matches(Names.INTERFACE + "\\d+")) {
+                int bits = Integer.bitCount(Integer.parseUnsignedInt(columns[7], 16));
+                Subnet.parse(address(columns[1]) + "/" + bits).ifPresent(all::add);
+            }
+        }
+        all.removeIf(subnet -> subnet.bits() < WIDEST || subnet.reserved().isPresent());
+        all.sort(Comparator.comparingInt(Subnet::bits).thenComparingLong(Subnet::base));
+        List<Subnet> reported = new ArrayList<>();
+        for (Subnet subnet : all) {
+            if (reported.size() < MOST_ROUTES && reported.stream().noneMatch(wider -> wider.contains(subnet))) {
+                reported.add(subnet);
+            }
+        }
+        return reported.stream().map(Subnet::toString).collect(Collectors.joining(","));
+    }
+
+    /** An address as the files in {@code /proc/net} have it: hexadecimal, in the processor's byte order. */
+    static String address(String hex) {
+        return Subnet.text(Integer.toUnsignedLong(Integer.reverseBytes(Integer.parseUnsignedInt(hex, 16))));
+    }
+}

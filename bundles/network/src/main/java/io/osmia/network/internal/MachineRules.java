@@ -1,0 +1,116 @@
+package io.osmia.network.internal;
+
+import io.osmia.network.internal.Flows.Flow;
+import io.osmia.network.internal.Publication.Port;
+import io.osmia.network.internal.RuleTable.Element;
+import io.osmia.network.internal.RuleTable.Part;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * The rules in the machine's own namespace. They pass published ports to the {@link Gateway} and masquerade its outgoing traffic;
+ * they name no address of the cluster, and do not change when tasks do.
+ */
+final class MachineRules {
+
+    static final String TABLE = "osm_node";
+
+    /**
+     * Clients on the machine's loopback and tasks of this node are always masqueraded, since answers to their addresses would not
+     * come back through the machine. The link accepts loopback addresses only in answers, where they are still translated at c_guard.
+     */
+    private static final String FRAME = """
+              set ports { type inet_proto . inet_service; }
+              set sourced { type inet_proto . inet_service; }
+              set programs { type ipv4_addr . inet_proto . inet_service; }
+              set unrouted { type ifname . ifname; }
+              chain c_published {
+                ip daddr . meta l4proto . th dport @programs return
+                meta l4proto . th dport @ports dnat to %3$s
+              }
+              chain c_guard { type filter hook prerouting priority -150;
+                iifname != "%1$s" accept
+                ip daddr 127.0.0.0/8 drop
+                ip saddr 127.0.0.0/8 drop
+                ct state invalid drop
+              }
+              chain c_pre { type nat hook prerouting priority -110; fib daddr type local jump c_published; }
+              chain c_out { type nat hook output priority -110; fib daddr type local jump c_published; }
+              chain c_post { type nat hook postrouting priority 90;
+                oifname "%1$s" ip saddr != { 127.0.0.0/8, %3$s } meta l4proto . th dport @sourced accept
+                oifname "%1$s" snat to %2$s
+                ip saddr %3$s masquerade
+              }
+              chain c_forward { type filter hook forward priority -10;
+                ct state established,related accept
+                ct status dnat accept
+                oifname "%1$s" drop
+                iifname . oifname @unrouted drop
+              }
+            """.formatted(Gateway.MACHINE_LINK, Gateway.MACHINE_ADDRESS, Gateway.ADDRESS);
+
+    private final List<Port> ports;
+    private final List<Listener> taken;
+
+    /** @param listeners ports of the machine's own programs; a published one is left to its program, such as an SSH server */
+    MachineRules(List<Publication> publications, Set<Listener> listeners) {
+        Set<String> published = new HashSet<>();
+        publications.forEach(one -> one.ports().forEach(port -> published.add(port.key())));
+        this.taken = listeners.stream().filter(listener -> published.contains(listener.key())).toList();
+        taken.stream().filter(Listener::everywhere).forEach(listener -> published.remove(listener.key()));
+        this.ports = publications.stream()
+                .flatMap(one -> one.ports().stream())
+                .filter(port -> published.contains(port.key()))
+                .toList();
+    }
+
+    /** The programs that keep a published port on all addresses of the machine. */
+    List<Listener> conflicts() {
+        return taken.stream().filter(Listener::everywhere).toList();
+    }
+
+    /** @param unrouted as {@link Forwarding#unrouted} */
+    RuleTable table(Map<String, List<String>> unrouted) {
+        Map<String, Part> parts = new HashMap<>();
+        for (Port port : ports) {
+            Element open = new Element("ports", port.key());
+            parts.put(port.key(), Part.of(
+                    port.preserveSource() ? List.of(open, new Element("sourced", port.key())) : List.of(open)));
+        }
+        parts.put("programs", Part.of(taken.stream()
+                .filter(listener -> !listener.everywhere())
+                .map(listener -> new Element("programs", listener.address() + " . " + listener.key()))
+                .toList()));
+        List<Element> pairs = new ArrayList<>();
+        unrouted.forEach((from, others) -> others
+                .forEach(to -> pairs.add(new Element("unrouted", '"' + from + "\" . \"" + to + '"'))));
+        parts.put("unrouted", Part.of(pairs));
+        return new RuleTable(TABLE, FRAME, parts);
+    }
+
+    /**
+     * Flows that the rules would decide differently now: those of UDP, and connections that an earlier version of the node has led
+     * to a task directly. Without their entry such connections get a reset instead of a timeout.
+     *
+     * @param addresses those of the machine
+     */
+    Predicate<Flow> stale(Set<String> addresses) {
+        Set<String> open = new HashSet<>();
+        ports.forEach(port -> open.add(port.key()));
+        return flow -> {
+            String key = Port.key(flow.protocol(), flow.port());
+            boolean toGateway = flow.target().equals(Gateway.ADDRESS);
+            boolean published = open.contains(key)
+                    && (addresses.contains(flow.destination()) || flow.destination().startsWith("127."))
+                    && !taken.contains(new Listener(flow.protocol(), flow.port(), flow.destination()));
+            return published
+                    ? !toGateway && (flow.udp() || flow.translated())
+                    : toGateway && flow.udp() && flow.translated();
+        };
+    }
+}

@@ -1,0 +1,46 @@
+package io.osmia.network.internal;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The present failures by subject. A lasting one is logged once, and tasks that wait for its subject name it. Not thread-safe. */
+final class Problems {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Problems.class);
+
+    private final Map<String, String> reasons = new TreeMap<>();
+
+    interface Work {
+        void run() throws IOException, InterruptedException;
+    }
+
+    /** Returns whether the work has succeeded. */
+    boolean attempt(String subject, Work work) throws InterruptedException {
+        try {
+            work.run();
+            reasons.remove(subject);
+            return true;
+        } catch (IOException e) {
+            String reason = String.valueOf(e.getMessage());
+            if (!reason.equals(reasons.put(subject, reason))) {
+                LOG.warn("networks: {}: {}; trying again", subject, reason);
+            }
+            return false;
+        }
+    }
+
+    /** @throws IOException when the last attempt for the subject has failed */
+    void requireNone(String subject) throws IOException {
+        String reason = reasons.get(subject);
+        if (reason != null) {
+            throw new IOException(subject + ": " + reason);
+        }
+    }
+
+    boolean any() {
+        return !reasons.isEmpty();
+    }
+}

@@ -1,0 +1,72 @@
+package io.osmia.network.internal;
+
+import io.osmia.wire.osmia.NetworkService;
+import io.osmia.wire.osmia.PublishedPort;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Ports of this machine and the tasks behind them: the ports of a service in mode ingress, or those of one task in mode host.
+ *
+ * @param name name of its part in tables
+ * @param backends addresses of the tasks; without any, connections are refused
+ */
+record Publication(String name, List<Port> ports, List<String> backends) {
+
+    private static final int HIGHEST = 65_535;
+
+    /** @param protocol as nftables names it */
+    record Port(String protocol, int published, int target, boolean preserveSource) {
+
+        /** The published port as a key of a set. */
+        String key() {
+            return key(protocol, published);
+        }
+
+        static String key(String protocol, int port) {
+            return protocol + " . " + port;
+        }
+    }
+
+    /** The ports of a service, without those that earlier versions stored although no kernel can have them. */
+    static List<Port> ports(NetworkService service) {
+        return service.getPortsList().stream()
+                .filter(port -> port.getProtocol() != PublishedPort.Protocol.UNRECOGNIZED
+                        && isPort(port.getPublished()) && isPort(port.getTarget()))
+                .map(port -> new Port(port.getProtocol().name().toLowerCase(Locale.ROOT), port.getPublished(),
+                        port.getTarget(), port.getPreserveSource()))
+                .toList();
+    }
+
+    private static boolean isPort(int number) {
+        return number > 0 && number <= HIGHEST;
+    }
+
+    /**
+     * All publications of this node. A port is in one of them at most, also while it passes from one service to another.
+     *
+     * @param ofTasks the ports in mode host
+     */
+    static List<Publication> all(List<KnownNetwork> networks, List<Publication> ofTasks) {
+        List<Publication> all = new ArrayList<>();
+        for (KnownNetwork network : networks) {
+            if (network.ingress()) {
+                Map<String, List<String>> backends = network.backends();
+                for (NetworkService service : network.services()) {
+                    all.add(new Publication("s_" + service.getServiceId().replaceAll("[^A-Za-z0-9]", "_"),
+                            ports(service), backends.getOrDefault(service.getServiceId(), List.of())));
+                }
+            }
+        }
+        all.addAll(ofTasks);
+        Set<String> seen = new HashSet<>();
+        all.replaceAll(one -> new Publication(
+                one.name, one.ports.stream().filter(port -> seen.add(port.key())).toList(), one.backends));
+        all.removeIf(one -> one.ports.isEmpty());
+        return all;
+    }
+}

@@ -1,0 +1,203 @@
+package io.osmia.network.internal;
+
+import io.osmia.api.executor.ExecutorException;
+import io.osmia.api.executor.TaskNetwork;
+import io.osmia.network.internal.HostPortTable.PortInUseException;
+import io.osmia.network.internal.NetworkLoop.Step;
+import io.osmia.network.internal.TaskNamespace.Link;
+import io.osmia.wire.PredefinedNetworks;
+import io.osmia.wire.osmia.NetworkEndpoint;
+import io.osmia.wire.osmia.TaskHostPorts;
+import io.osmia.wire.swarmkit.ContainerSpec.DNSConfig;
+import io.osmia.wire.swarmkit.NetworkAttachment;
+import io.osmia.wire.swarmkit.PortConfig;
+import io.osmia.wire.swarmkit.Task;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Connects tasks to their networks. Thread-safe: state and kernel are only used in steps, on the thread of the loop. */
+final class TaskConnector implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(TaskConnector.class);
+    private static final int PATIENCE_SECONDS = 15;
+
+    /** A blank or a line end would begin something else in {@code resolv.conf}. */
+    private static final Pattern WORD = Pattern.compile("[A-Za-z0-9_.:-]+");
+
+    private final Path folder;
+    private final Machine machine;
+    private final NetworkState state;
+    private final HostPortTable hostPorts;
+    private final Kernel kernel;
+    private final NetworkLoop loop;
+
+    /** @param folder the node's folder for networks */
+    TaskConnector(String nodeId, Path folder, Machine machine, Tunnel tunnel) {
+        Problems problems = new Problems();
+        this.folder = folder;
+        this.machine = machine;
+        this.state = new NetworkState(nodeId);
+        this.hostPorts = new HostPortTable(folder, Listener::isFree);
+        this.kernel = new Kernel(machine, state, tunnel, hostPorts, problems, folder);
+        this.loop = new NetworkLoop(state, kernel, problems, new SavedFacts(folder));
+    }
+
+    void start() throws IOException {
+        hostPorts.load(Names.namespaces(Names.TASK));
+        loop.start();
+    }
+
+    NetworkLoop loop() {
+        return loop;
+    }
+
+    TaskNetwork of(String taskId) {
+        return new TaskNetwork(Names.path(Names.task(taskId)), resolvConf(taskId).toString());
+    }
+
+    private Path resolvConf(String taskId) {
+        return folder.resolve(Names.task(taskId) + ".conf");
+    }
+
+    void prepare(Task task) throws ExecutorException, InterruptedException {
+        DNSConfig dns = task.getSpec().getContainer().getDnsConfig();
+        for (String word : Stream.concat(dns.getSearchList().stream(), dns.getOptionsList().stream()).toList()) {
+            if (!WORD.matcher(word).matches()) {
+                throw ExecutorException
+                        .permanent("task " + task.getId() + ": dns_config: '" + word + "' is not one word");
+            }
+        }
+        await(task, () -> {
+            if (links(task).isEmpty()) {
+                return false;
+            }
+            String network = PredefinedNetworks.overlays(task).getFirst().getNetwork().getId();
+            if (!endpoint(network, task).orElseThrow().getNameServersList().equals(dns.getNameserversList())) {
+                throw new IOException(
+                        "the leader's version does not pass on dns_config.nameservers; upgrade the managers");
+            }
+            Files.write(resolvConf(task.getId()), ResolvConf.read(ResolvConf.MACHINE).forTask(dns),
+                    StandardCharsets.ISO_8859_1);
+            return true;
+        });
+    }
+
+    void connect(Task task, OptionalLong holder, List<PortConfig> ports)
+            throws ExecutorException, InterruptedException {
+        await(task, () -> {
+            List<Link> links = links(task);
+            if (links.isEmpty()) {
+                return false;
+            }
+            TaskNamespace namespace = new TaskNamespace(machine, task.getId());
+            if (namespace.enter(holder)) {
+                kernel.forget(task.getId());
+            }
+            if (task.getSpec().hasAttachment()) {
+                namespace.join(links.getFirst());
+            } else {
+                namespace.connect(links);
+            }
+            if (!ports.isEmpty()) {
+                // Without a default route the task can only answer its node, so it does not see the client.
+                Optional<Link> out = TaskNamespace.wayOut(links);
+                hostPorts.open(task.getId(), TaskHostPorts.newBuilder()
+                        .setAddress(out.orElse(links.getLast()).address())
+                        .setPreserveSource(out.isPresent())
+                        .addAllPorts(ports)
+                        .build(), kernel.publications());
+            }
+            kernel.apply();
+            kernel.requireUsable(links.getFirst().network().getId());
+            kernel.requireRules(task.getId());
+            return true;
+        });
+    }
+
+    private Optional<NetworkEndpoint> endpoint(String network, Task task) {
+        return state.get(network).flatMap(known -> known.endpoint(task.getId()));
+    }
+
+    /**
+     * Empty while the leader has not told of the task in each of its networks.
+     *
+     * @throws IOException when this machine cannot have one of the networks
+     */
+    private List<Link> links(Task task) throws IOException {
+        List<Link> links = new ArrayList<>();
+        for (NetworkAttachment attachment : PredefinedNetworks.overlays(task)) {
+            String id = attachment.getNetwork().getId();
+            Optional<NetworkEndpoint> endpoint = endpoint(id, task);
+            if (endpoint.isEmpty()) {
+                return List.of();
+            }
+            kernel.requireUsable(id);
+            KnownNetwork network = state.get(id).orElseThrow();
+            links.add(new Link(network.info().orElseThrow(), network.own().orElseThrow(), endpoint.get().getAddress()));
+        }
+        return links;
+    }
+
+    private void await(Task task, Step step) throws ExecutorException, InterruptedException {
+        CompletableFuture<Boolean> done = loop.submit(step);
+        try {
+            done.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        } catch (TimeoutException e) {
+            throw ExecutorException
+                    .temporary("task " + task.getId() + " waits for its networks: no leader has told this"
+                            + " node of them yet, or one of them has no address left for the node");
+        } catch (ExecutionException e) {
+            Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+            throw new ExecutorException(
+                    "task " + task.getId() + ": " + cause.getMessage(), !(cause instanceof PortInUseException), cause);
+        } finally {
+            done.cancel(false);
+        }
+    }
+
+    List<PortConfig> hostPorts(String taskId) {
+        return hostPorts.of(taskId);
+    }
+
+    void disconnect(String taskId) throws InterruptedException {
+        try {
+            if (hostPorts.close(taskId)) {
+                loop.applyAgain();
+            }
+            Files.deleteIfExists(resolvConf(taskId));
+        } catch (IOException e) {
+            LOG.warn("networks: task {}: {}", taskId, e.toString());
+        }
+        if (Names.exists(Names.task(taskId))) {
+            new TaskNamespace(machine, taskId).remove();
+        }
+    }
+
+    void leave() throws InterruptedException {
+        try {
+            loop.leave().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        } catch (TimeoutException | ExecutionException e) {
+            LOG.warn("networks: not all interfaces and rules are removed: {}", e.toString());
+        }
+    }
+
+    @Override
+    public void close() throws InterruptedException {
+        loop.close();
+    }
+}

@@ -1,0 +1,111 @@
+package io.osmia.network.internal;
+
+import io.osmia.roles.Subnet;
+import io.osmia.wire.osmia.NetworkPeer;
+import io.osmia.wire.osmia.OverlayNetwork;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/** The namespace of one task, with an interface for each of its networks. */
+final class TaskNamespace {
+
+    /** One whose other end is in the switch of a network: a container may have others. */
+    private static final Pattern INTERFACE = Pattern.compile("(?m)^\\d+: (\\w+)@.* link-netns " + Names.NETWORK);
+
+    /** In a container that has interfaces of its engine. */
+    private static final String GUEST = "osm0";
+
+    private final Machine machine;
+    private final String namespace;
+    private final Machine inside;
+
+    TaskNamespace(Machine machine, String taskId) {
+        this.machine = machine;
+        this.namespace = Names.task(taskId);
+        this.inside = machine.in(namespace);
+    }
+
+    /** One interface that the task is to have. */
+    record Link(OverlayNetwork network, NetworkPeer own, String address) {}
+
+    /** The link of the default route: the first network that is not internal; the ingress network only when there is no other. */
+    static Optional<Link> wayOut(List<Link> links) {
+        return links.stream()
+                .filter(link -> !link.network().getInternal() && (!link.network().getIngress() || links.size() == 1))
+                .findFirst();
+    }
+
+    /**
+     * Makes the namespace, or gives the holder's namespace its name.
+     *
+     * @return whether the namespace is new
+     */
+    boolean enter(OptionalLong holder) throws IOException, InterruptedException {
+        String pid = Long.toString(holder.orElse(0));
+        if (holder.isEmpty() ? inside.succeeds("true")
+                : machine.run("ip", "netns", "identify", pid).strip().equals(namespace)) {
+            return false;
+        }
+        machine.succeeds("ip", "netns", "del", namespace);
+        if (holder.isEmpty()) {
+            machine.run("ip", "netns", "add", namespace);
+        } else {
+            machine.run("ip", "netns", "attach", namespace, pid);
+        }
+        return true;
+    }
+
+    /** Adds an interface to a container that somebody else has connected to the rest of the world. */
+    void join(Link link) throws IOException, InterruptedException {
+        addMissing(GUEST, link);
+    }
+
+    /** Adds the interfaces that are missing. */
+    void connect(List<Link> links) throws IOException, InterruptedException {
+        for (int i = 0; i < links.size(); i++) {
+            addMissing("eth" + i, links.get(i));
+        }
+        inside.run("ip", "link", "set", "lo", "up");
+        Optional<Link> out = wayOut(links);
+        if (out.isPresent()) {
+            inside.run("ip", "route", "replace", "default", "via", out.get().own().getAddress());
+        }
+    }
+
+    private void addMissing(String name, Link link) throws IOException, InterruptedException {
+        if (inside.shows("ip", "link", "show", "dev", name, "up").isBlank()) {
+            add(name, link);
+        }
+    }
+
+    private void add(String name, Link link) throws IOException, InterruptedException {
+        Machine inSwitch = machine.in(Names.network(link.network().getVni()));
+        String port = Names.port(link.address());
+        String mac = Names.mac(link.address());
+        int mtu = Overlay.mtu(link.network(), link.own());
+        int bits = Subnet.parse(link.network().getSubnet()).orElseThrow().bits();
+        inSwitch.succeeds("ip", "link", "del", port); // of an attempt that was interrupted
+        inSwitch.batch("ip", """
+                link add %1$s mtu %2$d type veth peer name %3$s address %4$s mtu %2$d netns %5$s
+                link set %1$s master br0 up
+                """.formatted(port, mtu, name, mac, namespace));
+        inSwitch.batch("bridge", Overlay.staticPort(port, mac));
+        inside.batch("ip", "addr replace %s/%d dev %s%nlink set %s up%n".formatted(link.address(), bits, name, name));
+    }
+
+    /** Removes the interfaces, and the namespace unless somebody else holds it. A container that keeps running loses the rules too. */
+    void remove() throws InterruptedException {
+        String interfaces = inside.shows("ip", "-o", "link", "show", "type", "veth");
+        for (MatchResult one : INTERFACE.matcher(interfaces).results().toList()) {
+            inside.succeeds("ip", "link", "del", one.group(1));
+            if (one.group(1).equals(GUEST)) {
+                TaskRules.remove(inside);
+            }
+        }
+        machine.succeeds("ip", "netns", "del", namespace);
+    }
+}

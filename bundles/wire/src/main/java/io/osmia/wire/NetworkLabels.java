@@ -1,0 +1,34 @@
+package io.osmia.wire;
+
+/** The labels that concern networks. SwarmKit's messages have no fields for them. */
+public final class NetworkLabels {
+
+    /** Engine label: why the node has no networks. */
+    public static final String OFF = "osmia.networks.off";
+
+    /** Engine label: the public key with which other nodes encrypt packets for the node. */
+    public static final String KEY = "osmia.networks.key";
+
+    /** Engine label: why the node has no key. */
+    public static final String KEY_OFF = "osmia.networks.key.off";
+
+    /** Engine label: the UDP port of the node's WireGuard device. */
+    public static final String TUNNEL_PORT = "osmia.networks.port";
+
+    /**
+     * Engine label: the subnets that the machine has routes to, and its name servers, separated by commas. Every node that
+     * confirms changes of its networks has this label.
+     */
+    public static final String ROUTES = "osmia.networks.routes";
+
+    /** Service label, {@code true} or {@code false}: whether {@code tasks.NAME} includes tasks that are not healthy yet. */
+    public static final String LIST_STARTING = "osmia.list-starting-tasks";
+
+    /** Cluster label: the ranges from which networks get their subnets, separated by commas. */
+    public static final String POOL = "osmia.default-addr-pool";
+
+    /** Cluster label: the prefix length of those subnets. */
+    public static final String POOL_MASK_LENGTH = "osmia.default-addr-pool-mask-length";
+
+    private NetworkLabels() {}
+}

@@ -1,0 +1,205 @@
+package io.osmia.launcher;
+
+import io.osmia.network.Finding;
+import io.osmia.network.NetworkChecks;
+import io.osmia.roles.HostPort;
+import io.osmia.roles.Terminal;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** {@code osmia node doctor}: tells what this machine lacks or blocks for a node. It works whether or not the node runs. */
+final class Doctor {
+
+    /** A node works without these, and gets no tasks that need them. */
+    private static final Set<String> OPTIONAL = Set.of("encryption", "names", "engine");
+
+    private static final Pattern MANAGER = Pattern.compile("\"addr\"\\s*:\\s*\"([^\"]+)\"");
+    private static final int LIMIT_MILLIS = 3_000;
+    private static final int INDENT = 12;
+
+    private final Path home;
+    private final Path stateDir;
+    private final PrintStream out;
+    private final List<Finding> findings = new ArrayList<>();
+
+    /** @param home the installation folder */
+    Doctor(Path home, Path stateDir, PrintStream out) {
+        this.home = home;
+        this.stateDir = stateDir;
+        this.out = out;
+    }
+
+    /** Returns whether the machine has everything that is not optional. */
+    boolean run() throws IOException, InterruptedException {
+        Optional<X509Certificate> certificate = certificate();
+        boolean worker = certificate.filter(own -> own.getSubjectX500Principal().getName().contains("OU=swarm-worker"))
+                .isPresent();
+        List<Integer> ports = worker ? List.of() : ports();
+        String tunnel = setting("io.osmia.network", "wireguard.port", "0");
+        findings.addAll(NetworkChecks.run(stateDir, ports, tunnel.matches("\\d{1,5}") ? Integer.parseInt(tunnel) : 0));
+        boolean networks = findings.stream().noneMatch(finding -> finding.subject().equals("networks"));
+        if (RunningNode.of(stateDir).isEmpty()) {
+            ports.forEach(this::checkFree);
+        }
+        checkManagers();
+        checkClock(certificate);
+        checkEngine();
+        for (String subject : Stream.concat(NetworkChecks.SUBJECTS.stream(), Stream.of("managers", "clock", "engine"))
+                .toList()) {
+            print(subject, networks || !NetworkChecks.SUBJECTS.contains(subject) ? "ok" : "not checked");
+        }
+        return findings.stream().allMatch(finding -> OPTIONAL.contains(finding.subject()));
+    }
+
+    private void print(String subject, String otherwise) {
+        List<Finding> own = findings.stream().filter(finding -> finding.subject().equals(subject)).toList();
+        String head = subject + " ".repeat(INDENT - subject.length());
+        String margin = " ".repeat(INDENT);
+        if (own.isEmpty()) {
+            out.println(head + otherwise);
+        }
+        for (Finding finding : own) {
+            String text = (OPTIONAL.contains(subject) ? "optional: " : "PROBLEM: ") + finding.text();
+            out.println(head + Terminal.fold(text, Terminal.USUAL_WIDTH - INDENT).replace("\n", "\n" + margin));
+            out.println(margin + "-> " + finding.remedy());
+        }
+    }
+
+    /** The value in the state directory's file, else in the installation's. */
+    private String setting(String pid, String key, String otherwise) throws IOException {
+        Pattern line = Pattern.compile("(?im)^\\W*?" + Pattern.quote(key) + "\\s*=[ \\t\"']*([^\\s\"']+)");
+        for (Path folder : List.of(stateDir, home)) {
+            Optional<String> value =
+                    line.matcher(read(folder.resolve("conf").resolve(pid + ".cfg")).replaceAll("(?m)#.*", ""))
+                            .results().map(found -> found.group(1)).findFirst();
+            if (value.isPresent()) {
+                return value.get();
+            }
+        }
+        return otherwise;
+    }
+
+    private static String read(Path file) throws IOException {
+        return Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
+    }
+
+    /** The ports of the API and of raft: those of the running node, else the configured ones. */
+    private List<Integer> ports() throws IOException {
+        List<Integer> bound =
+                Pattern.compile("(?m)^(?:remote|raft)=.*:(\\d+)$").matcher(read(stateDir.resolve("addresses")))
+                        .results().map(found -> Integer.valueOf(found.group(1))).toList();
+        if (bound.size() > 1) {
+            return bound;
+        }
+        String address = setting("io.osmia.node", "listen.remote", "");
+        int api = !bound.isEmpty() ? bound.getFirst()
+                : address.matches(".*:\\d{1,5}") ? Integer.parseInt(address.replaceFirst(".*:", "")) : 4242;
+        return api == 0 || api >= HostPort.GREATEST_PORT ? List.of() : List.of(api, api + 1);
+    }
+
+    private void checkFree(int port) {
+        try {
+            new ServerSocket(port).close();
+        } catch (IOException e) {
+            findings.add(new Finding("ports", "TCP port " + port + " is not free: " + e.getMessage(),
+                    "osmia node --listen-remote-api 0.0.0.0:PORT"));
+        }
+    }
+
+    private void checkManagers() throws IOException {
+        for (String address : MANAGER.matcher(read(stateDir.resolve("state.json"))).results()
+                .map(found -> found.group(1)).toList()) {
+            try {
+                HostPort manager = HostPort.parse(address);
+                connect(manager.host(), manager.port());
+            } catch (IOException | IllegalArgumentException e) {
+                findings.add(
+                        new Finding("managers", "the manager at " + address + " does not answer: " + e.getMessage(),
+                                "start it, or run 'osmia node doctor' there"));
+            }
+        }
+    }
+
+    private static void connect(String host, int port) throws IOException {
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(host, port), LIMIT_MILLIS);
+        }
+    }
+
+    private Optional<X509Certificate> certificate() throws IOException {
+        Path file = CertificateFolder.of(stateDir).certificate();
+        return Files.exists(file) ? Optional.of(CertificateFolder.of(stateDir).read()) : Optional.empty();
+    }
+
+    /** The managers' clock has set the times of the certificate. */
+    private void checkClock(Optional<X509Certificate> certificate) throws InterruptedException {
+        String remedy = "timedatectl set-ntp true";
+        Instant now = Instant.now();
+        if (certificate.isPresent()) {
+            Instant from = certificate.get().getNotBefore().toInstant();
+            Instant until = certificate.get().getNotAfter().toInstant();
+            if (now.isBefore(from) || now.isAfter(until)) {
+                findings.add(
+                        new Finding("clock", "it is " + now + " here, and the node's certificate is valid from " + from
+                                + " until " + until, remedy));
+            }
+        }
+        if (synchronised().equals("no")) {
+            findings.add(new Finding("clock", "no time server keeps it right", remedy));
+        }
+    }
+
+    /** {@code yes} or {@code no}; something else on a machine without systemd. */
+    private static String synchronised() throws InterruptedException {
+        try {
+            Process process =
+                    new ProcessBuilder("timedatectl", "show", "--value", "--property=NTPSynchronized").start();
+            boolean ended = process.waitFor(LIMIT_MILLIS, TimeUnit.MILLISECONDS);
+            process.toHandle().destroyForcibly();
+            return ended ? new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip() : "";
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
+    private void checkEngine() throws IOException {
+        String docker = setting("io.osmia.executor.docker", "host", "unix:///var/run/docker.sock");
+        String podman = "unix://" + setting("io.osmia.executor.podman", "socket", "/run/podman/podman.sock");
+        if (!listens(docker) && !listens(podman)) {
+            findings.add(new Finding("engine", "neither Docker (" + docker + ") nor Podman (" + podman
+                    + ") accepts a connection, so the node runs no containers",
+                    "apt install docker.io && systemctl enable --now docker"));
+        }
+    }
+
+    private static boolean listens(String address) {
+        try {
+            if (address.startsWith("unix://")) {
+                SocketChannel.open(UnixDomainSocketAddress.of(address.substring("unix://".length()))).close();
+            } else {
+                connect(String.valueOf(URI.create(address).getHost()), URI.create(address).getPort());
+            }
+            return true;
+        } catch (IOException | IllegalArgumentException e) {
+            return false;
+        }
+    }
+}
