@@ -141,7 +141,7 @@ class EndpointFlagsTest {
         "--publish | 0 | malformed port '0': '0' is no number from 1 to 65535",
         "--publish | 65536:80 | malformed port '65536:80': '65536' is no number from 0 to 65535",
         "--publish | 80/icmp | malformed port '80/icmp': the protocol is tcp, udp or sctp, not 'icmp'",
-        "--publish | 8000-8010:80 | malformed port '8000-8010:80': '8000-8010' is no number from 0 to 65535",
+        "--publish | 8000-:80 | malformed port '8000-:80': '' is no number from 8000 to 65535",
         "--publish | published=80 | malformed port 'published=80': add target=PORT",
         "--publish | target=80,mode=all | malformed port 'target=80,mode=all': the mode is ingress or host, not 'all'",
         "--publish | target=80,host | malformed part of port 'host', write it as published=8080,target=80,",
@@ -256,5 +256,25 @@ class EndpointFlagsTest {
         assertThat(cli.run("service", "ls").out()).doesNotContain("Ports", "8080");
         cli.atTerminal = false;
         assertThat(cli.run("service", "ls").out()).contains("Ports", "*:8080->80/tcp, *:30000->443/tcp\n");
+    }
+
+    @Test
+    void aRangeGivesAPortForEachNumberAndIsShownAsOne() {
+        ServiceSpec spec = created("-p", "8000-8001:9000-9001", "-p", "70-71", "-p", "published=81-82,target=80");
+        assertThat(spec.getEndpoint().getPortsList())
+                .containsExactly(tcp(8000, 9000), tcp(8001, 9001), tcp(0, 70), tcp(0, 71), tcp(81, 80), tcp(82, 80));
+        assertThat(cli.run("service", "inspect", "web").out()).contains("*:8000-8001->9000-9001/tcp", "*:?->70-71/tcp");
+        assertThat(create("-p", "1-3:1-2").err()).contains("not equally many");
+        assertThat(create("-p", "3-1").err()).contains("no number from 3");
+    }
+
+    @Test
+    void namesHaveFlags() {
+        ServiceSpec spec = created("--dns", "10.0.0.2", "--dns-search", "a.test", "--dns-option", "ndots:2",
+                "--list-starting-tasks");
+        var dns = spec.getTask().getContainer().getDnsConfig();
+        assertThat(List.of(dns.getNameservers(0), dns.getSearch(0), dns.getOptions(0))).containsExactly("10.0.0.2",
+                "a.test", "ndots:2");
+        assertThat(spec.getAnnotations().getLabelsMap()).containsEntry("osmia.list-starting-tasks", "true");
     }
 }

@@ -7,9 +7,11 @@ import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.shell.internal.text.GoDuration;
 import io.osmia.shell.internal.text.Summary;
+import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.ClusterSpec;
 import io.osmia.wire.swarmkit.Driver;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -46,6 +48,12 @@ final class ClusterInspect extends InspectCommand<Cluster> {
         summary.section("Dispatcher settings", () -> summary.line(
                 "Dispatcher heartbeat period",
                 GoDuration.format(spec.getDispatcher().getHeartbeatPeriod())));
+        if (Stream.of(NetworkLabels.POOL, NetworkLabels.POOL_MASK_LENGTH)
+                .anyMatch(spec.getAnnotations()::containsLabels)) {
+            summary.line("Default address pool",
+                    String.join(", ", cluster.getDefaultAddressPoolList()) + " in subnets of /"
+                            + cluster.getSubnetSize());
+        }
         if (spec.getEncryptionConfig().getAutoLockManagers()) {
             summary.line("Managers locked", "yes");
         }

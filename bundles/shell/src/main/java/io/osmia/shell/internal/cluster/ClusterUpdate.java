@@ -8,8 +8,10 @@ import io.osmia.shell.internal.command.LogDriverFlags;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.text.GoDuration;
+import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.swarmkit.ClusterSpec;
 import io.osmia.wire.swarmkit.KeyRotation;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -41,6 +43,12 @@ final class ClusterUpdate extends SessionCommand {
 
     @Option(names = "--rotate-unlock-key", description = "Make a new unlock key and print it.")
     private boolean rotateUnlockKey;
+
+    @Option(names = "--default-addr-pool", paramLabel = "SUBNET", split = ",", description = "Range from which new networks get their subnets; replaces all. Repeatable. Empty: 10.0.0.0/8, then the other private ranges.")
+    private @Nullable List<String> pools;
+
+    @Option(names = "--default-addr-pool-mask-length", paramLabel = "BITS", description = "Prefix length of those subnets. Empty: 24.")
+    private @Nullable String maskLength;
 
     @Mixin
     private final LabelFlags labels = new LabelFlags();
@@ -106,6 +114,17 @@ final class ClusterUpdate extends SessionCommand {
                 driver -> spec.getTaskDefaultsBuilder().setLogDriver(driver),
                 spec::clearTaskDefaults); // there are no others
         labels.mergeInto(spec.getAnnotationsBuilder());
+        label(spec, NetworkLabels.POOL, pools == null ? null : String.join(",", pools));
+        label(spec, NetworkLabels.POOL_MASK_LENGTH, maskLength);
         authority.mergeInto(spec.getCaConfigBuilder());
+    }
+
+    /** @param value null to keep the label, empty to remove it */
+    private static void label(ClusterSpec.Builder spec, String key, @Nullable String value) {
+        if (value != null && value.isEmpty()) {
+            spec.getAnnotationsBuilder().removeLabels(key);
+        } else if (value != null) {
+            spec.getAnnotationsBuilder().putLabels(key, value);
+        }
     }
 }

@@ -20,6 +20,10 @@ public abstract class OfflineCommands implements Callable<Integer> {
         }
     }
 
+    @Command(name = "doctor", description = "Tell what this machine lacks or blocks for a node, and how to mend it.", footer = {
+        "", "Ends with 1 when it finds a problem. Run it as the node's user, on the node's machine."})
+    public static final class Doctor extends OfflineCommands {}
+
     @Command(name = "restore", description = "Found a cluster of one manager from a backup, with the same id, objects, root and tokens.", footer = {
         "", "The state directory must hold no node yet; 'osmia node --state-dir DIR' starts it afterwards.",
         "Never while managers of the cluster still run, here or elsewhere."})

@@ -20,6 +20,7 @@ public final class NodeCommands {
                     Entry.command("promote", NodeChange.Promote::new).forOperators(),
                     Entry.command("demote", NodeChange.Demote::new).forOperators(),
                     Entry.command("rm", NodeRm::new, "remove").forOperators(),
+                    Entry.command("doctor", session -> new OfflineCommands.Doctor()),
                     Entry.command("leave", session -> new OfflineCommands.Leave())))
             .withFooter("A node is run by 'osmia node --state-dir DIR'; its flags: 'osmia node --help'.");
 

@@ -8,7 +8,9 @@ import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -46,20 +48,24 @@ final class EndpointEntryFlags {
     private void mergePorts(ServiceSpec.Builder spec) {
         List<PortConfig> left = new ArrayList<>(spec.getEndpoint().getPortsList());
         for (String word : EntryFlags.given(portsRemoved)) {
-            if (!left.removeIf(meant(PortText.parse(word)))) {
+            if (!left.removeIf(meant(PortText.parse(word).collect(Collectors.toSet())))) {
                 throw Failure.refused("there is no port " + word
                         + " to take away; name it by that of the tasks, as in 80 or 8080:80");
             }
         }
-        List<PortConfig> added = EntryFlags.given(ports).stream().map(PortText::parse).toList();
+        List<PortConfig> added = EntryFlags.given(ports).stream().flatMap(PortText::parse).toList();
         EndpointFlags.setPorts(spec, EntryFlags.changed("port", EndpointEntryFlags::key, left, added, null));
     }
 
     /** The same port of the tasks; and the same published one, if that was given. */
-    private static Predicate<PortConfig> meant(PortConfig given) {
-        return port -> port.getTargetPort() == given.getTargetPort()
-                && port.getProtocol() == given.getProtocol()
-                && (given.getPublishedPort() == 0 || port.getPublishedPort() == given.getPublishedPort());
+    private static Predicate<PortConfig> meant(Set<PortConfig> given) {
+        Set<PortConfig> plain = given.stream().map(EndpointEntryFlags::numbers).collect(Collectors.toSet());
+        return port -> plain.contains(numbers(port))
+                || plain.contains(numbers(port).toBuilder().clearPublishedPort().build());
+    }
+
+    private static PortConfig numbers(PortConfig port) {
+        return port.toBuilder().clearName().clearPublishMode().build();
     }
 
     /** A published port leads to one place; several may be left open. */

@@ -22,12 +22,12 @@ final class EndpointFlags {
     }
 
     @Option(names = "--network", paramLabel = "NETWORK", description = {
-        "Network of the tasks; replaces all. Repeatable. With further names, or an address of its own:",
+        "Network of the tasks, or host or bridge; replaces all. Repeatable. With further names, or an address of its own:",
         "  name=NETWORK,alias=NAME,ip=ADDRESS"})
     private @Nullable List<String> networks;
 
     @Option(names = {"-p", "--publish"}, paramLabel = "[PORT:]TARGET", description = {
-        "Port of every node that leads to one of the tasks, such as 8080:80 or 53:53/udp; replaces all. Repeatable. On the nodes of the tasks alone:",
+        "Port of every node that leads to one of the tasks, such as 8080:80, 53:53/udp or 8000-8009:8000-8009; replaces all. Repeatable. On the nodes of the tasks alone:",
         "  published=8080,target=80,mode=host"})
     private @Nullable List<String> published;
 
@@ -40,7 +40,7 @@ final class EndpointFlags {
     void mergeInto(ServiceSpec.Builder spec, Lookup lookup) throws NotReachable {
         if (published != null || named != null) {
             setPorts(spec, Stream.concat(
-                    EntryFlags.given(published).stream().map(PortText::parse),
+                    EntryFlags.given(published).stream().flatMap(PortText::parse),
                     EntryFlags.given(named).stream().map(PortText::named))
                     .toList());
         }

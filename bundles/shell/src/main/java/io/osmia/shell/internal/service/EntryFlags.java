@@ -10,6 +10,7 @@ import io.osmia.wire.swarmkit.PlacementPreference;
 import io.osmia.wire.swarmkit.Resources;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -127,9 +128,13 @@ final class EntryFlags {
     static <T> List<T> changed(
             String what, Function<T, String> key, List<T> before, List<T> added, @Nullable List<String> removed) {
         List<T> entries = new ArrayList<>(before);
+        Map<String, Integer> places = new HashMap<>();
+        for (int i = 0; i < before.size(); i++) {
+            places.putIfAbsent(key.apply(before.get(i)), i);
+        }
         for (T entry : added) {
-            int at = entries.stream().map(key).toList().indexOf(key.apply(entry));
-            if (at < 0) {
+            Integer at = places.putIfAbsent(key.apply(entry), entries.size());
+            if (at == null) {
                 entries.add(entry);
             } else {
                 entries.set(at, entry);

@@ -7,8 +7,12 @@ import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.PortConfig.Protocol;
 import io.osmia.wire.swarmkit.PortConfig.PublishMode;
 import io.osmia.wire.swarmkit.Service;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Published ports as flags and tables write them. */
 final class PortText {
@@ -20,8 +24,28 @@ final class PortText {
 
     private PortText() {}
 
-    /** {@code 8080:80}, {@code 80} or {@code 53:53/udp}; or the same and more in fields, such as {@code target=80,mode=host}. */
-    static PortConfig parse(String text) {
+    /** Consecutive ports. */
+    private record Range(int first, int last) {
+
+        static final Range ANY = new Range(0, 0);
+
+        static Range parse(int least, String word, String text) {
+            String[] ends = word.indexOf('-') > 0 ? word.split("-", 2) : new String[] {word};
+            int first = number(ends.length == 1 ? least : 1, ends[0], text);
+            return new Range(first, number(first, ends[ends.length - 1], text));
+        }
+
+        @Override
+        public String toString() {
+            return first == last ? Integer.toString(first) : first + "-" + last;
+        }
+    }
+
+    /**
+     * {@code 8080:80}, {@code 80}, {@code 53:53/udp} or {@code 8000-8009:9000-9009}; or the same and more in fields, such as {@code
+     * target=80,mode=host}. A range gives a port for each number.
+     */
+    static Stream<PortConfig> parse(String text) {
         if (text.contains("=")) {
             return fields(text);
         }
@@ -29,15 +53,31 @@ final class PortText {
         if (ports.length > 2) {
             throw malformed(text, FORMS);
         }
-        return PortConfig.newBuilder()
-                .setPublishedPort(ports.length == 1 ? 0 : number(0, ports[0], text))
-                .setTargetPort(number(1, ports[ports.length - 1], text))
-                .setProtocol(protocolOf(text))
-                .build();
+        return each(
+                PortConfig.newBuilder().setProtocol(protocolOf(text)),
+                ports.length == 1 ? Range.ANY : Range.parse(0, ports[0], text),
+                Range.parse(1, ports[ports.length - 1], text),
+                text);
     }
 
-    private static PortConfig fields(String text) {
+    /** Several published ports may lead to one target. */
+    private static Stream<PortConfig> each(PortConfig.Builder port, Range published, Range target, String text) {
+        int publishedMore = published.last() - published.first();
+        int targetMore = target.last() - target.first();
+        if (!published.equals(Range.ANY) && targetMore > 0 && publishedMore != targetMore) {
+            throw new IllegalArgumentException(
+                    "malformed port '" + text + "': " + published + " and " + target + " are not equally many ports");
+        }
+        return IntStream.rangeClosed(0, Math.max(publishedMore, targetMore)).mapToObj(i -> port
+                .setPublishedPort(Math.min(published.first() + i, published.last()))
+                .setTargetPort(Math.min(target.first() + i, target.last()))
+                .build());
+    }
+
+    private static Stream<PortConfig> fields(String text) {
         PortConfig.Builder port = PortConfig.newBuilder();
+        Range published = Range.ANY;
+        Range target = Range.ANY;
         for (String field : text.split(",", -1)) {
             if (field.equals(PortNames.PRESERVE_SOURCE)) {
                 port.setName(field);
@@ -45,14 +85,14 @@ final class PortText {
             }
             Pair pair = Pairs.parse(field, "part of port", FIELDS);
             switch (pair.key()) {
-                case "target" -> port.setTargetPort(number(1, pair.value(), text));
-                case "published" -> port.setPublishedPort(number(0, pair.value(), text));
+                case "target" -> target = Range.parse(1, pair.value(), text);
+                case "published" -> published = Range.parse(0, pair.value(), text);
                 case "protocol" -> port.setProtocol(protocol(pair.value(), text));
                 case "mode" -> port.setPublishMode(mode(pair.value(), text));
                 default -> throw malformed(text, FIELDS);
             }
         }
-        if (port.getTargetPort() == 0) {
+        if (target.equals(Range.ANY)) {
             throw new IllegalArgumentException(
                     "malformed port '" + text + "': add target=PORT, the port on which the tasks listen");
         }
@@ -61,7 +101,7 @@ final class PortText {
                     "malformed port '" + text + "': in mode host tasks see the address of the"
                             + " client anyway, leave " + PortNames.PRESERVE_SOURCE + " out");
         }
-        return port.build();
+        return each(port, published, target, text);
     }
 
     /** As {@code swarmctl} has it: {@code name:target} or {@code name:target:published}, on the nodes of the tasks. */
@@ -133,10 +173,31 @@ final class PortText {
                 : service.getSpec().getEndpoint().getPortsList();
     }
 
-    /** {@code *:8080->80/tcp} for a port of every node, {@code 8080->80/tcp} for one of the nodes where tasks are. */
-    static String shown(PortConfig port) {
-        return (port.getPublishMode() == PublishMode.INGRESS ? "*:" : "")
-                + (port.getPublishedPort() == 0 ? "?" : Integer.toString(port.getPublishedPort()))
-                + "->" + port.getTargetPort() + "/" + port.getProtocol().name().toLowerCase(Locale.ROOT);
+    /**
+     * The first port of each range by its text: {@code *:8080->80/tcp} for a port of every node, {@code 8080->80/tcp} for one of the
+     * nodes where tasks are, {@code *:8000-8009->9000-9009/tcp} for consecutive ones.
+     */
+    static List<Map.Entry<String, PortConfig>> shown(List<PortConfig> ports) {
+        List<Map.Entry<String, PortConfig>> shown = new ArrayList<>();
+        int start = 0;
+        for (int i = 1; i <= ports.size(); i++) {
+            PortConfig last = ports.get(i - 1);
+            PortConfig following = last.toBuilder()
+                    .setPublishedPort(last.getPublishedPort() == 0 ? 0 : last.getPublishedPort() + 1)
+                    .setTargetPort(last.getTargetPort() + 1)
+                    .build();
+            if (i == ports.size() || !ports.get(i).equals(following)) {
+                shown.add(Map.entry(text(ports.get(start), last), ports.get(start)));
+                start = i;
+            }
+        }
+        return shown;
+    }
+
+    private static String text(PortConfig first, PortConfig last) {
+        return (first.getPublishMode() == PublishMode.INGRESS ? "*:" : "")
+                + (first.getPublishedPort() == 0 ? "?" : new Range(first.getPublishedPort(), last.getPublishedPort()))
+                + "->" + new Range(first.getTargetPort(), last.getTargetPort())
+                + "/" + first.getProtocol().name().toLowerCase(Locale.ROOT);
     }
 }

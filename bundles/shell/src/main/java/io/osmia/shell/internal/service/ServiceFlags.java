@@ -56,6 +56,9 @@ final class ServiceFlags {
     private final EndpointFlags endpoint = new EndpointFlags();
 
     @Mixin
+    private final DnsFlags dns = new DnsFlags();
+
+    @Mixin
     private final ResourceFlags resources = new ResourceFlags();
 
     @Mixin
@@ -108,6 +111,7 @@ final class ServiceFlags {
                     () -> spec.getTaskBuilder().clearLogDriver());
             files.mergeInto(spec, new Lookup(session));
             endpoint.mergeInto(spec, new Lookup(session));
+            dns.mergeInto(spec);
         } catch (IllegalArgumentException e) {
             throw Failure.usage(String.valueOf(e.getMessage()));
         }

@@ -67,9 +67,9 @@ final class ServiceLs extends ListCommand<Service> {
 
     /** Those of every node: where the others are depends on the tasks. */
     private static List<String> ports(Service service) {
-        return PortText.of(service).stream()
-                .filter(port -> port.getPublishMode() == PublishMode.INGRESS)
-                .map(PortText::shown)
+        return PortText.shown(PortText.of(service)).stream()
+                .filter(range -> range.getValue().getPublishMode() == PublishMode.INGRESS)
+                .map(Map.Entry::getKey)
                 .toList();
     }
 

@@ -136,9 +136,10 @@ final class ServiceSummary {
 
     private void ports(Service service) {
         summary.section("Ports", () -> {
-            for (PortConfig port : PortText.of(service)) {
+            for (Map.Entry<String, PortConfig> range : PortText.shown(PortText.of(service))) {
+                PortConfig port = range.getValue();
                 summary.line(
-                        PortText.shown(port),
+                        range.getKey(),
                         (port.getPublishMode() == PublishMode.INGRESS ? "on every node" : "on the nodes of its tasks")
                                 + (port.getName().isEmpty() ? "" : ", named " + port.getName()));
             }

@@ -1,0 +1,51 @@
+package io.osmia.shell.internal.service;
+
+import io.osmia.wire.NetworkLabels;
+import io.osmia.wire.swarmkit.ContainerSpec;
+import io.osmia.wire.swarmkit.ContainerSpec.DNSConfig;
+import io.osmia.wire.swarmkit.ServiceSpec;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** How tasks resolve names, and how others resolve theirs. An empty value clears a list. */
+final class DnsFlags {
+
+    @Option(names = "--dns", paramLabel = "ADDRESS", description = "Name server for names outside the cluster; replaces all. Repeatable. Default: those of the node.")
+    private @Nullable List<String> servers;
+
+    @Option(names = "--dns-search", paramLabel = "DOMAIN", description = "Search domain; replaces all. Repeatable. Default: those of the node.")
+    private @Nullable List<String> search;
+
+    @Option(names = "--dns-option", paramLabel = "OPTION", description = "Option of resolv.conf, such as ndots:2; replaces all. Repeatable.")
+    private @Nullable List<String> options;
+
+    @Option(names = "--list-starting-tasks", arity = "0..1", fallbackValue = "true", paramLabel = "true|false", description = "Whether the name tasks.NAME includes tasks that are not healthy yet. Default: false.")
+    private @Nullable Boolean listStarting;
+
+    void mergeInto(ServiceSpec.Builder spec) {
+        if (Boolean.TRUE.equals(listStarting)) {
+            spec.getAnnotationsBuilder().putLabels(NetworkLabels.LIST_STARTING, "true");
+        } else if (listStarting != null) {
+            spec.getAnnotationsBuilder().removeLabels(NetworkLabels.LIST_STARTING);
+        }
+        if (servers == null && search == null && options == null) {
+            return;
+        }
+        ContainerSpec.Builder container = spec.getTaskBuilder().getContainerBuilder();
+        DNSConfig former = container.getDnsConfig();
+        DNSConfig dns = DNSConfig.newBuilder()
+                .addAllNameservers(chosen(servers, former.getNameserversList()))
+                .addAllSearch(chosen(search, former.getSearchList()))
+                .addAllOptions(chosen(options, former.getOptionsList()))
+                .build();
+        container.clearDnsConfig();
+        if (!dns.equals(DNSConfig.getDefaultInstance())) {
+            container.setDnsConfig(dns);
+        }
+    }
+
+    private static List<String> chosen(@Nullable List<String> given, List<String> former) {
+        return given == null ? former : given.stream().filter(word -> !word.isEmpty()).toList();
+    }
+}
