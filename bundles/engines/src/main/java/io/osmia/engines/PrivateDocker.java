@@ -20,16 +20,25 @@ public final class PrivateDocker extends PrivateEngine {
 
     private static final Pattern ID = Pattern.compile("\"Id\":\"([0-9a-f]{64})\"");
 
-    private PrivateDocker() throws IOException {
-        super("oe");
+    /** On a machine of a test the engine writes its firewall rules, as it does for users. */
+    private final boolean firewall;
+
+    private PrivateDocker(List<String> machine) throws IOException {
+        super("oe", machine);
+        firewall = !machine.isEmpty();
     }
 
     public static PrivateDocker start() throws Exception {
+        return startOn(List.of());
+    }
+
+    /** @param machine the words that run a command on a machine of a test */
+    public static PrivateDocker startOn(List<String> machine) throws Exception {
         Wanted.root();
         Programs.want("dockerd", "docker.io");
         Wanted.command("busybox", "busybox-static");
         Wanted.command("ip", "iproute2");
-        PrivateDocker engine = new PrivateDocker();
+        PrivateDocker engine = new PrivateDocker(machine);
         try {
             engine.run();
             engine.importImage();
@@ -67,10 +76,10 @@ public final class PrivateDocker extends PrivateEngine {
                 "--pidfile=" + dir().resolve("pid"),
                 "--storage-driver=vfs",
                 "--live-restore",
-                "--iptables=false",
+                "--iptables=" + firewall,
                 "--ip6tables=false",
-                "--ip-forward=false",
-                "--ip-masq=false");
+                "--ip-forward=" + firewall,
+                "--ip-masq=" + firewall);
         Process dockerd =
                 started(new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(toLog()).start());
         Awaitility.await("dockerd answers")

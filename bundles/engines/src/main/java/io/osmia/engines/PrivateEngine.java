@@ -31,14 +31,17 @@ public abstract sealed class PrivateEngine implements AutoCloseable permits Priv
     private static final byte[] NOTHING = new byte[0];
 
     private final Path dir;
+    private final List<String> machine;
     private final Process namespace;
     private @Nullable Process process;
 
     /**
      * @param prefix prefix of its folder's name; keep it short, because the paths of its sockets are limited to 107
      *     bytes
+     * @param machine the words that run a command on a machine of a test; empty for a new namespace
      */
-    PrivateEngine(String prefix) throws IOException {
+    PrivateEngine(String prefix, List<String> machine) throws IOException {
+        this.machine = machine;
         this.dir = Files.createTempDirectory(prefix);
         List<String> command = new ArrayList<>(List.of("unshare"));
         command.addAll(Programs.unshared());
@@ -68,8 +71,11 @@ public abstract sealed class PrivateEngine implements AutoCloseable permits Priv
 
     /** The command line for a program that runs in the engine's namespaces and with its programs. */
     final List<String> inNamespace(String... words) {
-        List<String> command = new ArrayList<>(List.of("nsenter"));
-        command.addAll(Programs.entered(namespace.pid()));
+        List<String> command = new ArrayList<>(machine);
+        if (machine.isEmpty()) {
+            command.add("nsenter");
+            command.addAll(Programs.entered(namespace.pid()));
+        }
         command.addAll(List.of(words));
         return command;
     }

@@ -14,11 +14,16 @@ public final class PrivatePodman extends PrivateEngine {
 
     public static final String IMAGE = "localhost/osmia-test:1";
 
-    private PrivatePodman() throws IOException {
-        super("op");
+    private PrivatePodman(List<String> machine) throws IOException {
+        super("op", machine);
     }
 
     public static PrivatePodman start() throws Exception {
+        return startOn(List.of());
+    }
+
+    /** @param machine the words that run a command on a machine of a test */
+    public static PrivatePodman startOn(List<String> machine) throws Exception {
         Wanted.root();
         Programs.want("podman", "podman");
         Programs.want("conmon", "conmon");
@@ -27,7 +32,7 @@ public final class PrivatePodman extends PrivateEngine {
         Wanted.command("busybox", "busybox-static");
         Programs.want("iptables", "iptables");
         Wanted.command("ip", "iproute2");
-        PrivatePodman podman = new PrivatePodman();
+        PrivatePodman podman = new PrivatePodman(machine);
         try {
             podman.configure();
             podman.importImage();

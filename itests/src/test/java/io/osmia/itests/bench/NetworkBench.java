@@ -4,6 +4,7 @@ import com.google.protobuf.util.Timestamps;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.Services;
 import io.osmia.itests.network.HostCluster;
+import io.osmia.itests.network.Load;
 import io.osmia.roles.Subnet;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
 import io.osmia.wire.swarmkit.GetServiceRequest;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Networks of services between machines that are network namespaces of this one. Throughput and new connections are compared with a
@@ -27,7 +29,7 @@ import java.util.List;
  */
 public final class NetworkBench {
 
-    private static final List<String> PARTS = List.of("throughput", "connections", "tasks", "services");
+    private static final List<String> PARTS = List.of("throughput", "connections", "tasks", "update", "services");
 
     private static final int ROUNDS = Integer.getInteger("osmia.bench.rounds", 7);
     private static final int SERVICES = Integer.getInteger("osmia.bench.services", 1000);
@@ -35,6 +37,7 @@ public final class NetworkBench {
     /** Tasks of a node, each of which has tables of its own. */
     private static final int TASKS = 10;
 
+    private static final int REQUESTS = 100_000;
     private static final int IDLE_SECONDS = 130;
 
     /** Reads all that a client sends, and answers with one byte. */
@@ -92,6 +95,7 @@ public final class NetworkBench {
                     case "throughput" -> bench.throughput();
                     case "connections" -> bench.connections();
                     case "tasks" -> bench.tasks();
+                    case "update" -> bench.update();
                     case "services" -> bench.services();
                     default -> throw new IllegalArgumentException("no part " + part + "; there are " + PARTS);
                 }
@@ -112,7 +116,7 @@ public final class NetworkBench {
             List<Double> virtual = new ArrayList<>();
             for (int round = 0; round < ROUNDS; round++) {
                 link.add(number(cluster.hosts().node(2), FLOOD, cluster.hosts().address(3) + ":9000"));
-                overlay.add(number(inside(near), FLOOD, address(far) + ":9000"));
+                overlay.add(number(inside(near), FLOOD, HostCluster.address(far) + ":9000"));
                 virtual.add(number(inside(near), FLOOD, virtualAddress(far) + ":9000"));
             }
             Figures.print("between two machines", link, "Gbit/s");
@@ -138,7 +142,7 @@ public final class NetworkBench {
             List<Double> direct = new ArrayList<>();
             List<Double> mesh = new ArrayList<>();
             for (int round = 0; round < ROUNDS; round++) {
-                direct.add(number(inside(near), KNOCK, address(far) + ":9001"));
+                direct.add(number(inside(near), KNOCK, HostCluster.address(far) + ":9001"));
                 mesh.add(number(outside, KNOCK, published));
             }
             Figures.print("new connections from task to task", direct, "/s");
@@ -153,11 +157,11 @@ public final class NetworkBench {
         cluster.osmia("network", "create", "--internal", "fresh");
         cluster.service("seeker", SEEKER, "--network", "fresh", "--constraint", "node.hostname==n2");
         cluster.awaitRunning("seeker", 1);
-        String seeker = address(cluster.running("seeker").getFirst()) + ":80";
+        String seeker = HostCluster.address(cluster.running("seeker").getFirst()) + ":80";
         List<Double> seconds = new ArrayList<>();
         for (int round = 0; round <= ROUNDS; round++) {
             String name = "fresh-" + round;
-            Process asked = start(cluster.hosts().node(2), TELL, seeker, name);
+            Process asked = start(inside(cluster.running("seeker").getFirst()), TELL, seeker, name);
             cluster.service(name, GREETER.replace("$ARGV[0]", "80"), "--network", "fresh", "--constraint",
                     "node.hostname==n3");
             double reached = Double.parseDouble(read(asked));
@@ -168,6 +172,35 @@ public final class NetworkBench {
             }
         }
         Figures.print("new task, from RUNNING until reached by name", seconds, "s");
+    }
+
+    /** Replaces the tasks of a service again and again under clients at full speed, while a process for each processor spins. */
+    private void update() throws Exception {
+        Load.service(cluster, "updated", 8070);
+        List<Process> spinning = new ArrayList<>();
+        String[] servers = IntStream.rangeClosed(1, 3).mapToObj(host -> cluster.hosts().address(host) + ":8070")
+                .toArray(String[]::new);
+        long answers = 0;
+        int updates = 0;
+        List<String> failures = new ArrayList<>();
+        try {
+            for (int i = 0; i < Runtime.getRuntime().availableProcessors(); i++) {
+                spinning.add(start(List.of(), "alarm 1800; 1 while 1"));
+            }
+            for (; updates < ROUNDS || (answers < REQUESTS && updates < 100); updates++) {
+                try (Load load = new Load(cluster.hosts(), 3, servers)) {
+                    Load.update(cluster, "updated");
+                    Load.Result result = load.end();
+                    answers += result.answers();
+                    failures.addAll(result.failures());
+                }
+            }
+        } finally {
+            spinning.forEach(Process::destroyForcibly);
+        }
+        System.out.printf("%d updates under load: %d requests answered, %d lost %s%n", updates, answers,
+                failures.size(),
+                failures.stream().distinct().toList());
     }
 
     private void services() throws Exception {
@@ -251,14 +284,6 @@ public final class NetworkBench {
         cluster.service(name, "sleep", all.toArray(String[]::new));
         cluster.awaitRunning(name, 1);
         return cluster.running(name).getFirst();
-    }
-
-    private static String address(Task task) {
-        return task.getNetworksList().stream()
-                .filter(attached -> !attached.getNetwork().getSpec().getIngress())
-                .map(attached -> Subnet.withoutBits(attached.getAddresses(0)))
-                .findFirst()
-                .orElseThrow();
     }
 
     private String virtualAddress(Task task) {

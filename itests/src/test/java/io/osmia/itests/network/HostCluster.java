@@ -2,9 +2,11 @@ package io.osmia.itests.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.grpc.StatusRuntimeException;
+import io.osmia.engines.PrivateEngine;
 import io.osmia.itests.harness.Closing;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
+import io.osmia.roles.Subnet;
 import io.osmia.wire.swarmkit.JoinTokens;
 import io.osmia.wire.swarmkit.ListClustersRequest;
 import io.osmia.wire.swarmkit.ListNodesRequest;
@@ -20,7 +22,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.function.Executable;
 
 /** A cluster with a machine for each node, and one for a client outside of it. The nodes run isolated processes. */
 public final class HostCluster implements AutoCloseable {
@@ -29,8 +33,11 @@ public final class HostCluster implements AutoCloseable {
     private final int machines;
     private final Hosts hosts;
     private final List<Node> nodes = new ArrayList<>();
+    private final List<PrivateEngine> engines = new ArrayList<>();
     private final Map<String, String> settings =
             new TreeMap<>(Map.of("io.osmia.executor.process.cfg", "enabled = true\nmode = isolated\n"));
+
+    private Path launcher = Path.of(Distribution.launcher());
 
     public HostCluster(Path dir, int machines) throws IOException, InterruptedException {
         this.dir = dir;
@@ -41,6 +48,24 @@ public final class HostCluster implements AutoCloseable {
     /** Gives each node a file below {@code conf/}. */
     HostCluster with(String file, String text) {
         settings.put(file, text);
+        return this;
+    }
+
+    /** Gives one node a file below {@code conf/}. */
+    HostCluster with(int host, String file, String text) throws IOException {
+        Files.writeString(Files.createDirectories(dir.resolve("n" + host).resolve("conf")).resolve(file), text);
+        return this;
+    }
+
+    /** Takes over an engine on one of the machines, to end it after the nodes and before the machines. */
+    <T extends PrivateEngine> T own(T engine) {
+        engines.add(engine);
+        return engine;
+    }
+
+    /** Sets the installation from which the nodes start. */
+    HostCluster of(Path command) {
+        launcher = command;
         return this;
     }
 
@@ -67,6 +92,7 @@ public final class HostCluster implements AutoCloseable {
             Files.writeString(conf.resolve(file.getKey()), file.getValue());
         }
         return new Node(state, "--hostname", "n" + host, "--listen-remote-api", hosts.address(host) + ":4242")
+                .of(launcher)
                 .by(hosts.node(host));
     }
 
@@ -145,6 +171,43 @@ public final class HostCluster implements AutoCloseable {
         osmia(words.toArray(String[]::new));
     }
 
+    /** Creates a service with one task on this machine, and waits until it runs. */
+    Task task(String name, int host, String program, String... flags) throws IOException, InterruptedException {
+        service(name, program,
+                Stream.concat(Stream.of("--constraint", "node.hostname==n" + host), Stream.of(flags))
+                        .toArray(String[]::new));
+        awaitRunning(name, 1);
+        return running(name).getFirst();
+    }
+
+    /** The words that run a command with the network and the files of a task. */
+    static List<String> inside(Task task) {
+        return List.of("nsenter", "--mount", "--net", "--target",
+                Integer.toString(task.getStatus().getContainer().getPid()));
+    }
+
+    /** The address of a task in the last of its networks. */
+    public static String address(Task task) {
+        return Subnet.withoutBits(task.getNetworksList().getLast().getAddresses(0));
+    }
+
+    /** Kills the node of a machine, runs the work, and starts the node again. */
+    void whileStopped(int host, Executable work) throws Throwable {
+        Node node = on(host);
+        node.kill();
+        try {
+            work.execute();
+        } finally {
+            long sessions = sessions(node);
+            node.launch();
+            await("node " + host + " is back", () -> sessions(node) > sessions && ready() == machines);
+        }
+    }
+
+    private static long sessions(Node node) throws IOException {
+        return node.logText().lines().filter(line -> line.matches(".*session with .* at .*")).count();
+    }
+
     public List<Task> running(String service) {
         return manager().running().stream()
                 .filter(task -> task.getServiceAnnotations().getName().equals(service))
@@ -158,6 +221,7 @@ public final class HostCluster implements AutoCloseable {
     @Override
     public void close() {
         List<AutoCloseable> open = new ArrayList<>(nodes);
+        open.addAll(engines);
         open.add(hosts);
         Closing.all(open);
     }

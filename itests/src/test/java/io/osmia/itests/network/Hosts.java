@@ -10,12 +10,26 @@ import java.util.Map;
 
 /**
  * Machines on one wire: network namespaces with a bridge between them. What nodes do there stays there, and goes with them. The last
- * machine runs no node: it is a client from outside of the cluster.
+ * machine runs no node: it is a client from outside of the cluster, and the router and name server of the LAN 10.0.0.0/16.
  */
 public final class Hosts implements AutoCloseable {
 
-    /** Keeps the machine's own names of namespaces, which are files, until this process ends at the latest. */
-    private static final String NAMES = "mount -t tmpfs tmpfs /run/netns && echo up && exec cat";
+    private static final String ROUTER = "10.0.0.2";
+
+    /** Keeps the machine's own names of namespaces and its resolv.conf, until this process ends at the latest. */
+    private static final String FILES = "mount -t tmpfs tmpfs /run/netns && printf 'nameserver " + ROUTER
+            + "\\nsearch lan.test\\n' > /run/netns/.resolv && mount --bind /run/netns/.resolv /etc/resolv.conf"
+            + " && echo 0 > /proc/sys/net/ipv4/ip_forward && echo up && exec cat";
+
+    /** The default policies of ufw, with the ports of the manual. */
+    private static final String FIREWALL = """
+            iptables -A INPUT -i lo -j ACCEPT
+            iptables -A INPUT -m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT
+            iptables -A INPUT -p tcp -m multiport --dports 4242,4243 -j ACCEPT
+            iptables -A INPUT -p udp -m multiport --dports 4789,51820:51821 -j ACCEPT
+            iptables -P INPUT DROP
+            echo 1 > /proc/sys/net/ipv6/conf/all/disable_ipv6
+            """;
 
     private final String prefix = "oi" + ProcessHandle.current().pid() + "-";
     private final int count;
@@ -39,16 +53,45 @@ public final class Hosts implements AutoCloseable {
             ip("-n", name, "link", "set", "lo", "up");
             ip("-n", wire, "link", "add", "p" + host, "type", "veth", "peer", "name", "eth0", "netns", name);
             ip("-n", wire, "link", "set", "p" + host, "master", "br0", "up");
-            ip("-n", name, "addr", "add", address(host) + "/24", "dev", "eth0");
+            ip("-n", name, "addr", "add", address(host) + "/16", "dev", "eth0");
             ip("-n", name, "link", "set", "eth0", "up");
+            if (host != client()) {
+                ip("-n", name, "route", "add", "default", "via", ROUTER);
+            }
             keep(name);
         }
+    }
+
+    /** Gives a machine a firewall that denies by default, no IPv6, and dnsmasq on port 53 of all its addresses. */
+    void harden(int host) throws IOException, InterruptedException {
+        sh(host, FIREWALL);
+        dnsmasq(host, "--server=" + ROUTER);
+    }
+
+    /** Makes iptables-legacy the machine's iptables. */
+    void useLegacyIptables(int host) throws IOException, InterruptedException {
+        sh(host, "mount --bind $(readlink -f $(command -v iptables-legacy)) $(readlink -f $(command -v iptables-nft))");
+    }
+
+    /** Starts a name server, which ends with the machine. */
+    void dnsmasq(int host, String... flags) throws IOException, InterruptedException {
+        Wanted.command("dnsmasq", "dnsmasq-base");
+        sh(host, "dnsmasq --conf-file=/dev/null --pid-file= --no-resolv --no-hosts " + String.join(" ", flags));
+    }
+
+    /** Runs commands on the machine that have to succeed; returns their output. */
+    String sh(int host, String script) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(node(host));
+        command.addAll(List.of("sh", "-ec", script));
+        Distribution.Result result = Distribution.run(Map.of(), command);
+        assertThat(result.code()).as("%s: %s", script, result.err()).isZero();
+        return result.out().strip();
     }
 
     private void keep(String name) throws IOException {
         Process keeper = new ProcessBuilder(
                 "nsenter", "--net=/run/netns/" + name, "unshare", "--mount", "--propagation", "private", "sh", "-c",
-                NAMES)
+                FILES)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         keepers.add(keeper);
@@ -62,7 +105,7 @@ public final class Hosts implements AutoCloseable {
     }
 
     public String address(int host) {
-        return "10.99.0." + host;
+        return host == client() ? ROUTER : "10.0.5." + host;
     }
 
     public int client() {
@@ -81,18 +124,17 @@ public final class Hosts implements AutoCloseable {
 
     /** Runs a program of Perl, which every Debian has, on the machine. */
     Distribution.Result perl(int host, String program, String... words) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(node(host));
-        command.addAll(List.of("perl", "-MIO::Socket", "-e", program));
-        command.addAll(List.of(words));
-        return Distribution.run(Map.of(), command);
+        return Distribution.run(Map.of(), Perl.command(node(host), program, words));
     }
 
-    /** Looks at every packet on the wire, and prints a line for each that contains the marker. */
+    /** Looks at every packet on the wire, and prints {@code seen} for each that contains the marker, and {@code end} for
+     * the packet of {@link #send} to port 9. */
     Process spy(String marker) throws IOException {
         Process spy = new ProcessBuilder(
                 "nsenter", "--net=/run/netns/" + prefix + "0", "perl", "-e",
                 "$| = 1; socket(my $s, 17, 3, 0x0300) or die $!; print qq(up\\n);"
-                        + " while (defined recv($s, my $p, 65535, 0)) { print qq(seen\\n) if index($p, $ARGV[0]) >= 0 }",
+                        + " while (defined recv($s, my $p, 65535, 0)) { print qq(seen\\n) if index($p, $ARGV[0]) >= 0;"
+                        + " print qq(end\\n) if $p =~ /\\0\\x09\\0\\x0c..ping/s }",
                 marker)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
@@ -102,11 +144,7 @@ public final class Hosts implements AutoCloseable {
 
     /** What a server answers to a client on the machine, before it closes the connection. */
     String ask(int host, String server) throws IOException, InterruptedException {
-        return perl(
-                host,
-                "my $s = IO::Socket::INET->new(PeerAddr => $ARGV[0], Timeout => 5) or die qq($ARGV[0]: $!\\n); print <$s>",
-                server)
-                .out();
+        return Perl.ask(node(host), server);
     }
 
     /** What a web server answers to the client; empty when it does not within five seconds. */

@@ -1,0 +1,76 @@
+package io.osmia.itests.network;
+
+import static io.osmia.itests.network.HostCluster.await;
+import static io.osmia.itests.network.HostCluster.inside;
+import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.engines.PrivateDocker;
+import io.osmia.itests.harness.Distribution;
+import io.osmia.itests.harness.Node;
+import io.osmia.wire.swarmkit.Task;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Networks of tasks that are containers, of Docker and of Podman. */
+abstract class ContainerCases {
+
+    private final HostCluster cluster;
+    private final Hosts hosts;
+    private final PrivateDocker docker;
+
+    ContainerCases(HostCluster cluster, PrivateDocker docker) {
+        this.docker = docker;
+        this.cluster = cluster;
+        this.hosts = cluster.hosts();
+    }
+
+    /** Answers each connection to the port with the task's host name. */
+    private void container(String name, int port, String... flags) throws Exception {
+        cluster.osmia(Stream.of(
+                List.of("service", "create", "--name", name, "--image", docker.image(), "--stop-signal", "SIGKILL"),
+                List.of(flags),
+                List.of("--command", "sh", "--args", "-c", "--args", "exec nc -ll -p " + port + " -e hostname"))
+                .flatMap(List::stream).toArray(String[]::new));
+    }
+
+    @Test
+    void aProxyOnEveryNodeHasItsPortAndItsNetwork() throws Exception {
+        cluster.osmia("network", "create", "proxied");
+        container("traefik", 80, "--mode", "global", "--network", "proxied", "--network", "bridge", "--hostname",
+                "proxy-{{.Node.Hostname}}", "--publish", "published=8443,target=80,mode=host", "--dns", "10.0.0.2");
+        cluster.awaitRunning("traefik", NetworkIT.MACHINES);
+        for (Task task : cluster.running("traefik")) {
+            int host = cluster.hostOf(task);
+            await("the task answers",
+                    () -> hosts.ask(hosts.client(), hosts.address(host) + ":8443").equals("proxy-n" + host + "\n"));
+            await("it reaches the third by name", () -> in(task, "nc", "proxy-n3", "80").equals("proxy-n3"));
+            assertThat(in(task, "nslookup", "printer.lan.test", "127.0.0.11")).contains("10.0.9.9");
+        }
+        String pause = "/v1.40/containers/json?all=1&filters=%7B%22label%22%3A%5B%22io.osmia.network.task%3D"
+                + cluster.running("traefik").stream().filter(task -> cluster.hostOf(task) == 1).findFirst()
+                        .orElseThrow().getId()
+                + "%22%5D%7D";
+        assertThat(docker.get(pause)).contains("running");
+        cluster.osmia("service", "update", "traefik", "--constraint-add", "node.hostname!=n1");
+        await("the pause container ends with its task", () -> docker.get(pause).strip().equals("[]"));
+    }
+
+    private static String in(Task task, String... words) throws Exception {
+        return Distribution.run(Map.of(), Stream.concat(inside(task).stream(), Stream.of(words)).toList()).out()
+                .strip();
+    }
+
+    @Test
+    void theNetworksHostAndBridgeAreThoseOfTheMachineAndItsEngine() throws Exception {
+        container("exporter", 9100, "--mode", "global", "--network", "host", "--hostname", "on-{{.Node.Hostname}}");
+        container("bridged", 80, "--network", "bridge", "--constraint", "node.hostname==n1");
+        for (int host = 1; host <= NetworkIT.MACHINES; host++) {
+            int machine = host;
+            await("machine " + host + " has the port",
+                    () -> hosts.ask(machine, "127.0.0.1:9100").equals("on-n" + machine + "\n"));
+        }
+        cluster.awaitRunning("bridged", 1);
+        assertThat(in(cluster.running("bridged").getFirst(), "ip", "addr", "show", "eth0")).contains("inet 172.17.");
+    }
+}

@@ -1,0 +1,111 @@
+package io.osmia.itests.network;
+
+import static io.osmia.itests.network.HostCluster.address;
+import static io.osmia.itests.network.HostCluster.await;
+import static io.osmia.itests.network.HostCluster.inside;
+import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.itests.harness.Distribution;
+import io.osmia.wire.swarmkit.Task;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** What networks do to the machines, and what {@code node doctor} says of them. */
+abstract class MachineCases {
+
+    private final HostCluster cluster;
+    private final Hosts hosts;
+
+    MachineCases(HostCluster cluster) {
+        this.cluster = cluster;
+        this.hosts = cluster.hosts();
+    }
+
+    @Test
+    void aSubnetOfTheClusterHidesNoAddressFromTheMachineOrFromOtherNetworks() throws Exception {
+        cluster.osmia("network", "create", "--subnet", "10.0.0.0/24", "shadow");
+        cluster.osmia("network", "create", "chosen");
+        cluster.task("shadowing", 3, Perl.GREETER, "--network", "shadow", "--publish", "8010:80");
+        Task neighbour = cluster.task("neighbour", 3, Perl.GREETER, "--network", "chosen");
+        String nameServer = hosts.address(hosts.client()) + ":53";
+        assertThat(Perl.reachable(hosts.node(3), nameServer)).containsExactly(nameServer);
+        assertThat(Perl.reachable(inside(neighbour), nameServer)).containsExactly(nameServer);
+        await("a client with an address of the subnet is served",
+                () -> !hosts.ask(hosts.client(), "10.0.5.3:8010").isEmpty());
+        assertThat(address(neighbour)).as("a chosen subnet avoids the LAN").doesNotStartWith("10.0.");
+        assertThat(hosts.sh(3, "ip route").lines().map(route -> route.split(" ", -1)[0]))
+                .containsExactly("default", "10.0.0.0/16", "169.254.111.114/31");
+    }
+
+    @Test
+    void theClusterHasItsOwnPool() throws Exception {
+        cluster.osmia("cluster", "update", "--default-addr-pool", "10.0.0.0/16,10.64.0.0/12",
+                "--default-addr-pool-mask-length", "25");
+        cluster.osmia("network", "create", "pooled");
+        await("the network has a subnet",
+                () -> cluster.osmia("network", "ls")
+                        .matches("(?s).*pooled\\s+overlay\\s+10\\.(6[4-9]|7\\d)\\.\\S+/25.*"));
+    }
+
+    @Test
+    void theMachineDoesNotBecomeARouter() throws Exception {
+        hosts.sh(3, """
+                ip netns add beyond
+                ip link add eth1 type veth peer name eth0 netns beyond
+                ip addr add 192.168.77.1/24 dev eth1
+                ip link set eth1 up
+                ip -n beyond addr add 192.168.77.2/24 dev eth0
+                ip -n beyond link set eth0 up
+                ip -n beyond route add default via 192.168.77.1
+                """);
+        hosts.sh(hosts.client(), "ip route add 192.168.77.0/24 via 10.0.5.3");
+        try {
+            cluster.task("both-sides", 3, Perl.GREETER, "--publish", "8011:80");
+            List<String> beyond = new ArrayList<>(hosts.node(3));
+            beyond.addAll(List.of("nsenter", "--net=/run/netns/beyond"));
+            await("the port is open at the new interface", () -> !Perl.ask(beyond, "192.168.77.1:8011").isEmpty());
+            assertThat(Perl.reachable(beyond, hosts.address(hosts.client()) + ":53")).isEmpty();
+        } finally {
+            hosts.sh(3, "ip link del eth1; ip netns del beyond");
+        }
+    }
+
+    @Test
+    void theOperatorsRulesInDockerUserDecideFirstAndAFlushedFirewallIsRepaired() throws Exception {
+        cluster.task("filtered", 3, Perl.GREETER, "--publish", "8012:80");
+        for (int host : List.of(1, 2)) {
+            String published = hosts.address(host) + ":8012";
+            assertThat(hosts.sh(host, "iptables -S FORWARD")).startsWith("-P FORWARD DROP");
+            await("the port is open", () -> !hosts.ask(hosts.client(), published).isEmpty());
+            hosts.sh(host, "iptables -I DOCKER-USER -s 10.0.0.2 -p tcp --dport 8012 -j DROP");
+            assertThat(Perl.reachable(hosts.node(hosts.client()), published)).isEmpty();
+            hosts.sh(host, "iptables -D DOCKER-USER 1");
+        }
+        hosts.sh(1, "nft delete table ip osm_node; iptables -D FORWARD -o osm0 -m comment --comment osmia -j ACCEPT");
+        await("the port is open again", () -> !hosts.ask(hosts.client(), "10.0.5.1:8012").isEmpty());
+    }
+
+    @Test
+    void theDoctorNamesAClosedPortAndTheNodeBehindIt() throws Exception {
+        cluster.task("patient", 2, Perl.GREETER, "--publish", "8013:80");
+        await("all is well", () -> doctor(2).code() == 0);
+        hosts.sh(2, "iptables -D INPUT -p udp -m multiport --dports 4789,51820:51821 -j ACCEPT");
+        try {
+            Distribution.Result closed = doctor(2);
+            assertThat(closed.code()).isEqualTo(1);
+            assertThat(closed.out())
+                    .contains("-> iptables-legacy -I INPUT -p udp --dport 4789 -j ACCEPT", "at 10.0.5.1")
+                    .containsPattern("engine +ok");
+        } finally {
+            hosts.sh(2, "iptables -A INPUT -p udp -m multiport --dports 4789,51820:51821 -j ACCEPT");
+        }
+    }
+
+    private Distribution.Result doctor(int host) throws Exception {
+        List<String> command = new ArrayList<>(hosts.node(host));
+        command.addAll(List.of(Distribution.launcher(), "node", "doctor", "--state-dir",
+                cluster.on(host).stateDir().toString()));
+        return Distribution.run(Map.of(), command);
+    }
+}

@@ -1,0 +1,57 @@
+package io.osmia.itests.network;
+
+import io.osmia.itests.harness.Distribution;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Timeout;
+
+/** Servers and clients for tests, in a language that every Debian has. A place is a list of words that run a command there. */
+final class Perl {
+
+    /** Tells each client of port 80 its host name and the client's address. Port 81 does the same, and is never published. */
+    static final String GREETER =
+            "use Sys::Hostname; my $s = IO::Socket::INET->new(LocalPort => fork ? 80 : 81, Listen => 500,"
+                    + " ReuseAddr => 1) or die; while (my $c = $s->accept) { print $c hostname, ' ', $c->peerhost; close $c }";
+
+    /** Answers each packet at port 53 with its host name and the packet. */
+    static final String ECHO =
+            "use Sys::Hostname; my $s = IO::Socket::INET->new(LocalPort => 53, Proto => 'udp') or die;"
+                    + " while ($s->recv(my $b, 500)) { $s->send(hostname . qq( $b)) }";
+
+    private Perl() {}
+
+    static List<String> command(List<String> place, String program, String... words) {
+        return Stream.of(place, List.of("perl", "-MIO::Socket", "-e", program), List.of(words)).flatMap(List::stream)
+                .toList();
+    }
+
+    static Process start(List<String> place, String program, String... words) throws IOException {
+        return new ProcessBuilder(command(place, program, words)).redirectErrorStream(true).start();
+    }
+
+    static String run(List<String> place, String program, String... words) throws IOException, InterruptedException {
+        return Distribution.run(Map.of(), command(place, program, words)).out();
+    }
+
+    /** What a server answers before it closes the connection; empty when there is no connection. */
+    static String ask(List<String> place, String server) throws IOException, InterruptedException {
+        return run(place, "my $s = IO::Socket::INET->new(PeerAddr => $ARGV[0], Timeout => 5) or die $!; print <$s>",
+                server);
+    }
+
+    /** Those of the servers that accept a connection within two seconds. */
+    static List<String> reachable(List<String> place, String... servers) throws IOException, InterruptedException {
+        return run(place,
+                "for (@ARGV) { next if fork; print qq($_\\n) if IO::Socket::INET->new(PeerAddr => $_, Timeout => 2); exit }"
+                        + " 1 while wait > 0",
+                servers).lines().toList();
+    }
+
+    /** The addresses behind a name, as the C library finds them. */
+    static List<String> resolve(List<String> place, String name) throws IOException, InterruptedException {
+        return run(place, "my @a = gethostbyname($ARGV[0]); print inet_ntoa($_), qq(\\n) for @a[4..$#a]", name).lines()
+                .toList();
+    }
+}

@@ -1,0 +1,111 @@
+package io.osmia.itests.network;
+
+import static io.osmia.itests.network.HostCluster.await;
+import static io.osmia.itests.network.HostCluster.inside;
+import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Published ports. */
+abstract class PortCases {
+
+    private final HostCluster cluster;
+    private final Hosts hosts;
+
+    PortCases(HostCluster cluster) {
+        this.cluster = cluster;
+        this.hosts = cluster.hosts();
+    }
+
+    /** Says who answers, from where the question came, and what the service {@code db} says. */
+    private static final String WEB =
+            "use Sys::Hostname; my $s = IO::Socket::INET->new(LocalPort => 80, Listen => 100, ReuseAddr => 1) or die;"
+                    + " while (my $c = $s->accept) { my $d = IO::Socket::INET->new(PeerAddr => 'db:6379', Timeout => 5);"
+                    + " print $c hostname, ' ', $c->peerhost, ' ', $d ? <$d> : 'no db', qq(\\n); close $c }";
+
+    private static final String DB =
+            "my $s = IO::Socket::INET->new(LocalPort => 6379, Listen => 100, ReuseAddr => 1) or die;"
+                    + " while (my $c = $s->accept) { print $c 'data for ', $c->peerhost; close $c }";
+
+    @Test
+    void servicesFindEachOtherAndEveryNodeAnswersForThem() throws Exception {
+        cluster.osmia("network", "create", "--driver", "overlay", "backend");
+        cluster.service("db", DB, "--network", "backend");
+        cluster.service("web", WEB, "--network", "backend", "--publish", "8080:80", "--replicas", "3");
+        cluster.service("echo", Perl.ECHO, "--network", "backend", "--publish", "5353:53/udp", "--replicas", "2");
+        cluster.awaitRunning("db", 1);
+        cluster.awaitRunning("web", 3);
+        cluster.awaitRunning("echo", 2);
+        assertThat(cluster.running("web")).extracting(Task::getNodeId).doesNotHaveDuplicates();
+        Set<String> answering = new TreeSet<>();
+        for (int host = 1; host <= NetworkIT.MACHINES; host++) {
+            String published = hosts.address(host) + ":8080";
+            await("every task answers at " + published, () -> {
+                String answer = hosts.ask(hosts.client(), published);
+                assertThat(answer).isNotEmpty().doesNotContain("no db");
+                answering.add(answer.split(" ")[0]);
+                return answering.size() == 3;
+            });
+            answering.clear();
+            String packets = hosts.address(host) + ":5353";
+            await("a packet is answered at " + packets, () -> hosts.send(hosts.client(), packets).endsWith(" ping"));
+        }
+        assertThat(hosts.ask(1, "127.0.0.1:8080")).contains("data for");
+    }
+
+    @Test
+    void aRangeOfPortsIsOpenAndAServiceWithoutTasksRefusesAtOnce() throws Exception {
+        cluster.task("range", 1, Perl.GREETER, "--publish", "20000-29999:80");
+        await("the last port answers", () -> !hosts.ask(hosts.client(), "10.0.5.2:29999").isEmpty());
+        cluster.osmia("service", "update", "range", "--replicas", "0");
+        await("the port refuses", () -> Perl.run(hosts.node(hosts.client()),
+                "IO::Socket::INET->new(PeerAddr => $ARGV[0], Timeout => 5) or print $!", "10.0.5.2:20000")
+                .contains("refused"));
+        cluster.osmia("service", "rm", "range");
+    }
+
+    @Test
+    void aTaskSeesTheClientThroughAnyNodeAndReachesItself() throws Exception {
+        Task task = cluster.task("seeing", 2, Perl.GREETER, "--publish", "published=8050,target=80,preserve-source");
+        for (int host = 1; host <= NetworkIT.MACHINES; host++) {
+            String published = hosts.address(host) + ":8050";
+            await("the client is seen through " + published,
+                    () -> hosts.ask(hosts.client(), published).endsWith(" " + hosts.address(hosts.client())));
+            assertThat(Perl.ask(inside(task), published)).startsWith(task.getId());
+        }
+        assertThat(hosts.ask(2, "127.0.0.1:8050")).startsWith(task.getId());
+    }
+
+    @Test
+    void aPortInModeHostSurvivesTheNodeAndPassesToTheNextTask() throws Throwable {
+        cluster.osmia("network", "create", "edge");
+        Task task = cluster.task("proxy", 3, Perl.GREETER, "--network", "edge", "--publish",
+                "published=80,target=80,mode=host",
+                "--publish", "target=81,mode=host");
+        String chosen = "10.0.5.3:" + task.getStatus().getPortStatus().getPorts(1).getPublishedPort();
+        await("the task answers", () -> hosts.ask(hosts.client(), chosen).equals(task.getId() + " 10.0.0.2"));
+        assertThat(Perl.reachable(hosts.node(hosts.client()), "10.0.5.1:80", "10.0.5.3:80"))
+                .containsExactly("10.0.5.3:80");
+        cluster.whileStopped(3, () -> assertThat(hosts.ask(hosts.client(), chosen)).isNotEmpty());
+        cluster.task("after-restart", 3, "sleep", "--network", "edge");
+        assertThat(hosts.ask(hosts.client(), chosen)).startsWith(task.getId());
+        cluster.osmia("service", "update", "proxy", "--force");
+        await("the next task has the port",
+                () -> hosts.ask(hosts.client(), "10.0.5.3:80").matches("(?!" + task.getId() + ").+"));
+    }
+
+    @Test
+    void aTaskFailsWithTheReasonWhenAProgramOfTheMachineHasItsPort() throws Exception {
+        cluster.osmia("network", "create", "clash");
+        cluster.service("clashing", "sleep", "--network", "clash", "--publish", "published=53,target=80,mode=host",
+                "--restart-condition", "none");
+        await("the task has failed",
+                () -> cluster.manager().tasks().stream()
+                        .anyMatch(task -> task.getStatus().getState() == TaskState.FAILED
+                                && task.getStatus().getErr().contains("port 53/tcp is in use")));
+    }
+}

@@ -1,0 +1,89 @@
+package io.osmia.itests.network;
+
+import static io.osmia.itests.network.HostCluster.await;
+import static io.osmia.itests.network.HostCluster.inside;
+import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.itests.harness.Distribution;
+import io.osmia.itests.harness.NodeLogs;
+import io.osmia.itests.harness.OnDisk;
+import io.osmia.wire.swarmkit.JoinTokens;
+import io.osmia.wire.swarmkit.Task;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The upgrade of a cluster with networks from a released build, node by node. On demand: it needs that build. */
+@EnabledIfSystemProperty(named = "osmia.released", matches = ".+")
+@ExtendWith(NodeLogs.class)
+@Timeout(value = 15, unit = TimeUnit.MINUTES)
+class UpgradeIT {
+
+    @TempDir(factory = OnDisk.class)
+    private Path dir;
+
+    @Test
+    void nodesOfBothVersionsShareNetworksAndNoTaskRestarts() throws Throwable {
+        try (HostCluster cluster = new HostCluster(dir, 3)) {
+            Hosts hosts = cluster.hosts();
+            hosts.sh(1, "iptables -P FORWARD DROP");
+            cluster.of(Path.of(System.getProperty("osmia.released"))).start(JoinTokens::getWorker);
+            cluster.osmia("cluster", "update", "--heartbeat-period", "40s"); // no node is DOWN during a slow restart
+            cluster.osmia("network", "create", "--subnet", "10.7.0.0/24", "plain");
+            cluster.osmia("network", "create", "--subnet", "10.8.0.0/24", "--opt", "encrypted", "veiled");
+            cluster.osmia("network", "create", "--subnet", "10.9.0.0/16", "--ingress", "ingress");
+            cluster.service("plain", Perl.GREETER, "--mode", "global", "--network", "plain", "--publish", "8080:80");
+            cluster.service("veiled", Perl.GREETER, "--mode", "global", "--network", "veiled");
+            cluster.awaitRunning("plain", 3);
+            cluster.awaitRunning("veiled", 3);
+            List<Integer> pids = pids(cluster);
+            allReachEachOther(cluster);
+            // A worker before its manager, and one after it.
+            for (int host : List.of(2, 1, 3)) {
+                cluster.on(host).of(Path.of(Distribution.launcher()));
+                cluster.whileStopped(host, () -> {});
+                await("the routes of the cluster are gone",
+                        () -> !hosts.sh(host, "ip route").matches("(?s).*10\\.[789]\\..*"));
+                allReachEachOther(cluster);
+                assertThat(hosts.sh(host, "nft list tables; iptables -S FORWARD")).doesNotContain("osm_mesh",
+                        "osm_guard", "osm+");
+                cluster.task("new-" + host, host, Perl.GREETER, "--network", "plain");
+                cluster.osmia("service", "rm", "new-" + host);
+            }
+            assertThat(pids(cluster)).hasSameElementsAs(pids);
+        }
+    }
+
+    private static List<Integer> pids(HostCluster cluster) {
+        return Stream.of("plain", "veiled").flatMap(service -> cluster.running(service).stream())
+                .map(task -> task.getStatus().getContainer().getPid())
+                .toList();
+    }
+
+    private static void allReachEachOther(HostCluster cluster) {
+        for (String service : List.of("plain", "veiled")) {
+            for (Task task : cluster.running(service)) {
+                awaitAnswersOfAll(inside(task), service + ":80");
+            }
+        }
+        for (int host = 1; host <= 3; host++) {
+            awaitAnswersOfAll(cluster.hosts().node(cluster.hosts().client()), cluster.hosts().address(host) + ":8080");
+        }
+    }
+
+    private static void awaitAnswersOfAll(List<String> client, String server) {
+        Set<String> answering = new TreeSet<>();
+        await("three tasks answer at " + server + " to " + client, () -> {
+            Stream.of(Perl.ask(client, server).split(" ", -1)[0]).filter(name -> !name.isEmpty())
+                    .forEach(answering::add);
+            return answering.size() == 3;
+        });
+    }
+}
