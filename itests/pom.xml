@@ -88,7 +88,8 @@
           </systemPropertyVariables>
           <environmentVariables>
             <!-- Test nodes end before the optimizing compiler pays off, which takes half of the processor time of a start. -->
-            <OSMIA_NODE_OPTS>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=4 ${test.unload}</OSMIA_NODE_OPTS>
+            <!-- They ask no name server, so that an image such as nginx never leads them to a real registry. -->
+            <OSMIA_NODE_OPTS>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=4 -Djdk.net.hosts.file=/etc/hosts ${test.unload}</OSMIA_NODE_OPTS>
           </environmentVariables>
         </configuration>
       </plugin>

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -20,16 +21,28 @@ public final class PrivateDocker extends PrivateEngine {
 
     private static final Pattern ID = Pattern.compile("\"Id\":\"([0-9a-f]{64})\"");
 
-    private PrivateDocker() throws IOException {
+    private final boolean remapped;
+
+    private PrivateDocker(boolean remapped) throws IOException {
         super("oe");
+        this.remapped = remapped;
     }
 
     public static PrivateDocker start() throws Exception {
+        return start(false);
+    }
+
+    /** An engine with {@code userns-remap}. */
+    public static PrivateDocker startRemapped() throws Exception {
+        return start(true);
+    }
+
+    private static PrivateDocker start(boolean remapped) throws Exception {
         Wanted.root();
         Programs.want("dockerd", "docker.io");
         Wanted.command("busybox", "busybox-static");
         Wanted.command("ip", "iproute2");
-        PrivateDocker engine = new PrivateDocker();
+        PrivateDocker engine = new PrivateDocker(remapped);
         try {
             engine.run();
             engine.importImage();
@@ -57,7 +70,7 @@ public final class PrivateDocker extends PrivateEngine {
     @Override
     public void run() throws Exception {
         forgetContainerd();
-        Files.writeString(dir().resolve("daemon.json"), "{}");
+        Files.writeString(dir().resolve("daemon.json"), remapped ? "{\"userns-remap\": \"daemon\"}" : "{}");
         List<String> command = inNamespace(
                 "dockerd",
                 "--config-file=" + dir().resolve("daemon.json"),
@@ -71,6 +84,9 @@ public final class PrivateDocker extends PrivateEngine {
                 "--ip6tables=false",
                 "--ip-forward=false",
                 "--ip-masq=false");
+        if (remapped) {
+            command.addAll(command.indexOf("dockerd"), withSubordinateIds());
+        }
         Process dockerd =
                 started(new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(toLog()).start());
         Awaitility.await("dockerd answers")
@@ -80,6 +96,16 @@ public final class PrivateDocker extends PrivateEngine {
         if (!dockerd.isAlive()) {
             throw new AssertionError("dockerd ended: " + log().lines().toList().getLast());
         }
+    }
+
+    /** The words before a command that gets its own files with the ranges of ids; those of the machine stay as they are. */
+    private List<String> withSubordinateIds() throws IOException {
+        Files.setPosixFilePermissions(dir(), PosixFilePermissions.fromString("rwx--x--x"));
+        Path uids = Files.writeString(dir().resolve("subuid"), "daemon:200000:65536\n");
+        Path gids = Files.writeString(dir().resolve("subgid"), "daemon:300000:65536\n");
+        return List.of(
+                "unshare", "--mount", "sh", "-c",
+                "mount --bind " + uids + " /etc/subuid && mount --bind " + gids + " /etc/subgid && exec \"$@\"", "sh");
     }
 
     /**

@@ -57,6 +57,12 @@ public final class PrivatePodman extends PrivateEngine {
                 network_backend = "netavark"
                 network_config_dir = "%2$s"
                 """.formatted(Programs.exists(init) ? "init_path = \"" + init + "\"" : "", dir().resolve("net")));
+        // For a PrivateRegistry. Docker allows loopback addresses without TLS by itself.
+        Files.writeString(dir().resolve("registries.conf"), """
+                [[registry]]
+                location = "127.0.0.1"
+                insecure = true
+                """);
         Files.writeString(dir().resolve("storage.conf"), """
                 [storage]
                 driver = "vfs"
@@ -85,6 +91,7 @@ public final class PrivatePodman extends PrivateEngine {
         ProcessBuilder builder = new ProcessBuilder(command).directory(dir().toFile()).redirectErrorStream(true);
         builder.environment().put("CONTAINERS_CONF", dir().resolve("containers.conf").toString());
         builder.environment().put("CONTAINERS_STORAGE_CONF", dir().resolve("storage.conf").toString());
+        builder.environment().put("CONTAINERS_REGISTRIES_CONF", dir().resolve("registries.conf").toString());
         return builder.redirectOutput(toLog());
     }
 

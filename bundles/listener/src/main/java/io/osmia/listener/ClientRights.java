@@ -10,6 +10,7 @@ import io.osmia.wire.osmia.NodePluginsGrpc;
 import io.osmia.wire.osmia.NodesGrpc;
 import io.osmia.wire.osmia.PlacementsGrpc;
 import io.osmia.wire.osmia.PluginsGrpc;
+import io.osmia.wire.osmia.RegistriesGrpc;
 import io.osmia.wire.osmia.TaskExecsGrpc;
 import io.osmia.wire.osmia.TaskLogsGrpc;
 import io.osmia.wire.osmia.VolumesGrpc;
@@ -32,6 +33,7 @@ final class ClientRights {
             WatchGrpc.SERVICE_NAME,
             NodesGrpc.SERVICE_NAME,
             PlacementsGrpc.SERVICE_NAME,
+            RegistriesGrpc.SERVICE_NAME,
             VolumesGrpc.SERVICE_NAME,
             TaskLogsGrpc.SERVICE_NAME,
             LogsGrpc.SERVICE_NAME,

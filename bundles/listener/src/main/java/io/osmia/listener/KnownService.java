@@ -11,6 +11,7 @@ import io.osmia.wire.osmia.NodePluginsGrpc;
 import io.osmia.wire.osmia.NodesGrpc;
 import io.osmia.wire.osmia.PlacementsGrpc;
 import io.osmia.wire.osmia.PluginsGrpc;
+import io.osmia.wire.osmia.RegistriesGrpc;
 import io.osmia.wire.osmia.TaskExecsGrpc;
 import io.osmia.wire.osmia.TaskLogsGrpc;
 import io.osmia.wire.osmia.VolumesGrpc;
@@ -59,6 +60,7 @@ record KnownService(
             led(ManagersGrpc.SERVICE_NAME, ManagersGrpc::getServiceDescriptor, KnownService::unavailable),
             led(NodesGrpc.SERVICE_NAME, NodesGrpc::getServiceDescriptor, KnownService::unavailable),
             led(VolumesGrpc.SERVICE_NAME, VolumesGrpc::getServiceDescriptor, KnownService::unavailable),
+            led(RegistriesGrpc.SERVICE_NAME, RegistriesGrpc::getServiceDescriptor, KnownService::unavailable),
             led(NodeNetworksGrpc.SERVICE_NAME, NodeNetworksGrpc::getServiceDescriptor, KnownService::unavailable),
             led(NodePluginsGrpc.SERVICE_NAME, NodePluginsGrpc::getServiceDescriptor, KnownService::unavailable),
             led(TaskExecsGrpc.SERVICE_NAME, TaskExecsGrpc::getServiceDescriptor, KnownService::unavailable),

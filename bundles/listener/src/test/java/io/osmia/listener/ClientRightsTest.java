@@ -34,7 +34,8 @@ class ClientRightsTest {
     private static final List<String> CHANGES = List.of(
             CONTROL + "CreateService", CONTROL + "UpdateNode", CONTROL + "GetCluster", CONTROL + "ListClusters",
             "docker.swarmkit.v1.Watch/Watch", "osmia.v1.Plugins/InstallPlugin", "osmia.v1.NodePlugins/Order",
-            "osmia.v1.TaskExecs/Exec", "osmia.v1.Managers/TransferLeadership");
+            "osmia.v1.TaskExecs/Exec", "osmia.v1.Managers/TransferLeadership",
+            "osmia.v1.Registries/Login", "osmia.v1.Registries/ResolveImage");
 
     /** Among managers, of nodes, and what gives out keys. */
     private static final List<String> OTHERS = List.of(

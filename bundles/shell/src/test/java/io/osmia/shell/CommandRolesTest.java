@@ -55,6 +55,7 @@ class CommandRolesTest {
                 "network inspect", "network ls",
                 "node inspect", "node ls",
                 "plugin inspect", "plugin ls",
+                "registry ls",
                 "secret inspect", "secret ls",
                 "service inspect", "service logs", "service ls", "service ps",
                 "sort",

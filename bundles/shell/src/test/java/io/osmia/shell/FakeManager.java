@@ -63,11 +63,12 @@ final class FakeManager {
     final List<Object> attachments = new CopyOnWriteArrayList<>();
     /** What hinders volumes, by their ids. */
     final Map<String, String> troubles = new ConcurrentHashMap<>();
+    final FakeRegistries registries = new FakeRegistries();
     volatile ByteString unlockKey = ByteString.EMPTY;
 
     List<BindableService> services() {
         return List.of(new State(), new Members(), new Evidence(), new Ca(), new Placements(), new Clients(),
-                new Allocator(), new Volumes());
+                new Allocator(), new Volumes(), registries);
     }
 
     private final class Volumes extends VolumesGrpc.VolumesImplBase {

@@ -103,6 +103,11 @@ public record ExecutorClaims(
                 .toList();
     }
 
+    /** Whether an executor of the node runs this very repository. The name then selects the executor, and no container image. */
+    public static boolean isClaimed(EngineDescription engine, ImageReference image) {
+        return of(engine).stream().anyMatch(executor -> executor.images().contains(image.repository()));
+    }
+
     private static ExecutorClaims claims(String kind, boolean available, Map<String, String> labels) {
         String images = labels.get(LABELS + kind + IMAGES);
         return images == null

@@ -1,5 +1,6 @@
 package io.osmia.wire;
 
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,7 +16,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record ImageReference(String domain, String path, String tag, String digest) {
 
-    private static final String DEFAULT_DOMAIN = "docker.io";
+    /** The registry of images whose name has none. */
+    public static final String DEFAULT_DOMAIN = "docker.io";
+
+    private static final String DEFAULT_HOST = "registry-1.docker.io";
     private static final String FORMER_DEFAULT_DOMAIN = "index.docker.io";
     private static final String OFFICIAL = "library/";
     private static final int LONGEST_NAME = 255;
@@ -47,6 +51,27 @@ public record ImageReference(String domain, String path, String tag, String dige
                 match.group("domain"), match.group("path"), orEmpty(match.group("tag")),
                 orEmpty(match.group("digest")));
         return reference.repository().length() > LONGEST_NAME ? Optional.empty() : Optional.of(reference);
+    }
+
+    /**
+     * Reads the name of a registry as {@code docker login} takes it, also with a scheme and a path; empty when it is none.
+     */
+    public static Optional<String> registry(String text) {
+        String host = text.replaceFirst("^https?://", "").replaceFirst("/(v[12]/?)?$", "").toLowerCase(Locale.ROOT);
+        if (host.contains("/") || !isDomain(host)) {
+            return Optional.empty();
+        }
+        return host.equals(DEFAULT_HOST) ? Optional.of(DEFAULT_DOMAIN) : parse(host + "/a").map(ImageReference::domain);
+    }
+
+    /** Host and port at which a registry answers. */
+    public static String host(String registry) {
+        return registry.equals(DEFAULT_DOMAIN) ? DEFAULT_HOST : registry;
+    }
+
+    /** Whether the image comes from a registry: host processes have no image, and {@code localhost/NAME} was built on the node. */
+    public boolean hasRegistry() {
+        return !domain.equals("localhost") && !repository().equals(ExecutorClaims.HOST_IMAGE);
     }
 
     /** Registry and path: what names the image without saying which version, e.g. {@code docker.io/osmia/host}. */

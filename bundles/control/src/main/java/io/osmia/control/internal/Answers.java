@@ -2,6 +2,7 @@ package io.osmia.control.internal;
 
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import io.osmia.control.internal.calls.Redaction;
 import io.osmia.control.internal.rules.RefusedException;
 import io.osmia.store.StoreException;
 import java.util.function.Function;
@@ -23,7 +24,7 @@ final class Answers {
             answer.onError(status(refused).asRuntimeException());
             return;
         }
-        answer.onNext(result);
+        answer.onNext(Redaction.<A>forCaller().apply(result));
         answer.onCompleted();
     }
 

@@ -87,7 +87,7 @@ public final class TestCluster implements AutoCloseable {
         return whole.build();
     }
 
-    private ControlReads reads() {
+    ControlReads reads() {
         return new ControlReads(new Manager(), new Members(), new Placements(), store);
     }
 
@@ -101,7 +101,7 @@ public final class TestCluster implements AutoCloseable {
         return new AttachmentCalls(access());
     }
 
-    private StoreAccess access() {
+    public StoreAccess access() {
         return new StoreAccess(store, TERM, () -> now, () -> String.format("%025d", ids.incrementAndGet()));
     }
 

@@ -211,7 +211,10 @@ final class AssignmentSet implements DriverSecrets.Receiver {
         if (former == null && state <= TaskState.RUNNING_VALUE) {
             use(task, view);
         }
-        put(new Key(ResourceType.TASK, task.getId()), AssignmentAction.UPDATE, Assignment.newBuilder().setTask(task));
+        put(
+                new Key(ResourceType.TASK, task.getId()),
+                AssignmentAction.UPDATE,
+                Assignment.newBuilder().setTask(PullCredentials.addedTo(task, view)));
     }
 
     /** Whether the tasks differ only in fields that agents report themselves (rule 6.9.4). */

@@ -31,7 +31,7 @@ final class TaskListStream extends NodeStream {
         TasksMessage.Builder message = TasksMessage.newBuilder();
         for (Task task : view.find(Table.TASKS, By.node(nodeId()))) {
             if (task.getStatus().getStateValue() >= TaskState.ASSIGNED_VALUE) {
-                message.addTasks(task);
+                message.addTasks(PullCredentials.addedTo(task, view));
             }
         }
         return message.build();

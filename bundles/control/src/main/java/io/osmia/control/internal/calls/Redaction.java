@@ -1,7 +1,11 @@
 package io.osmia.control.internal.calls;
 
+import io.osmia.roles.Caller;
+import io.osmia.roles.Credentials;
+import io.osmia.wire.ViewerRedaction;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Secret;
+import java.util.function.UnaryOperator;
 
 /** What callers may see of objects that hold secrets. */
 public final class Redaction {
@@ -39,6 +43,14 @@ public final class Redaction {
     /** The port in use, also where none was chosen. */
     static int vxlanPort(int stored) {
         return stored == 0 ? DEFAULT_VXLAN_PORT : stored;
+    }
+
+    /** What the caller of the current call may see of a response (rule 1.7.8). */
+    public static <T> UnaryOperator<T> forCaller() {
+        Caller caller = Caller.KEY.get();
+        return caller != null && caller.role().equals(Credentials.VIEWER_NAME)
+                ? ViewerRedaction::of
+                : UnaryOperator.identity();
     }
 
     /** Rule 1.7.3. */

@@ -18,6 +18,7 @@ import io.osmia.wire.swarmkit.Volume;
 import io.osmia.wire.swarmkit.WatchMessage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** What a watch tells about a commit. */
 final class Messages {
@@ -30,6 +31,9 @@ final class Messages {
 
     private final Wanted wanted;
     private final boolean withOld;
+
+    /** Chosen on the thread of the call, where the caller is known. */
+    private final UnaryOperator<WatchMessage> redaction = Redaction.forCaller();
 
     /** @param withOld whether updates come with the former object */
     Messages(Wanted wanted, boolean withOld) {
@@ -60,6 +64,7 @@ final class Messages {
         if (bytes > 0) {
             messages.add(message.setVersion(Version.newBuilder().setIndex(commit.version())).build());
         }
+        messages.replaceAll(redaction);
         return messages;
     }
 

@@ -11,6 +11,7 @@ import io.osmia.shell.internal.plugin.ExecutorCommands;
 import io.osmia.shell.internal.plugin.PluginCommands;
 import io.osmia.shell.internal.plugin.StrategyCommands;
 import io.osmia.shell.internal.quickstart.QuickstartCommand;
+import io.osmia.shell.internal.registry.RegistryCommands;
 import io.osmia.shell.internal.service.ServiceCommands;
 import io.osmia.shell.internal.task.TaskCommands;
 import io.osmia.shell.internal.volume.VolumeCommands;
@@ -75,6 +76,7 @@ public final class CommandTree {
                 VolumeCommands.GROUP,
                 PayloadCommands.SECRETS,
                 PayloadCommands.CONFIGS,
+                RegistryCommands.GROUP,
                 PluginCommands.GROUP,
                 ExecutorCommands.GROUP,
                 StrategyCommands.GROUP,

@@ -14,6 +14,7 @@ import io.osmia.wire.osmia.NodePluginsGrpc;
 import io.osmia.wire.osmia.NodesGrpc;
 import io.osmia.wire.osmia.PlacementsGrpc;
 import io.osmia.wire.osmia.PluginsGrpc;
+import io.osmia.wire.osmia.RegistriesGrpc;
 import io.osmia.wire.osmia.ShellsGrpc;
 import io.osmia.wire.osmia.TaskExecsGrpc;
 import io.osmia.wire.osmia.TaskLogsGrpc;
@@ -144,6 +145,10 @@ public final class NodeConnection {
 
     public NodesGrpc.NodesBlockingStub nodes() throws NotReachable {
         return bounded(NodesGrpc.newBlockingStub(channel()));
+    }
+
+    public RegistriesGrpc.RegistriesBlockingStub registries() throws NotReachable {
+        return bounded(RegistriesGrpc.newBlockingStub(channel()));
     }
 
     public VolumesGrpc.VolumesBlockingStub volumes() throws NotReachable {

@@ -1,6 +1,7 @@
 package io.osmia.shell.internal.command;
 
 import io.osmia.shell.NotReachable;
+import io.osmia.shell.internal.text.ImageText;
 import io.osmia.shell.internal.text.TextTable;
 import io.osmia.wire.swarmkit.Task;
 import java.util.List;
@@ -30,7 +31,7 @@ public final class TaskTable {
                         task.getId(),
                         session.showsNames() ? task.getServiceAnnotations().getName() : task.getServiceId(),
                         slots.has(task) ? Long.toUnsignedString(task.getSlot()) : "",
-                        task.getSpec().getContainer().getImage(),
+                        ImageText.shown(task.getSpec().getContainer().getImage()),
                         task.getDesiredState().name(),
                         TaskTexts.lastState(task, session.now()),
                         nodes.get(task.getNodeId())));

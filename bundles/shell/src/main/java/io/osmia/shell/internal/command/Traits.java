@@ -3,6 +3,7 @@ package io.osmia.shell.internal.command;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.osmia.shell.NotReachable;
+import io.osmia.shell.internal.text.ImageText;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Config;
@@ -66,7 +67,7 @@ final class Traits {
 
     private static Map<String, List<String>> of(Service service) {
         Map<String, List<String>> traits = named(service.getId(), service.getSpec().getAnnotations());
-        traits.put("image", List.of(service.getSpec().getTask().getContainer().getImage()));
+        traits.put("image", ImageText.forms(service.getSpec().getTask().getContainer().getImage()));
         traits.put("mode", List.of(mode(service.getSpec())));
         return traits;
     }
@@ -99,7 +100,7 @@ final class Traits {
         traits.put("name", List.of(slots.name(task, task.getNodeId())));
         traits.put("service", List.of(service.getName(), task.getServiceId()));
         traits.put(LABEL, labels(service.getLabelsMap()));
-        traits.put("image", List.of(task.getSpec().getContainer().getImage()));
+        traits.put("image", ImageText.forms(task.getSpec().getContainer().getImage()));
         traits.put("node", List.of(names.get(task.getNodeId()), task.getNodeId()));
         traits.put(STATE, List.of(task.getStatus().getState().name()));
         traits.put("desired-state", List.of(task.getDesiredState().name()));

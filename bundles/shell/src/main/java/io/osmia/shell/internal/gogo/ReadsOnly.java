@@ -6,11 +6,13 @@ import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import io.osmia.wire.ViewerRedaction;
 import io.osmia.wire.osmia.ManagerStateGrpc;
 import io.osmia.wire.osmia.TaskLogsGrpc;
 import io.osmia.wire.swarmkit.ControlGrpc;
 import io.osmia.wire.swarmkit.LogsGrpc;
 import io.osmia.wire.swarmkit.WatchGrpc;
+import java.io.InputStream;
 import java.util.Set;
 
 /** Lets through only calls that change nothing: what a viewer may do does not rest on the roles of the commands alone. */
@@ -32,7 +34,24 @@ final class ReadsOnly implements ClientInterceptor {
                     .withDescription(method.getFullMethodName() + " is not for the role viewer")
                     .asRuntimeException();
         }
-        return next.newCall(method, options);
+        return next.newCall(
+                method.toBuilder(method.getRequestMarshaller(), new Redacting<>(method.getResponseMarshaller()))
+                        .build(),
+                options);
+    }
+
+    /** The node takes calls of a shell for those of its administrator, and so does not redact the responses itself. */
+    private record Redacting<A>(MethodDescriptor.Marshaller<A> plain) implements MethodDescriptor.Marshaller<A> {
+
+        @Override
+        public InputStream stream(A response) {
+            return plain.stream(response);
+        }
+
+        @Override
+        public A parse(InputStream bytes) {
+            return ViewerRedaction.of(plain.parse(bytes));
+        }
     }
 
     static boolean isRead(MethodDescriptor<?, ?> method) {

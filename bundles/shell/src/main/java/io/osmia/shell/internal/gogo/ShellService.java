@@ -34,7 +34,7 @@ public final class ShellService extends ShellsGrpc.ShellsImplBase {
     /** Groups and commands that a viewer may name; each command of a group is looked at when it is given. */
     static final List<String> NAMES = List.of(
             "service", "svc", "node", "task", "cluster", "network", "volume", "secret", "config", "plugin", "executor",
-            "strategy", "events",
+            "strategy", "events", "registry",
             "version", "where", "get", "sort", "count", "grep", "head");
 
     /** Those that mean nothing inside a node: they are there, and for nobody. */

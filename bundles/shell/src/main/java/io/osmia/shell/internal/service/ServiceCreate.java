@@ -51,6 +51,9 @@ final class ServiceCreate extends SessionCommand implements UnsupportedFlags, Ba
     private final ServiceFlags flags = new ServiceFlags();
 
     @Mixin
+    private final ImageFlags imageFlags = new ImageFlags();
+
+    @Mixin
     private final WaitOptions wait = new WaitOptions();
 
     ServiceCreate(NodeConnection session) {
@@ -76,6 +79,7 @@ final class ServiceCreate extends SessionCommand implements UnsupportedFlags, Ba
         if (mode == Mode.REPLICATED_JOB && spec.getReplicatedJob().getMaxConcurrent() == 0) {
             spec.getReplicatedJobBuilder().setMaxConcurrent(spec.getReplicatedJob().getTotalCompletions());
         }
+        imageFlags.mergeInto(spec, "", true, session);
         Service created = create(spec.build());
         session.out().println(created.getId());
         session.out().flush();

@@ -4,6 +4,7 @@ import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.ListCommand;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.text.AtTerminal;
+import io.osmia.shell.internal.text.ImageText;
 import io.osmia.shell.internal.text.TextTable;
 import io.osmia.wire.swarmkit.ListServicesRequest;
 import io.osmia.wire.swarmkit.ListTasksRequest;
@@ -86,6 +87,6 @@ final class ServiceLs extends ListCommand<Service> {
     private static String image(Service service) {
         return service.getSpec().getTask().hasGeneric()
                 ? service.getSpec().getTask().getGeneric().getKind()
-                : service.getSpec().getTask().getContainer().getImage();
+                : ImageText.shown(service.getSpec().getTask().getContainer().getImage());
     }
 }

@@ -43,6 +43,9 @@ final class ServiceUpdate extends SessionCommand implements UnsupportedFlags {
     private final EndpointEntryFlags endpoint = new EndpointEntryFlags();
 
     @Mixin
+    private final ImageFlags imageFlags = new ImageFlags();
+
+    @Mixin
     private final WaitOptions wait = new WaitOptions();
 
     @Mixin
@@ -70,6 +73,7 @@ final class ServiceUpdate extends SessionCommand implements UnsupportedFlags {
         entries.mergeInto(spec, session.surroundings().environment());
         files.mergeInto(spec, new Lookup(session));
         endpoint.mergeInto(spec, new Lookup(session));
+        imageFlags.mergeInto(spec, found.getSpec().getTask().getContainer().getImage(), flags.namesImage(), session);
         if (force) {
             spec.getTaskBuilder().setForceUpdate(spec.getTask().getForceUpdate() + 1);
         }

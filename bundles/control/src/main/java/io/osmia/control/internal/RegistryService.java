@@ -1,0 +1,78 @@
+package io.osmia.control.internal;
+
+import io.grpc.BindableService;
+import io.grpc.stub.StreamObserver;
+import io.osmia.control.internal.calls.RegistryCalls;
+import io.osmia.control.internal.calls.StoreAccess;
+import io.osmia.control.internal.registry.RegistryClient;
+import io.osmia.roles.Clock;
+import io.osmia.roles.Ids;
+import io.osmia.roles.Leadership;
+import io.osmia.store.Store;
+import io.osmia.wire.osmia.LoginRequest;
+import io.osmia.wire.osmia.LoginResponse;
+import io.osmia.wire.osmia.RegistriesGrpc;
+import io.osmia.wire.osmia.ResolveImageRequest;
+import io.osmia.wire.osmia.ResolveImageResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.metatype.annotations.AttributeDefinition;
+import org.osgi.service.metatype.annotations.Designate;
+import org.osgi.service.metatype.annotations.ObjectClassDefinition;
+
+/** {@code osmia.v1.Registries}, on the leader. */
+@Component(service = BindableService.class, configurationPid = "io.osmia.registries")
+@Designate(ocd = RegistryService.Config.class)
+public final class RegistryService extends RegistriesGrpc.RegistriesImplBase {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(9);
+
+    /** Settings, file {@code conf/io.osmia.registries.cfg}. */
+    @ObjectClassDefinition(name = "Registries", description = "How the leader connects to registries of images")
+    @interface Config {
+
+        @AttributeDefinition(description = "Whether registries are asked for the digests of images")
+        boolean resolve() default true;
+
+        @AttributeDefinition(description = "Registries that may be used without TLS, with commas between them")
+        String plain_http() default "";
+
+        @AttributeDefinition(description = "Folders with CA certificates in REGISTRY/*.crt, with commas between them")
+        String certificates() default "/etc/docker/certs.d,/etc/containers/certs.d";
+    }
+
+    private final RegistryCalls calls;
+
+    @Activate
+    public RegistryService(
+            Config config,
+            @Reference Leadership leadership,
+            @Reference Store store,
+            @Reference Clock clock,
+            @Reference Ids ids) {
+        RegistryClient client = new RegistryClient(
+                words(config.plain_http()).collect(Collectors.toSet()),
+                words(config.certificates()).map(Path::of).toList(),
+                TIMEOUT);
+        calls = new RegistryCalls(new StoreAccess(store, leadership.term(), clock, ids), client, config.resolve());
+    }
+
+    private static Stream<String> words(String setting) {
+        return Stream.of(setting.split(",", -1)).map(String::strip).filter(word -> !word.isEmpty());
+    }
+
+    @Override
+    public void resolveImage(ResolveImageRequest request, StreamObserver<ResolveImageResponse> answer) {
+        Answers.unary(request, calls::resolve, answer);
+    }
+
+    @Override
+    public void login(LoginRequest request, StreamObserver<LoginResponse> answer) {
+        Answers.unary(request, calls::login, answer);
+    }
+}

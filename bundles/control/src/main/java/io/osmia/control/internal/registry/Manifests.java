@@ -1,0 +1,73 @@
+package io.osmia.control.internal.registry;
+
+import com.google.common.hash.Hashing;
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import io.osmia.wire.ImageReference;
+import io.osmia.wire.osmia.ImagePlatform;
+import io.osmia.wire.osmia.ResolveImageResponse;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Gets the digest and the platforms of an image from its manifest, in the formats of OCI and of Docker. */
+final class Manifests {
+
+    private static final String TYPES = String.join(", ",
+            "application/vnd.oci.image.index.v1+json",
+            "application/vnd.oci.image.manifest.v1+json",
+            "application/vnd.docker.distribution.manifest.list.v2+json",
+            "application/vnd.docker.distribution.manifest.v2+json");
+
+    private static final Pattern DIGEST = Pattern.compile("[a-z0-9]+:[a-f0-9]{32,128}");
+
+    private Manifests() {}
+
+    static ResolveImageResponse resolve(RegistrySession registry, ImageReference image) throws RegistryException {
+        boolean pinned = !image.digest().isEmpty();
+        String version = pinned ? image.digest() : image.tag().isEmpty() ? "latest" : image.tag();
+        byte[] document = registry.get(image.path() + "/manifests/" + version, TYPES);
+        JsonObject manifest = Json.object(document, "the manifest of " + image);
+        // The digest of a manifest of schema 1 is not the hash of the document.
+        if (!Json.text(manifest, "schemaVersion").equals("2")) {
+            throw new RegistryException("the manifest of " + image + " does not have schema version 2");
+        }
+        List<JsonObject> platforms = manifest.get("manifests") instanceof JsonArray index
+                ? platforms(index)
+                : List.of(configuration(registry, image, manifest));
+        return ResolveImageResponse.newBuilder()
+                .setDigest(pinned ? image.digest() : "sha256:" + Hashing.sha256().hashBytes(document))
+                .addAllPlatforms(platforms.stream()
+                        .map(Manifests::platform)
+                        // Attestations are in an index as images for the system "unknown".
+                        .filter(platform -> !platform.getOs().isEmpty() && !platform.getOs().equals("unknown"))
+                        .distinct()
+                        .toList())
+                .build();
+    }
+
+    private static List<JsonObject> platforms(JsonArray index) {
+        return index.asList().stream()
+                .filter(entry -> entry.isJsonObject())
+                .map(entry -> Json.object(entry.getAsJsonObject(), "platform"))
+                .toList();
+    }
+
+    /** The manifest of a single image has its platform in a separate document. */
+    private static JsonObject configuration(RegistrySession registry, ImageReference image, JsonObject manifest)
+            throws RegistryException {
+        String digest = Json.text(Json.object(manifest, "config"), "digest");
+        if (!DIGEST.matcher(digest).matches()) {
+            throw new RegistryException("the manifest of " + image + " names no configuration");
+        }
+        return Json.object(registry.get(image.path() + "/blobs/" + digest, "*/*"), "the configuration of " + image);
+    }
+
+    /** Nodes report 32-bit ARM by many names, such as armv7l. So it stands for any architecture, as with Docker. */
+    private static ImagePlatform platform(JsonObject described) {
+        String architecture = Json.text(described, "architecture");
+        return ImagePlatform.newBuilder()
+                .setOs(Json.text(described, "os"))
+                .setArchitecture(architecture.equals("arm") ? "" : architecture)
+                .build();
+    }
+}

@@ -1,0 +1,64 @@
+package io.osmia.control.internal.registry;
+
+import io.osmia.wire.ImageReference;
+import io.osmia.wire.RegistryAuth;
+import io.osmia.wire.osmia.ResolveImageResponse;
+import java.net.InetAddress;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Asks registries for digests, and checks credentials. Each call has its own connections and blocks for a limited time.
+ *
+ * @param plainHttp registries that may be used without TLS, beside those on loopback addresses
+ * @param certificateFolders folders with a subfolder of CA certificates for each registry
+ * @param timeout for all requests of one call together; a connection has to be established in a third of it
+ */
+public record RegistryClient(Set<String> plainHttp, List<Path> certificateFolders, Duration timeout) {
+
+    /** The digest and the platforms of an image. */
+    public ResolveImageResponse resolve(ImageReference image, RegistryAuth auth) throws RegistryException {
+        try (RegistryHttp http = http(image.domain())) {
+            return Manifests.resolve(session(http, image.domain(), auth, "repository:" + image.path() + ":pull"),
+                    image);
+        } catch (IllegalArgumentException e) {
+            throw malformed(image.domain());
+        }
+    }
+
+    /** Returns if the registry accepts the credentials. */
+    public void verify(String registry, RegistryAuth auth) throws RegistryException {
+        try (RegistryHttp http = http(registry)) {
+            session(http, registry, auth, "").get("", "*/*");
+        } catch (IllegalArgumentException e) {
+            throw malformed(registry);
+        }
+    }
+
+    private RegistryHttp http(String registry) throws RegistryException {
+        return new RegistryHttp(RegistryTrust.of(certificateFolders, registry), timeout);
+    }
+
+    private RegistrySession session(RegistryHttp http, String registry, RegistryAuth auth, String scope)
+            throws RegistryException {
+        boolean plain = plainHttp.contains(registry) || isLoopback(registry);
+        return RegistrySession.open(http, URI.create("https://" + ImageReference.host(registry)), plain, auth, scope);
+    }
+
+    /** Leaves out the text of the exception, which may quote a header with a token. */
+    private static RegistryException malformed(String registry) {
+        return new RegistryException(registry + " has an invalid address, or sends an invalid address or token");
+    }
+
+    private static boolean isLoopback(String registry) {
+        String host = registry.replaceFirst(":[0-9]+$", "");
+        try {
+            return host.equals("localhost") || InetAddress.ofLiteral(host).isLoopbackAddress();
+        } catch (IllegalArgumentException notAnAddress) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package io.osmia.shell.internal.registry;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import com.google.gson.JsonParser;
+import com.google.gson.JsonPrimitive;
+import io.osmia.roles.VisibleText;
+import io.osmia.shell.internal.command.Failure;
+import io.osmia.wire.ImageReference;
+import io.osmia.wire.RegistryAuth;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A program {@code docker-credential-NAME} that keeps credentials, for example in a keychain. It has no time limit, because it
+ * may ask the user for a passphrase.
+ */
+record CredentialHelper(String name, Map<String, String> environment) {
+
+    /** Under this address Docker stores the credentials for Docker Hub; Podman uses docker.io. */
+    private static final String HUB = "https://index.docker.io/v1/";
+
+    /** User name of an entry whose secret is an identity token. */
+    private static final String TOKEN = "<token>";
+
+    private static final int LONGEST_ANSWER = 1 << 20;
+
+    Optional<RegistryAuth> get(String registry) {
+        return registry.equals(ImageReference.DEFAULT_DOMAIN) ? ask(HUB).or(() -> ask(registry)) : ask(registry);
+    }
+
+    private String command() {
+        return "docker-credential-" + name;
+    }
+
+    private Path program() {
+        return Stream.of(environment.getOrDefault("PATH", "").split(":", -1))
+                .filter(folder -> !folder.isEmpty())
+                .map(folder -> Path.of(folder, command()))
+                .filter(Files::isExecutable)
+                .findFirst()
+                .orElseThrow(() -> Failure.refused("the credential helper " + command()
+                        + " is not in the PATH; install it, or remove it from Docker's or Podman's configuration"));
+    }
+
+    private Optional<RegistryAuth> ask(String server) {
+        ProcessBuilder builder = new ProcessBuilder(program().toString(), "get")
+                .redirectError(ProcessBuilder.Redirect.INHERIT);
+        builder.environment().putAll(environment);
+        try {
+            Process helper = builder.start();
+            write(helper, server);
+            String answer = new String(helper.getInputStream().readNBytes(LONGEST_ANSWER), UTF_8);
+            helper.getInputStream().close();
+            if (helper.waitFor() == 0) {
+                return credentials(answer);
+            }
+            if (answer.contains("credentials not found")) {
+                return Optional.empty();
+            }
+            throw Failure.refused(command() + " fails for " + server + ": " + VisibleText.line(answer.strip()));
+        } catch (IOException e) {
+            throw Failure.refused(command() + " cannot be run: " + e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw Failure.refused(command() + " was interrupted");
+        }
+    }
+
+    private static void write(Process helper, String server) {
+        try (OutputStream input = helper.getOutputStream()) {
+            input.write(server.getBytes(UTF_8));
+        } catch (IOException endedEarly) {
+            // Its output and exit code say why.
+        }
+    }
+
+    private Optional<RegistryAuth> credentials(String answer) {
+        try {
+            JsonObject fields = JsonParser.parseString(answer).getAsJsonObject();
+            String user = fields.get("Username") instanceof JsonPrimitive text ? text.getAsString() : "";
+            String secret = fields.get("Secret") instanceof JsonPrimitive text ? text.getAsString() : "";
+            return secret.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(
+                            user.equals(TOKEN) ? new RegistryAuth("", "", secret) : new RegistryAuth(user, secret, ""));
+        } catch (JsonParseException | IllegalStateException e) {
+            throw Failure.refused(command() + " does not answer with a JSON object");
+        }
+    }
+}

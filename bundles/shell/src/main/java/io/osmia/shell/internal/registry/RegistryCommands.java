@@ -1,0 +1,26 @@
+package io.osmia.shell.internal.registry;
+
+import io.osmia.shell.internal.command.Entry;
+import io.osmia.shell.internal.command.Failure;
+import io.osmia.wire.ImageReference;
+import java.util.List;
+
+/** {@code osmia registry}. */
+public final class RegistryCommands {
+
+    public static final Entry GROUP = Entry.group(
+            "registry",
+            "Keep credentials for private images in the cluster.",
+            List.of(
+                    Entry.command("login", RegistryLogin::new).forOperators(),
+                    Entry.command("ls", RegistryLs::new).forViewers(),
+                    Entry.command("logout", RegistryLogout::new).forOperators()));
+
+    private RegistryCommands() {}
+
+    /** The registry as the names of images have it. */
+    static String registry(String given) {
+        return ImageReference.registry(given).orElseThrow(() -> Failure.usage(
+                "'" + given + "' is not a registry; write it as docker.io or registry.example:5000"));
+    }
+}

@@ -1,0 +1,19 @@
+package io.osmia.shell.internal.text;
+
+import java.util.List;
+
+/** The images of services and tasks in lists. */
+public final class ImageText {
+
+    private ImageText() {}
+
+    /** Without the digest, if the image also has a tag. */
+    public static String shown(String image) {
+        return image.replaceFirst("(:[^/:@]+)@.*", "$1");
+    }
+
+    /** What a filter can match: the image of the spec, and what may have been typed before it got its digest. */
+    public static List<String> forms(String image) {
+        return List.of(image, shown(image), image.replaceFirst(":latest@.*", ""));
+    }
+}
