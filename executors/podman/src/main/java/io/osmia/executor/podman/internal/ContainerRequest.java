@@ -2,7 +2,6 @@ package io.osmia.executor.podman.internal;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
-import io.osmia.api.executor.Driver;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExecutorTask;
 import io.osmia.api.executor.Port;
@@ -27,7 +26,6 @@ final class ContainerRequest {
 
     private static final Pattern TASK_ID = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9_.-]{0,127}");
     private static final Pattern AUTH = Pattern.compile("[A-Za-z0-9+/_=-]*");
-    private static final Pattern SIZE = Pattern.compile("([0-9]{1,12})([bkmg]?)");
 
     private ContainerRequest() {}
 
@@ -74,7 +72,7 @@ final class ContainerRequest {
         addPrivileges(request, workload);
         Mounts.addTo(request, task);
         Limits.addTo(request, task);
-        addLog(request, task.logDriver());
+        LogSettings.addTo(request, task.logDriver());
         return request;
     }
 
@@ -209,37 +207,5 @@ final class ContainerRequest {
         if (!value.isEmpty()) {
             options.add(name + ":" + value);
         }
-    }
-
-    private static void addLog(JsonObject request, Driver driver) throws ExecutorException {
-        if (driver.equals(Driver.NONE)) {
-            return;
-        }
-        JsonObject log = new JsonObject();
-        Json.addUnlessEmpty(log, "driver", driver.name());
-        Map<String, String> options = new TreeMap<>();
-        for (Map.Entry<String, String> option : driver.options().entrySet()) {
-            switch (option.getKey()) {
-                case "max-size" -> log.addProperty("size", size(option.getValue()));
-                case "tag" -> options.put("tag", option.getValue());
-                default -> throw Refusals.never("log option '" + option.getKey() + "' is not one of max-size, tag");
-            }
-        }
-        Json.addUnlessEmpty(log, "options", options);
-        request.add("log_configuration", log);
-    }
-
-    private static long size(String text) throws ExecutorException {
-        var size = SIZE.matcher(text.toLowerCase(Locale.ROOT));
-        if (!size.matches()) {
-            throw Refusals.never("log option max-size '" + text + "' is not a size such as 10m");
-        }
-        long number = Long.parseLong(size.group(1));
-        return switch (size.group(2)) {
-            case "k" -> number << 10;
-            case "m" -> number << 20;
-            case "g" -> number << 30;
-            default -> number;
-        };
     }
 }

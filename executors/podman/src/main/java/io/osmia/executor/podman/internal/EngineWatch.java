@@ -174,7 +174,11 @@ final class EngineWatch implements AutoCloseable {
     private static List<EnginePlugin> plugins(JsonObject offered) {
         List<EnginePlugin> plugins = new ArrayList<>();
         add(plugins, "Authorization", Json.texts(offered, "authorization"));
-        add(plugins, "Log", Json.texts(offered, "log"));
+        List<String> logs = new ArrayList<>(Json.texts(offered, "log"));
+        if (logs.contains(LogSettings.FILE) && !logs.contains(LogSettings.JSON_FILE)) {
+            logs.add(LogSettings.JSON_FILE);
+        }
+        add(plugins, "Log", logs);
         add(plugins, "Network", Json.texts(offered, "network"));
         add(plugins, "Volume", Json.texts(offered, "volume"));
         return plugins;

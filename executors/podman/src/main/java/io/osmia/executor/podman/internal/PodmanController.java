@@ -70,6 +70,7 @@ final class PodmanController implements TaskController {
         Discarded.check(host.api(), now);
         HealthSettings health = HealthSettings.of(now.workload().healthCheck(), image.healthCheck());
         JsonObject request = ContainerRequest.of(now, specDigest, image.name(), health, host.network());
+        HostGateway.resolveIn(request);
         host.files().write(now);
         Mounts.addFiles(request, host.files().mounts(now));
         // Does not check first whether the container exists: Podman does that, and it saves one call per task.

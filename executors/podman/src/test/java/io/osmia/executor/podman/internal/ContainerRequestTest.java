@@ -202,6 +202,22 @@ class ContainerRequestTest {
         assertThat(request(w -> w.registryAuth("c2VjcmV0")).toString()).doesNotContain("c2VjcmV0");
     }
 
+    @Test
+    @DisplayName("6.15.14: Docker's rotating files become one file of their total size")
+    void jsonFileIsPodmansFile() throws Exception {
+        String expected = "{\"size\":31457280,\"driver\":\"k8s-file\"}";
+        assertThat(log("json-file", Map.of("max-size", "10m", "max-file", "3"))).isEqualTo(expected);
+        assertThat(log("", Map.of("max-size", "30MB"))).isEqualTo(expected);
+        assertThat(log("journald", Map.of())).isEqualTo("{\"driver\":\"journald\"}");
+        assertThatThrownBy(() -> log("json-file", Map.of("max-file", "0"))).hasMessageContaining("max-file '0'");
+    }
+
+    private static String log(String driver, Map<String, String> options) throws ExecutorException {
+        JsonObject request = new JsonObject();
+        LogSettings.addTo(request, new Driver(driver, options));
+        return request.get("log_configuration").toString();
+    }
+
     private static TaskResources limitedTo(long cpus, long memory) {
         return TaskResources.limitedTo(new ResourceAmounts(cpus, memory, Map.of(), Map.of()));
     }

@@ -23,6 +23,9 @@ import io.osmia.engines.InParallel;
 import io.osmia.engines.PrivatePodman;
 import io.osmia.engines.Programs;
 import io.osmia.engines.Wanted;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +40,7 @@ import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -116,7 +120,8 @@ class PodmanExecutorIT {
     void podmanIsDescribed() {
         assertThat(executor.describe().engineVersion()).matches("[4-9]\\..*");
         Awaitility.await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(executor.describe().plugins())
-                .contains(new EnginePlugin("Volume", "local"), new EnginePlugin("Network", "bridge")));
+                .contains(new EnginePlugin("Volume", "local"), new EnginePlugin("Network", "bridge"),
+                        new EnginePlugin("Log", "json-file")));
     }
 
     @Test
@@ -218,6 +223,19 @@ class PodmanExecutorIT {
         ExecutorTask task = Tasks.of(Tasks.shell("test -t 1 && echo tty").tty(true));
         assertThat(started(task).await().code()).hasValue(0);
         assertThatThrownBy(() -> output(task)).hasMessageContaining("logs not supported on services with TTY");
+    }
+
+    @Test
+    void hostGatewayIsAnAddressOfTheMachine() throws Exception {
+        Assumptions.assumeTrue(NetworkInterface.networkInterfaces().flatMap(NetworkInterface::inetAddresses)
+                .anyMatch(address -> address instanceof Inet4Address && !address.isLoopbackAddress()));
+        ExecutorTask task =
+                Tasks.of(Tasks.shell("awk '$2 == \"machine\" { print $1 }' /etc/hosts")
+                        .hosts(List.of("host-gateway machine")));
+        assertThat(started(task).await().code()).hasValue(0);
+        assertThat(output(task)).singleElement()
+                .satisfies(address -> assertThat(NetworkInterface.getByInetAddress(InetAddress.ofLiteral(address)))
+                        .isNotNull());
     }
 
     @Test

@@ -1,0 +1,71 @@
+package io.osmia.executor.podman.internal;
+
+import com.google.gson.JsonObject;
+import io.osmia.api.executor.Driver;
+import io.osmia.api.executor.ExecutorException;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Converts the log driver of a task, which is written for Docker, to Podman's format (rule 6.15.14). */
+final class LogSettings {
+
+    /** Docker's default driver. */
+    static final String JSON_FILE = "json-file";
+
+    /** Podman's driver that writes to a file. */
+    static final String FILE = "k8s-file";
+
+    private static final Pattern SIZE = Pattern.compile("([0-9]{1,12})([kmg]?)b?");
+    private static final Pattern COUNT = Pattern.compile("[1-9][0-9]{0,5}");
+
+    private LogSettings() {}
+
+    static void addTo(JsonObject request, Driver driver) throws ExecutorException {
+        if (driver.equals(Driver.NONE)) {
+            return;
+        }
+        JsonObject log = new JsonObject();
+        long size = 0;
+        long files = 1;
+        for (Map.Entry<String, String> option : driver.options().entrySet()) {
+            switch (option.getKey()) {
+                case "max-size" -> size = size(option.getValue());
+                case "max-file" -> files = files(option.getValue());
+                case "tag" -> log.add("options", Json.object(Map.of("tag", option.getValue())));
+                default -> throw Refusals
+                        .never("log option '" + option.getKey() + "' is not one of max-size, max-file, tag");
+            }
+        }
+        if (size > 0) {
+            // Podman has a single file, which gets the space of all of Docker's files.
+            log.addProperty("size", Math.min(size, Long.MAX_VALUE / files) * files);
+        }
+        // Podman's default driver may be journald, which ignores the size.
+        boolean toFile = driver.name().equals(JSON_FILE) || (driver.name().isEmpty() && size > 0);
+        Json.addUnlessEmpty(log, "driver", toFile ? FILE : driver.name());
+        request.add("log_configuration", log);
+    }
+
+    private static long size(String text) throws ExecutorException {
+        Matcher size = SIZE.matcher(text.toLowerCase(Locale.ROOT));
+        if (!size.matches()) {
+            throw Refusals.never("log option max-size '" + text + "' is not a size such as 10m");
+        }
+        long number = Long.parseLong(size.group(1));
+        return switch (size.group(2)) {
+            case "k" -> number << 10;
+            case "m" -> number << 20;
+            case "g" -> number << 30;
+            default -> number;
+        };
+    }
+
+    private static long files(String text) throws ExecutorException {
+        if (!COUNT.matcher(text).matches()) {
+            throw Refusals.never("log option max-file '" + text + "' is not a number from 1 to 999999");
+        }
+        return Long.parseLong(text);
+    }
+}
