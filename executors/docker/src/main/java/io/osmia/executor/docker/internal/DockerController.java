@@ -54,11 +54,12 @@ final class DockerController implements TaskController, OwnNamespace {
                 return;
             }
             check(request);
+            host.labelFiles(request, task);
             for (ObjectNode volume : Mounts.toCreate(task)) {
                 host.containers().createVolume(volume);
             }
             Optional<Pulls.Failure> notPulled = pull(request.image());
-            host.files().write(task);
+            host.writeFiles(task);
             create(request, notPulled);
         } catch (EngineException e) {
             throw Faults.of(id, "prepare container " + name, e);
@@ -164,7 +165,7 @@ final class DockerController implements TaskController, OwnNamespace {
                 if (!container.created()) {
                     return !container.ended();
                 }
-                host.files().write(task);
+                host.writeFiles(task);
                 // The order matters: if a concurrent stop does not see this flag, the check below sees the stop.
                 claim.startInDoubt = true;
                 if (claim.stops() != stops) {

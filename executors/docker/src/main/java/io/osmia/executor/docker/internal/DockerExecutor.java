@@ -140,7 +140,7 @@ public final class DockerExecutor
                 Set.of(HANDLE_VERSION),
                 state.facts().labels(),
                 state.facts().version(),
-                state.facts().plugins());
+                host.watch().plugins());
     }
 
     @Override

@@ -7,7 +7,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * Information about the engine (rule 6.15.12).
@@ -15,10 +14,14 @@ import java.util.stream.Stream;
  * @param version version of the engine
  * @param labels labels of the engine; if a key appears several times, the last value counts
  * @param plugins plugins for containers
+ * @param files how containers get access to secrets and configs
  */
-record EngineFacts(String version, Map<String, String> labels, List<EnginePlugin> plugins) {
+record EngineFacts(String version, Map<String, String> labels, List<EnginePlugin> plugins, FileAccess files) {
 
-    static final EngineFacts NONE = new EngineFacts("", Map.of(), List.of());
+    static final EngineFacts NONE = new EngineFacts("", Map.of(), List.of(), FileAccess.PLAIN);
+
+    private static final Map<String, String> TYPE_OF_CAPABILITY =
+            Map.of("volumedriver", "Volume", "networkdriver", "Network", "logdriver", "Log", "authz", "Authorization");
 
     static EngineFacts of(JsonNode info) {
         Map<String, String> labels = new HashMap<>();
@@ -33,9 +36,34 @@ record EngineFacts(String version, Map<String, String> labels, List<EnginePlugin
             }
         }
         plugins.add(new EnginePlugin("Network", "overlay"));
-        Stream<EnginePlugin> sorted = plugins.stream()
+        return new EngineFacts(
+                info.path("ServerVersion").asText(), Map.copyOf(labels), sorted(plugins), FileAccess.of(info));
+    }
+
+    /**
+     * The same with the enabled plugins of {@code docker plugin install}, which {@code /info} leaves out.
+     *
+     * @param installed response of {@code /plugins}
+     */
+    EngineFacts with(JsonNode installed) {
+        List<EnginePlugin> all = new ArrayList<>(plugins);
+        for (JsonNode plugin : installed) {
+            for (JsonNode type : plugin.path("Config").path("Interface").path("Types")) {
+                // For example docker.volumedriver/1.0.
+                String capability = type.asText().replaceFirst("^[^.]*\\.", "").replaceFirst("/.*", "");
+                if (plugin.path("Enabled").asBoolean()) {
+                    all.add(new EnginePlugin(
+                            TYPE_OF_CAPABILITY.getOrDefault(capability, capability), plugin.path("Name").asText()));
+                }
+            }
+        }
+        return new EngineFacts(version, labels, sorted(all), files);
+    }
+
+    private static List<EnginePlugin> sorted(List<EnginePlugin> plugins) {
+        return plugins.stream()
                 .distinct()
-                .sorted(Comparator.comparing(EnginePlugin::type).thenComparing(EnginePlugin::name));
-        return new EngineFacts(info.path("ServerVersion").asText(), Map.copyOf(labels), sorted.toList());
+                .sorted(Comparator.comparing(EnginePlugin::type).thenComparing(EnginePlugin::name))
+                .toList();
     }
 }

@@ -1,7 +1,12 @@
 package io.osmia.executor.docker.internal;
 
+import io.osmia.api.executor.ExecutorException;
+import io.osmia.api.executor.ExecutorTask;
+import io.osmia.api.executor.Mount;
 import io.osmia.executor.shared.MountedFiles;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * The objects that all controllers of one executor share.
@@ -24,6 +29,20 @@ record Host(
         MountedFiles files) {
 
     private static final Duration GLANCE = Duration.ofMillis(80);
+
+    /** Writes the secrets and configs of the task that do not exist yet. */
+    void writeFiles(ExecutorTask task) throws ExecutorException, InterruptedException {
+        files.write(watch.state().facts().files().withOwners(task));
+    }
+
+    /** Adds to the request what SELinux needs for the files that the node writes for the task. */
+    void labelFiles(ContainerRequest request, ExecutorTask task) {
+        List<String> sources = new ArrayList<>(files.mounts(task).stream().map(Mount::source).toList());
+        if (!task.network().isNone()) {
+            sources.add(task.network().resolvConf());
+        }
+        watch.state().facts().files().label(request.body(), sources);
+    }
 
     /**
      * Refreshes the cached state of a container, for callers that must not block for long. If the engine answers too

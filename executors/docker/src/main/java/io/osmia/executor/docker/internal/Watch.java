@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.github.dockerjava.transport.DockerHttpClient.Request;
 import com.github.dockerjava.transport.DockerHttpClient.Response;
+import io.osmia.api.executor.ExecutorDescription.EnginePlugin;
 import io.osmia.executor.shared.Pause;
 import java.io.IOException;
 import java.time.Duration;
@@ -44,6 +45,9 @@ final class Watch implements AutoCloseable {
 
     private volatile State state = new State(false, "the engine has not been reached yet", EngineFacts.NONE);
 
+    /** The facts of the state with the plugins that were installed at the last check. */
+    private volatile EngineFacts described = EngineFacts.NONE;
+
     /**
      * @param available whether the engine answers
      * @param why why it does not
@@ -65,6 +69,10 @@ final class Watch implements AutoCloseable {
 
     State state() {
         return state;
+    }
+
+    List<EnginePlugin> plugins() {
+        return described.plugins();
     }
 
     /** Waits until the first attempt to reach the engine has succeeded or failed. */
@@ -118,6 +126,7 @@ final class Watch implements AutoCloseable {
         try (Response events = engine.open(
                 Request.Method.GET, "/events?filters=" + filters, Map.of(), engine.settings().call(), "tell events")) {
             EngineFacts facts = EngineFacts.of(engine.get("/info", "tell about itself"));
+            askForPlugins(facts);
             if (!state.available()) {
                 LOG.info("docker engine {} at {} is there", facts.version(), engine.settings().host());
             }
@@ -136,6 +145,18 @@ final class Watch implements AutoCloseable {
             }
         }
         lost("engine at " + engine.settings().host() + ": the connection was closed");
+    }
+
+    /** Plugins come and go while the engine runs. The other requests show whether it is available. */
+    private void askForPlugins(EngineFacts facts) throws InterruptedException {
+        try {
+            described = facts.with(engine.get("/plugins", "list its plugins"));
+        } catch (EngineException e) {
+            LOG.debug("plugins of {} are not known: {}", engine.settings().host(), e.getMessage());
+            if (e.kind() == EngineException.Kind.REFUSED || described.equals(EngineFacts.NONE)) {
+                described = facts;
+            }
+        }
     }
 
     private void read(Response events) {
@@ -160,6 +181,7 @@ final class Watch implements AutoCloseable {
             while (true) {
                 Pause.sleep(look);
                 lookTwice();
+                askForPlugins(state.facts());
             }
         } catch (EngineException e) {
             hangs.set(true);

@@ -62,6 +62,29 @@ class DockerFilesIT {
         }
     }
 
+    @Test
+    void theirOwnerCanReadThemWhenTheEngineRemapsUsers() throws Exception {
+        Path memory = Files.createTempDirectory(Path.of("/dev/shm"), "osmia");
+        try (PrivateDocker engine = PrivateDocker.startRemapped()) {
+            DockerExecutor executor = attached(engine, memory);
+            ExecutorTask task = Tasks.shell("cat /run/secrets/pw && stat -c '%u %g' /run/secrets/pw /app.conf")
+                    .withFiles(List.of(
+                            new TaskFile("/run/secrets/pw", () -> "hunter2\n".getBytes(UTF_8), 0, 0, 0400, true),
+                            new TaskFile("/app.conf", () -> "a=1\n".getBytes(UTF_8), 7, 8, 0440, false)));
+            TaskHandle handle = executor.handle(task, "digest");
+            TaskController controller = executor.controller(task, handle);
+            controller.prepare();
+            controller.start();
+            assertThat(controller.await().code()).hasValue(0);
+            Awaitility.await().atMost(Duration.ofSeconds(60))
+                    .untilAsserted(() -> assertThat(output(executor, handle)).containsExactly("hunter2", "0 0", "7 8"));
+            controller.remove();
+            executor.detach();
+        } finally {
+            memory.toFile().delete();
+        }
+    }
+
     private static DockerExecutor attached(PrivateDocker engine, Path memory) {
         DockerExecutor executor = new DockerExecutor(Settings.of(engine.host()), "1.0.0", new MountedFiles(memory));
         Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> executor.describe().available());

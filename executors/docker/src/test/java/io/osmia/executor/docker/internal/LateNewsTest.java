@@ -4,6 +4,7 @@ import static io.osmia.executor.docker.internal.EngineFaultsTest.LOOK;
 import static io.osmia.executor.docker.internal.EngineFaultsTest.in;
 import static io.osmia.executor.docker.internal.EngineFaultsTest.task;
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.api.executor.ExecutorDescription.EnginePlugin;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.Recovery;
 import io.osmia.api.executor.TaskController;
@@ -12,6 +13,7 @@ import io.osmia.engines.InParallel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
@@ -68,6 +70,27 @@ class LateNewsTest {
             assertThat(watch.state().available()).isTrue();
         }
         assertThat(engine.requests).filteredOn(request -> request.contains("/events")).hasSize(1);
+    }
+
+    @Test
+    void pluginsThatAreInstalledLaterAreReported() throws Exception {
+        String plugin = """
+                {"Name": "%s", "Enabled": %s, "Config": {"Interface": {"Types": ["docker.%s/1.0"]}}}""";
+        engine.answer(LISTED, "[]").answer("GET /v1.41/plugins", "[]");
+        try (Engine checked = new Engine(Settings.of(engine.host()));
+                Watch watch =
+                        new Watch(checked, new Bells(), name -> {}, Duration.ofMillis(50), Duration.ofMillis(50))) {
+            Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> watch.state().available());
+            engine.answer("GET /v1.41/plugins", List.of(
+                    plugin.formatted("loki:latest", true, "logdriver"),
+                    plugin.formatted("acme/disks:2", true, "volumedriver"),
+                    plugin.formatted("off:latest", false, "volumedriver")).toString());
+            Awaitility.await().atMost(Duration.ofSeconds(20))
+                    .untilAsserted(() -> assertThat(watch.plugins()).containsExactly(
+                            new EnginePlugin("Log", "loki:latest"),
+                            new EnginePlugin("Network", "overlay"),
+                            new EnginePlugin("Volume", "acme/disks:2")));
+        }
     }
 
     @Test

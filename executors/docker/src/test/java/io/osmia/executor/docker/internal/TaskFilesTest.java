@@ -3,8 +3,10 @@ package io.osmia.executor.docker.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExecutorTask;
+import io.osmia.api.executor.Mount;
 import io.osmia.api.executor.TaskController;
 import io.osmia.api.executor.TaskFile;
 import io.osmia.api.executor.TaskFile.Content;
@@ -76,6 +78,23 @@ class TaskFilesTest {
         assertThat(mount.path("Target").asText()).isEqualTo("/run/secrets/pw");
         assertThat(mount.path("ReadOnly").asBoolean()).isTrue();
         assertThat(body.toString()).doesNotContain("hunter2");
+    }
+
+    @Test
+    void anEngineWithSeLinuxLabelsTheFilesAndNoMountOfTheUser() throws Exception {
+        ExecutorTask plain = task(TaskFilesTest::hunter2);
+        ExecutorTask task =
+                plain.with(plain.workload().toBuilder().mounts(List.of(Mount.bind("/etc", "/host", true))).build());
+        ObjectNode body = ContainerRequest.of(new MountedFiles(memory).mounted(task), "d").body();
+        String info = "{\"SecurityOptions\": [\"name=seccomp,profile=default\", \"name=selinux\"]}";
+
+        FileAccess.of(Engine.JSON.readTree(info.replace("selinux", "apparmor"))).label(body, List.of(file.toString()));
+        assertThat(body.path("HostConfig").has("Binds")).isFalse();
+
+        FileAccess.of(Engine.JSON.readTree(info)).label(body, List.of(file.toString()));
+        assertThat(body.path("HostConfig").path("Binds").toString())
+                .isEqualTo("[\"" + file + ":/run/secrets/pw:ro,z\"]");
+        assertThat(body.path("HostConfig").path("Mounts").findValuesAsText("Source")).containsExactly("/etc");
     }
 
     @Test
