@@ -33,8 +33,18 @@ final class HttpExchange {
     record Answer(int status, byte[] body) {}
 
     static Answer post(Path socket, String path, byte[] body, Duration bound) throws IOException {
+        return exchange("POST", socket, path, body, bound);
+    }
+
+    static Answer get(Path socket, String path, Duration bound) throws IOException {
+        return exchange("GET", socket, path, new byte[0], bound);
+    }
+
+    private static Answer exchange(String method, Path socket, String path, byte[] body, Duration bound)
+            throws IOException {
         String head =
-                "POST " + path + " HTTP/1.0\r\nHost: plugin\r\nAccept: application/vnd.docker.plugins.v1.2+json\r\n"
+                method + " " + path
+                        + " HTTP/1.0\r\nHost: plugin\r\nAccept: application/vnd.docker.plugins.v1.2+json\r\n"
                         + "Content-Type: application/json\r\nContent-Length: " + body.length + END_OF_HEADERS;
         try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
             Thread limit = Thread.ofVirtual().name("plugin-limit").start(() -> close(channel, bound));

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -24,8 +25,8 @@ record PluginFolders(List<Path> folders) {
 
     private static final int LARGEST_FILE = 16 << 10;
 
-    /** The socket of the plugin. */
-    Path socket(String plugin) throws DriverException {
+    /** The socket of the plugin, if there is such a file. */
+    Optional<Path> socket(String plugin) throws DriverException {
         if (NAME.matcher(plugin).matches()) {
             for (Path folder : folders) {
                 for (Path place : List.of(folder, folder.resolve(plugin))) {
@@ -33,16 +34,16 @@ record PluginFolders(List<Path> folders) {
                     Path spec = place.resolve(plugin + ".spec");
                     Path json = place.resolve(plugin + ".json");
                     if (Files.exists(socket)) {
-                        return socket;
+                        return Optional.of(socket);
                     } else if (Files.exists(spec)) {
-                        return socket(spec, text(spec).strip());
+                        return Optional.of(socket(spec, text(spec).strip()));
                     } else if (Files.exists(json)) {
-                        return socket(json, address(json));
+                        return Optional.of(socket(json, address(json)));
                     }
                 }
             }
         }
-        throw new DriverException("plugin \"" + plugin + "\" not found");
+        return Optional.empty();
     }
 
     private static String text(Path file) throws DriverException {

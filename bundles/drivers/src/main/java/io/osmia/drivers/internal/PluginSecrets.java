@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -35,23 +36,29 @@ public final class PluginSecrets implements SecretDrivers {
     @interface Config {
         @AttributeDefinition(description = "Folders with the sockets and spec files of plugins, with a colon between them")
         String folders() default "/run/docker/plugins:/etc/docker/plugins:/usr/lib/docker/plugins";
+
+        @AttributeDefinition(description = "Socket of the Docker Engine that has the plugins of 'docker plugin install'")
+        String engine() default "/var/run/docker.sock";
     }
 
     private final PluginFolders folders;
+    private final ManagedPlugins managed;
     private final Duration patience;
 
     @Activate
     public PluginSecrets(Config config) {
         this(Stream.of(config.folders().split(":", -1)).filter(folder -> !folder.isBlank()).map(Path::of).toList(),
-                PATIENCE);
+                Path.of(config.engine()), PATIENCE);
     }
 
     /**
      * @param folders where plugins are looked for, in this order
+     * @param engine socket of the Docker Engine
      * @param patience how long a plugin has for an answer
      */
-    PluginSecrets(List<Path> folders, Duration patience) {
+    PluginSecrets(List<Path> folders, Path engine, Duration patience) {
         this.folders = new PluginFolders(folders);
+        this.managed = new ManagedPlugins(engine, folders, patience);
         this.patience = patience;
     }
 
@@ -61,7 +68,16 @@ public final class PluginSecrets implements SecretDrivers {
     }
 
     private Plugin plugin(String driver) throws DriverException {
-        Plugin plugin = new Plugin(driver, folders.socket(driver), patience);
+        Optional<Path> socket = folders.socket(driver);
+        if (socket.isEmpty()) {
+            // The engine knows what such a plugin provides; the plugin need not answer Plugin.Activate.
+            return new Plugin(
+                    driver,
+                    managed.socket(driver, CAPABILITY)
+                            .orElseThrow(() -> new DriverException("plugin \"" + driver + "\" not found")),
+                    patience);
+        }
+        Plugin plugin = new Plugin(driver, socket.get(), patience);
         if (!plugin.implementations().contains(CAPABILITY)) {
             throw new DriverException("plugin " + driver + " does not provide secrets");
         }

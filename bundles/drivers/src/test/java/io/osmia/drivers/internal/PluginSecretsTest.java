@@ -35,7 +35,8 @@ class PluginSecretsTest {
 
     @BeforeEach
     void start() throws IOException {
-        secrets = new PluginSecrets(List.of(folder.resolve("none"), folder), Duration.ofMinutes(1));
+        secrets = new PluginSecrets(List.of(folder.resolve("none"), folder), folder.resolve("engine"),
+                Duration.ofMinutes(1));
         plugin = new FakePlugin(folder.resolve("vault.sock"));
     }
 
@@ -63,6 +64,28 @@ class PluginSecretsTest {
         plugin.answers(GET, "{\"Value\": \"aHVudGVyMg==\", \"DoNotReuse\": true}");
         assertThat(get().reusable()).isFalse();
         assertThat(get().toString()).doesNotContain("hunter2");
+    }
+
+    @Test
+    void anInstalledPluginIsFoundInTheFolderOfItsId() throws Exception {
+        String id = "5f".repeat(32);
+        String described = """
+                {"Id": "%s", "Enabled": true,
+                 "Config": {"Interface": {"Socket": "p.sock", "Types": ["docker.secretprovider/1.0"]}}}"""
+                .formatted(id);
+        try (FakePlugin engine = new FakePlugin(folder.resolve("engine"));
+                FakePlugin installed = new FakePlugin(Files.createDirectory(folder.resolve(id)).resolve("p.sock"))) {
+            engine.answers("plugins/acme/vault:2/json", described)
+                    .answers("plugins/off/json", described.replace("true", "false"))
+                    .answers("plugins/disks/json", described.replace("secretprovider", "volumedriver"));
+            installed.says("Plugin.Activate", "HTTP/1.0 404 Not Found\r\n\r\n").answers(GET, "{\"Value\": \"aGk=\"}");
+
+            assertThat(secrets.get(secret("acme/vault:2"), Task.getDefaultInstance()).data().toStringUtf8())
+                    .isEqualTo("hi");
+            assertThatThrownBy(() -> secrets.check("off")).hasMessageEndingWith("start it with 'docker plugin enable'");
+            assertThatThrownBy(() -> secrets.check("disks")).hasMessage("plugin disks does not provide secrets");
+            assertThatThrownBy(() -> secrets.check("other")).hasMessage("plugin \"other\" not found");
+        }
     }
 
     @Test
@@ -105,9 +128,10 @@ class PluginSecretsTest {
             Files.writeString(found, content.replace("SOCKET", socket.toString()) + "\n");
         }
         try (FakePlugin described = new FakePlugin(socket)) {
-            new PluginSecrets(List.of(own), Duration.ofMinutes(1)).check("vault");
+            new PluginSecrets(List.of(own), folder.resolve("engine"), Duration.ofMinutes(1)).check("vault");
             described.answers("Plugin.Activate", "{\"Implements\": [\"VolumeDriver\"]}");
-            assertThatThrownBy(() -> new PluginSecrets(List.of(own), Duration.ofMinutes(1)).check("vault"))
+            assertThatThrownBy(() -> new PluginSecrets(List.of(own), folder.resolve("engine"), Duration.ofMinutes(1))
+                    .check("vault"))
                     .hasMessage("plugin vault does not provide secrets");
         }
     }
@@ -156,7 +180,7 @@ class PluginSecretsTest {
         plugin.says(GET, "HTTP/1.0 200 OK\r\nContent-Length: 99\r\n\r\n{}");
         assertThatThrownBy(this::get).hasMessageContaining("its answer is not complete HTTP");
         plugin.says("Plugin.Activate", FakePlugin.SILENCE);
-        secrets = new PluginSecrets(List.of(folder), Duration.ofMillis(50));
+        secrets = new PluginSecrets(List.of(folder), folder.resolve("engine"), Duration.ofMillis(50));
         assertThatThrownBy(this::get).hasMessageContaining("no answer within 50 ms");
     }
 
