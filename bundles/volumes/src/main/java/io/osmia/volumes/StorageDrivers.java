@@ -86,6 +86,13 @@ public final class StorageDrivers implements AutoCloseable {
                         .build());
     }
 
+    /** Where the driver can mount volumes. Call it after {@link #connect}, which says when there is no such driver. */
+    public DriverPaths paths(String name) throws IOException {
+        Path socket = folder.resolve(name + ENDING);
+        // The first call to a driver reports a link that leads nowhere.
+        return Files.exists(socket) ? PropagatedMount.of(socket, Path.of("/proc/self/mountinfo")) : DriverPaths.SAME;
+    }
+
     @Override
     public void close() {
         threads.shutdownGracefully(0, 1, TimeUnit.SECONDS);

@@ -3,6 +3,7 @@ package io.osmia.agent.internal.volumes;
 import io.grpc.Status;
 import io.osmia.volumes.CsiForms;
 import io.osmia.volumes.DriverException;
+import io.osmia.volumes.DriverPaths;
 import io.osmia.volumes.StorageDriver;
 import io.osmia.volumes.StorageDrivers;
 import io.osmia.wire.csi.NodeGetCapabilitiesRequest;
@@ -56,10 +57,11 @@ final class VolumeFolders {
     void publish(VolumeAssignment volume, Map<String, String> secrets) throws IOException {
         VolumeCapability capability = CsiForms.capability(volume.getAccessMode());
         try (StorageDriver driver = drivers.connect(volume.getDriver().getName())) {
-            Files.createDirectories(folder.resolve(volume.getId()));
+            DriverPaths paths = drivers.paths(driver.name());
+            paths.createFolder(folder.resolve(volume.getId()));
             String staging = "";
             if (stages(driver)) {
-                staging = Files.createDirectories(staged(volume.getId())).toString();
+                staging = paths.inDriver(Files.createDirectories(staged(volume.getId())));
                 NodeStageVolumeRequest request = NodeStageVolumeRequest.newBuilder()
                         .setVolumeId(volume.getVolumeId())
                         .putAllPublishContext(volume.getPublishContextMap())
@@ -74,7 +76,7 @@ final class VolumeFolders {
                     .setVolumeId(volume.getVolumeId())
                     .putAllPublishContext(volume.getPublishContextMap())
                     .setStagingTargetPath(staging)
-                    .setTargetPath(published(volume.getId()).toString())
+                    .setTargetPath(paths.inDriver(published(volume.getId())))
                     .setVolumeCapability(capability)
                     .setReadonly(volume.getAccessMode().getSharing() == VolumeAccessMode.Sharing.READ_ONLY)
                     .putAllSecrets(secrets)
@@ -86,21 +88,26 @@ final class VolumeFolders {
 
     void unpublish(VolumeAssignment volume) throws IOException {
         try (StorageDriver driver = drivers.connect(volume.getDriver().getName())) {
+            DriverPaths paths = drivers.paths(driver.name());
             gone(() -> driver.node(calls -> calls.nodeUnpublishVolume(NodeUnpublishVolumeRequest.newBuilder()
                     .setVolumeId(volume.getVolumeId())
-                    .setTargetPath(published(volume.getId()).toString())
+                    .setTargetPath(paths.inDriver(published(volume.getId())))
                     .build())));
             if (stages(driver)) {
                 gone(() -> driver.node(calls -> calls.nodeUnstageVolume(NodeUnstageVolumeRequest.newBuilder()
                         .setVolumeId(volume.getVolumeId())
-                        .setStagingTargetPath(staged(volume.getId()).toString())
+                        .setStagingTargetPath(paths.inDriver(staged(volume.getId())))
                         .build())));
             }
         }
         // Only empty folders: what is in others may be the data of the volume.
         delete(published(volume.getId()));
         delete(staged(volume.getId()));
-        delete(folder.resolve(volume.getId()));
+        Path own = folder.resolve(volume.getId());
+        if (Files.isSymbolicLink(own)) {
+            delete(Files.readSymbolicLink(own));
+        }
+        delete(own);
     }
 
     @FunctionalInterface
