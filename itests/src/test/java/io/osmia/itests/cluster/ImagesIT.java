@@ -128,8 +128,10 @@ class ImagesIT {
                 Base64.getEncoder().encodeToString(("anna:" + PrivateRegistry.NEXT_PASSWORD).getBytes(UTF_8))));
         // The real command line, because it has a class path of its own.
         Distribution.Result created = Distribution.run(
-                Map.of("DOCKER_CONFIG", dir.toString(), "REGISTRY_AUTH_FILE", "", "SWARM_SOCKET", manager.socket().toString()),
-                List.of((Distribution.launcher() + " service create --name own --with-registry-auth --image " + image + SLEEPS)
+                Map.of("DOCKER_CONFIG", dir.toString(), "REGISTRY_AUTH_FILE", "", "SWARM_SOCKET",
+                        manager.socket().toString()),
+                List.of((Distribution.launcher() + " service create --name own --with-registry-auth --image " + image
+                        + SLEEPS)
                         .split(" ")));
         assertThat(created.err()).isEmpty();
         awaitVersion("own", image + ":latest@" + digest, "4");
