@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -22,10 +23,12 @@ public final class PrivateDocker extends PrivateEngine {
 
     /** On a machine of a test the engine writes its firewall rules, as it does for users. */
     private final boolean firewall;
+    private final boolean remapped;
 
-    private PrivateDocker(List<String> machine) throws IOException {
+    private PrivateDocker(List<String> machine, boolean remapped) throws IOException {
         super("oe", machine);
-        firewall = !machine.isEmpty();
+        this.firewall = !machine.isEmpty();
+        this.remapped = remapped;
     }
 
     public static PrivateDocker start() throws Exception {
@@ -34,11 +37,20 @@ public final class PrivateDocker extends PrivateEngine {
 
     /** @param machine the words that run a command on a machine of a test */
     public static PrivateDocker startOn(List<String> machine) throws Exception {
+        return start(machine, false);
+    }
+
+    /** An engine with {@code userns-remap}. */
+    public static PrivateDocker startRemapped() throws Exception {
+        return start(List.of(), true);
+    }
+
+    private static PrivateDocker start(List<String> machine, boolean remapped) throws Exception {
         Wanted.root();
         Programs.want("dockerd", "docker.io");
         Wanted.command("busybox", "busybox-static");
         Wanted.command("ip", "iproute2");
-        PrivateDocker engine = new PrivateDocker(machine);
+        PrivateDocker engine = new PrivateDocker(machine, remapped);
         try {
             engine.run();
             engine.importImage();
@@ -66,7 +78,7 @@ public final class PrivateDocker extends PrivateEngine {
     @Override
     public void run() throws Exception {
         forgetContainerd();
-        Files.writeString(dir().resolve("daemon.json"), "{}");
+        Files.writeString(dir().resolve("daemon.json"), remapped ? "{\"userns-remap\": \"daemon\"}" : "{}");
         List<String> command = inNamespace(
                 "dockerd",
                 "--config-file=" + dir().resolve("daemon.json"),
@@ -80,6 +92,9 @@ public final class PrivateDocker extends PrivateEngine {
                 "--ip6tables=false",
                 "--ip-forward=" + firewall,
                 "--ip-masq=" + firewall);
+        if (remapped) {
+            command.addAll(command.indexOf("dockerd"), withSubordinateIds());
+        }
         Process dockerd =
                 started(new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(toLog()).start());
         Awaitility.await("dockerd answers")
@@ -89,6 +104,16 @@ public final class PrivateDocker extends PrivateEngine {
         if (!dockerd.isAlive()) {
             throw new AssertionError("dockerd ended: " + log().lines().toList().getLast());
         }
+    }
+
+    /** The words before a command that gets its own files with the ranges of ids; those of the machine stay as they are. */
+    private List<String> withSubordinateIds() throws IOException {
+        Files.setPosixFilePermissions(dir(), PosixFilePermissions.fromString("rwx--x--x"));
+        Path uids = Files.writeString(dir().resolve("subuid"), "daemon:200000:65536\n");
+        Path gids = Files.writeString(dir().resolve("subgid"), "daemon:300000:65536\n");
+        return List.of(
+                "unshare", "--mount", "sh", "-c",
+                "mount --bind " + uids + " /etc/subuid && mount --bind " + gids + " /etc/subgid && exec \"$@\"", "sh");
     }
 
     /**
