@@ -49,7 +49,7 @@ public final class Diagnosis {
         tcpPorts.forEach(port -> firewall.input("tcp", port).ifPresent(findings::add));
         firewall.input("udp", Overlay.PORT).ifPresent(findings::add);
         firewall.input("udp", tunnel).filter(any -> encrypts).ifPresent(findings::add);
-        findings.addAll(firewall.forwarding());
+        findings.addAll(firewall.forwarding(machine.succeeds("iptables", "--wait", "10", "-S", "FORWARD")));
         if (Names.namespaces(Names.NETWORK).isEmpty() && !Listener.isFree("udp", Overlay.PORT)) {
             findings.add(new Finding("ports",
                     "UDP port " + Overlay.PORT + " is in use, for example by the networks of a swarm",

@@ -79,11 +79,16 @@ record Firewall(String ruleset, String legacy) {
         });
     }
 
-    /** The chains that drop the gateway's packets, except that of iptables, to which the node adds its rules itself. */
-    List<Finding> forwarding() {
+    /**
+     * The chains that drop the gateway's packets.
+     *
+     * @param iptables whether iptables can change its chain FORWARD, to which the node then adds its rules itself
+     */
+    List<Finding> forwarding(boolean iptables) {
         String link = Gateway.MACHINE_LINK;
         return refusing("forward").stream()
-                .filter(chain -> !chain.name().equals("ip filter FORWARD") && !chain.rules().contains(link))
+                .filter(chain -> !(iptables && chain.name().equals("ip filter FORWARD"))
+                        && !chain.rules().contains(link))
                 .map(chain -> new Finding(SUBJECT,
                         "chain " + chain.name() + " drops the packets of published ports and of tasks",
                         chain.name().contains("firewalld")

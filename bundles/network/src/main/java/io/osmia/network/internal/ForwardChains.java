@@ -54,10 +54,11 @@ final class ForwardChains {
 
     void keep() throws IOException, InterruptedException {
         for (String program : programs()) {
-            List<String> rules = rules(program);
+            String chain = chain(program);
+            List<String> rules = rules(chain);
             List<String> foreign = rules.stream().filter(rule -> !rule.contains(COMMENT)).toList();
             int position = (int) foreign.stream().takeWhile(FINAL.asMatchPredicate().negate()).count();
-            if (!inPlace(rules)) {
+            if (!chain.isEmpty() && !inPlace(rules)) {
                 delete(program, rules);
                 for (String rule : RULES) {
                     run(program, rule.replace("-A FORWARD", "-I FORWARD " + ++position));
@@ -74,10 +75,13 @@ final class ForwardChains {
                 && rules.subList(0, first).stream().noneMatch(FINAL.asMatchPredicate());
     }
 
-    private List<String> rules(String program) throws IOException, InterruptedException {
-        return machine.run(program, "--wait", "10", "-S", "FORWARD").lines()
-                .filter(line -> line.startsWith("-A "))
-                .toList();
+    /** Empty when iptables cannot read a chain that nft has written; {@link Firewall} has the commands for such a chain. */
+    private String chain(String program) throws InterruptedException {
+        return machine.shows(program, "--wait", "10", "-S", "FORWARD");
+    }
+
+    private static List<String> rules(String chain) {
+        return chain.lines().filter(line -> line.startsWith("-A ")).toList();
     }
 
     /** By content and not by number, which a concurrent change by Docker would shift. */
@@ -95,7 +99,7 @@ final class ForwardChains {
 
     void remove() throws IOException, InterruptedException {
         for (String program : programs()) {
-            delete(program, rules(program));
+            delete(program, rules(chain(program)));
         }
     }
 }

@@ -74,7 +74,7 @@ final class Gateway {
         inside.set("ipv4/conf/" + UPLINK + "/rp_filter=0");
         route();
         // route_localnet lets published ports answer on 127.0.0.1.
-        machine.set("ipv4/conf/" + MACHINE_LINK + "/forwarding=1", "ipv4/conf/" + MACHINE_LINK + "/route_localnet=1");
+        machine.set("ipv4/conf/" + MACHINE_LINK + "/route_localnet=1");
         machine.batch("ip", "link set %1$s up%naddr replace %2$s/31 dev %1$s scope link%n"
                 .formatted(MACHINE_LINK, MACHINE_ADDRESS));
     }

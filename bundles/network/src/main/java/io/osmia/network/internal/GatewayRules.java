@@ -37,7 +37,7 @@ final class GatewayRules {
               chain c_forward { type filter hook forward priority 0; policy drop;
                 ct state established,related,untracked accept
                 ct state invalid drop
-                ct status dnat accept
+                ct status dnat oifname != "%1$s" accept
                 udp dport %3$d drop
                 iifname @outgoing oifname "%1$s" accept
               }

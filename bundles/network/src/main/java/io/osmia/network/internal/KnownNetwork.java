@@ -1,5 +1,6 @@
 package io.osmia.network.internal;
 
+import io.osmia.roles.Subnet;
 import io.osmia.wire.osmia.NetworkEndpoint;
 import io.osmia.wire.osmia.NetworkFact;
 import io.osmia.wire.osmia.NetworkPeer;
@@ -11,10 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** One network as the leader has described it. Not thread-safe. */
 final class KnownNetwork {
+
+    private static final Pattern KEY = Pattern.compile("[A-Za-z0-9+/]{43}=");
 
     private final String self;
     private @Nullable OverlayNetwork info;
@@ -87,15 +91,18 @@ final class KnownNetwork {
 
     /** Nodes that packets of an encrypted network can be sent to. */
     List<NetworkPeer> encryptedPeers() {
-        return encrypted() ? others().stream().filter(peer -> !peer.getKey().isEmpty()).toList() : List.of();
+        return encrypted() ? others().stream().filter(peer -> !way(peer).isEmpty()).toList() : List.of();
     }
 
-    /** Where packets for a node are sent; empty when there is no way. */
+    /** Where packets for a node are sent; empty when there is no way, so that one odd node does not spoil the tables for all. */
     private String way(NetworkPeer peer) {
+        if (Subnet.parse(peer.getMachine() + "/32").isEmpty()) {
+            return "";
+        }
         if (!encrypted()) {
             return peer.getMachine();
         }
-        return peer.getKey().isEmpty() ? "" : Tunnel.address(peer.getNodeId());
+        return KEY.matcher(peer.getKey()).matches() ? Tunnel.address(peer.getNodeId()) : "";
     }
 
     /** From where this node sends them. */

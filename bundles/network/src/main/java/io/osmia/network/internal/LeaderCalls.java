@@ -26,6 +26,9 @@ final class LeaderCalls implements AutoCloseable {
     private static final Pauses PAUSES = Pauses.doubling(Duration.ofMillis(200), Duration.ofMinutes(1));
     private static final int CONFIRM_SECONDS = 10;
 
+    /** Leaders of earlier versions do not mark continued messages, which have this many entries. */
+    private static final int UNMARKED_PART = 1_000;
+
     private final Channel manager;
     private final BiConsumer<List<NetworkNews>, LongConsumer> listener;
     private final StandingCall following;
@@ -51,7 +54,7 @@ final class LeaderCalls implements AutoCloseable {
         @Override
         protected void take(NetworkNews news) {
             collected.add(news);
-            if (!news.getContinued()) {
+            if (!news.getContinued() && news.getFactsCount() + news.getGoneCount() != UNMARKED_PART) {
                 listener.accept(List.copyOf(collected), LeaderCalls.this::confirm);
                 collected.clear();
             }

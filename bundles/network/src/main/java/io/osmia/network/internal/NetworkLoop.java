@@ -239,7 +239,7 @@ final class NetworkLoop implements AutoCloseable {
         }
         try {
             return one.step().attempt() && one.done().complete(true);
-        } catch (IOException e) {
+        } catch (IOException | RuntimeException e) { // concerns this task alone
             return one.done().completeExceptionally(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

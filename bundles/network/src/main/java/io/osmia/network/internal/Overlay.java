@@ -61,10 +61,12 @@ final class Overlay {
 
     /** The interface that leads to the other nodes. */
     static NetworkInterface underlay(NetworkPeer own) throws IOException {
-        NetworkInterface underlay = NetworkInterface.getByInetAddress(InetAddress.getByName(own.getMachine()));
+        NetworkInterface underlay = Subnet.address(own.getMachine()).isEmpty()
+                ? null
+                : NetworkInterface.getByInetAddress(InetAddress.ofLiteral(own.getMachine()));
         if (underlay == null) {
             throw new IOException("the other nodes know this machine as " + own.getMachine()
-                    + ", which is no address of it; start the node with an address of its own to advertise");
+                    + ", which is no IPv4 address of it; start the node with an address of its own to advertise");
         }
         return underlay;
     }

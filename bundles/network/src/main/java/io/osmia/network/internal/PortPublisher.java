@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,7 +65,9 @@ final class PortPublisher {
         conflicts = rules.conflicts();
         Map<String, List<String>> unrouted = forwarding.unrouted(MachineFacts.interfaces());
         machineFlowsDue |= onMachine.keep(rules.table(unrouted));
-        forwarding.enable(unrouted.keySet());
+        Set<String> forwarded = new TreeSet<>(unrouted.keySet());
+        forwarded.add(Gateway.MACHINE_LINK); // a change of net.ipv4.ip_forward resets it
+        forwarding.enable(forwarded);
         if (!upgraded) {
             // The tables of versions that had the networks in the machine's own namespace.
             machine.succeeds("nft", "delete", "table", "ip", "osm_mesh");

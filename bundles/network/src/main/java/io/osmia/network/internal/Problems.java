@@ -23,8 +23,8 @@ final class Problems {
             work.run();
             reasons.remove(subject);
             return true;
-        } catch (IOException e) {
-            String reason = String.valueOf(e.getMessage());
+        } catch (IOException | RuntimeException e) { // a fact that this version cannot read must not end the loop
+            String reason = e instanceof IOException ? String.valueOf(e.getMessage()) : e.toString();
             if (!reason.equals(reasons.put(subject, reason))) {
                 LOG.warn("networks: {}: {}; trying again", subject, reason);
             }

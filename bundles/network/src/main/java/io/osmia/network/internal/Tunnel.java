@@ -79,6 +79,7 @@ final class Tunnel {
      * Makes the way to these nodes, and to no others.
      *
      * @param own this node
+     * @param peers as {@link KnownNetwork#encryptedPeers}
      */
     void keep(NetworkPeer own, Collection<NetworkPeer> peers) throws IOException, InterruptedException {
         device = Names.tunnel(own.getMachine());
@@ -87,7 +88,7 @@ final class Tunnel {
         StringBuilder routes = new StringBuilder();
         for (NetworkPeer peer : peers) {
             String address = address(peer.getNodeId());
-            config.append("[Peer]\nPublicKey = ").append(key(peer)).append("\nAllowedIPs = ").append(address)
+            config.append("[Peer]\nPublicKey = ").append(peer.getKey()).append("\nAllowedIPs = ").append(address)
                     .append("/128\nEndpoint = ").append(peer.getMachine()).append(':')
                     .append(peer.getTunnelPort() == 0 ? DEFAULT_PORT : peer.getTunnelPort()).append('\n');
             routes.append("route replace ").append(address).append("/128 dev ").append(device).append('\n');
@@ -105,14 +106,6 @@ final class Tunnel {
                 .formatted(device, Overlay.underlay(own).getMTU() - ENVELOPE, address(self)));
         gateway.batch("ip", routes);
         configured = config.toString();
-    }
-
-    /** Nothing but a key gets into the file. */
-    private static String key(NetworkPeer peer) throws IOException {
-        if (!peer.getKey().matches("[A-Za-z0-9+/]{43}=")) {
-            throw new IOException("node " + peer.getNodeId() + " has a key that is none");
-        }
-        return peer.getKey();
     }
 
     /** The kernel's device, or that of wireguard-go where the kernel has none. Earlier versions left theirs on the machine. */

@@ -42,7 +42,7 @@ class FirewallTest {
         String rules = table("ip filter", "FORWARD", "forward")
                 + table("inet done", "forward", "forward", "iifname \"osm0\" accept")
                 + table("inet filter", "forward", "forward");
-        assertThat(new Firewall(rules, "").forwarding()).extracting(Finding::remedy).containsExactly(
+        assertThat(new Firewall(rules, "").forwarding(true)).extracting(Finding::remedy).containsExactly(
                 "nft insert rule inet filter forward iifname osm0 accept && nft insert rule inet filter forward oifname osm0 accept");
     }
 }

@@ -11,6 +11,7 @@ class NetworkStateTest {
             Facts.BACK,
             Facts.peer("back", "me", "10.0.0.2", "192.168.0.1"),
             Facts.peer("back", "other", "10.0.0.3", "192.168.0.2"),
+            Facts.peer("back", "odd", "10.0.0.7", "fd00::7"),
             Facts.task("back", "t1", "web", "me", "10.0.0.4", true),
             Facts.task("back", "t2", "web", "other", "10.0.0.5", false),
             Facts.task("back", "t3", "web", "unheard-of", "10.0.0.6", true));

@@ -116,7 +116,9 @@ final class TaskLife {
         if (known.ended()) {
             if (hold.installed().isPresent()) {
                 // An ended task is kept as history only, which needs neither a thread nor a namespace.
-                releaseNamespace(wish);
+                if (!releaseNamespace(wish)) {
+                    return;
+                }
                 hold.release();
             }
             wishes.awaitChange(wish.version());
@@ -129,15 +131,21 @@ final class TaskLife {
         }
     }
 
-    /** Also disconnects a task that ended while the node was stopped. After a failure the removal of the task does the rest. */
-    private void releaseNamespace(Wish wish) throws AbandonedException, InterruptedException {
+    /**
+     * Also disconnects a task that ended while the node was stopped. After a failure the removal of the task does the rest.
+     *
+     * @return false when a new request has prevented the call
+     */
+    private boolean releaseNamespace(Wish wish) throws AbandonedException, InterruptedException {
         networks().end(known.task());
-        if (hold.controller().orElse(null) instanceof OwnNamespace own && NodeNetworks.needed(known.task())) {
-            wishes.perform(wish.version(), true, "release namespace", hold, () -> {
-                own.releaseNamespace();
-                return new StepOutcome.Done();
-            });
+        if (!(hold.controller().orElse(null) instanceof OwnNamespace own) || !NodeNetworks.needed(known.task())) {
+            return true;
         }
+        StepOutcome outcome = wishes.perform(wish.version(), true, "release namespace", hold, () -> {
+            own.releaseNamespace();
+            return new StepOutcome.Done();
+        });
+        return !(outcome instanceof StepOutcome.Cancelled) || wishes.now().version() == wish.version();
     }
 
     private void update() throws AbandonedException, InterruptedException {

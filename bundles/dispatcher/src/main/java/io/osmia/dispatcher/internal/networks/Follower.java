@@ -11,8 +11,8 @@ import java.util.Set;
 /** One node that follows its networks. What it has not been told yet is kept as keys, so a slow node costs little. */
 final class Follower {
 
-    /** Facts in one message: some 100 kB. */
-    private static final int MOST = 1_000;
+    /** Facts in one message: some 100 kB. Nodes take a message with 1,000 for a continued one of an earlier version. */
+    private static final int MOST = 900;
 
     private final String nodeId;
     private final Sink<NetworkNews> sink;
