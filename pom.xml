@@ -109,6 +109,7 @@
     <okio.version>3.18.1</okio.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.10.0</prometheus.version>
+    <re2j.version>1.8</re2j.version>
     <sshd.version>2.20.0</sshd.version>
     <ratis.version>3.3.0</ratis.version>
     <ratis.thirdparty.version>1.1.0</ratis.thirdparty.version>
@@ -231,6 +232,8 @@
       <dependency><groupId>org.jline</groupId><artifactId>jline</artifactId><version>${jline.version}</version></dependency>
       <dependency><groupId>org.apache.sshd</groupId><artifactId>sshd-osgi</artifactId><version>${sshd.version}</version></dependency>
 
+      <!-- inside strategies/expression -->
+      <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>${re2j.version}</version></dependency>
       <!-- inside bundles/metrics -->
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-config</artifactId><version>${prometheus.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId><version>${prometheus.version}</version></dependency>

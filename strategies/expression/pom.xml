@@ -16,6 +16,8 @@
 
   <dependencies>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-api</artifactId></dependency>
+    <!-- Inside this bundle, see bnd.bnd. -->
+    <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-tck</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -134,7 +134,7 @@ class LayersTest {
                         "java..", "org.osgi..", "org.jspecify..", "org.slf4j..",
                         "io.osmia.api..", "io.osmia.executor..", "io.osmia.strategy..", "io.osmia.constraint..",
                         "com.github.dockerjava..", "com.fasterxml.jackson..",
-                        "javax.net..", "okhttp3..", "okio..", "com.google.gson..")
+                        "javax.net..", "okhttp3..", "okio..", "com.google.gson..", "com.google.re2j..")
                 .check(OsmiaClasses.ALL);
     }
 

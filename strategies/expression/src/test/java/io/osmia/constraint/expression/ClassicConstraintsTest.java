@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -42,7 +43,9 @@ class ClassicConstraintsTest extends EvaluatorTck {
 
     @Override
     protected List<String> refused() {
-        return List.of("constraint:storage==/(/", "affinity:container==web.1");
+        return List.of(
+                "constraint:storage==/(/", "affinity:container==web.1", "constraint:node==/(a)\\1/",
+                "constraint:node==" + "a".repeat(4_097));
     }
 
     @Override
@@ -90,8 +93,16 @@ class ClassicConstraintsTest extends EvaluatorTck {
     }
 
     @Test
+    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void aRegularExpressionCannotHoldUpTheScheduler() {
-        assertThatThrownBy(() -> compile("constraint:long==/^(a|aa)+\\1c$/").test(NODE))
+        assertThat(compile("constraint:node==/" + "(|)".repeat(60) + "\\A\\z/").test(NODE)).isFalse();
+        assertThat(compile("constraint:long==/^(a|aa)+c$/").test(NODE)).isFalse();
+        assertThat(compile("constraint:long==" + "*a".repeat(30) + "c").test(NODE)).isFalse();
+    }
+
+    @Test
+    void aLongPatternIsNotMatchedAgainstALongText() {
+        assertThatThrownBy(() -> TextPattern.of("a*".repeat(1_000)).test("a".repeat(100_000)))
                 .hasMessage("the regular expression takes too long");
     }
 
