@@ -1,14 +1,17 @@
 package io.osmia.scheduler;
 
 import io.osmia.api.NodeFacts;
+import io.osmia.api.scheduling.ConstraintEvaluator;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Placement;
 import io.osmia.wire.swarmkit.Task;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * What placement constraints say of a node (rule 3.10), by the evaluators that are installed now. An OSGi service on every
- * node that has the scheduler's bundle; safe for use by any thread; does not block.
+ * node that has the scheduler's bundle; safe for use by any thread. An evaluator that blocks delays a call by 2 s, and
+ * is set aside.
  */
 public interface PlacementRules {
 
@@ -43,6 +46,15 @@ public interface PlacementRules {
      */
     default Optional<String> lack(Task task, Node node) {
         return Optional.empty();
+    }
+
+    /**
+     * Makes another call of an installed evaluator, with the same time limit.
+     *
+     * @throws IllegalStateException when the evaluator is set aside
+     */
+    default <R> R guarded(ConstraintEvaluator evaluator, Supplier<R> call) {
+        return call.get();
     }
 
     /** What plugins may know of the node. */

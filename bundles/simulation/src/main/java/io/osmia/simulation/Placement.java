@@ -7,6 +7,7 @@ import io.osmia.scheduler.PlacementRules.Match;
 import io.osmia.scheduler.internal.cluster.Facts;
 import io.osmia.scheduler.internal.plugin.ConstraintCompiler;
 import io.osmia.scheduler.internal.plugin.InstalledPlugin;
+import io.osmia.scheduler.internal.plugin.Lifeline;
 import io.osmia.scheduler.internal.plugin.PluginSet;
 import io.osmia.strategy.spread.SpreadStrategy;
 import io.osmia.wire.swarmkit.Node;
@@ -35,6 +36,6 @@ final class Placement {
     Match check(io.osmia.wire.swarmkit.Placement placement, Node node) {
         return placement.getConstraintsCount() == 0
                 ? Match.YES
-                : plugins.compile(placement.getConstraintsList()).check(Facts.of(node));
+                : plugins.compile(placement.getConstraintsList(), new Lifeline()).check(Facts.of(node), new Lifeline());
     }
 }

@@ -131,7 +131,7 @@ public final class PlacementPlugins {
     private void rebuild() {
         PluginSet.Builder builder = new PluginSet.Builder();
         registrations.values().forEach(registration -> registration.part().accept(builder));
-        current = new ConstraintCompiler(builder.build());
+        current = new ConstraintCompiler(builder.build(), current.blocked());
     }
 
     private static <T> @Nullable InstalledPlugin<T> installed(

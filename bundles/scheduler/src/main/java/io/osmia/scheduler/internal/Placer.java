@@ -157,7 +157,7 @@ final class Placer {
         }
         List<Placed> placed = List.of();
         if (!refusals.has(trial, pipeline)) {
-            for (Pipeline relaxed : pipeline.relaxed(constraints(group), candidates)) {
+            for (Pipeline relaxed : pipeline.relaxed(constraints(group, lifeline), candidates, lifeline)) {
                 placed = placeRest(placed, group, rest -> placeTogether(
                         trial, rest, strategy, relaxed, candidates, lifeline));
             }
@@ -165,8 +165,8 @@ final class Placer {
         return outcome(trial, group, placed, strategy, pipeline);
     }
 
-    private Constraints constraints(Group group) {
-        return plugins.current().compile(group.sample().getSpec().getPlacement().getConstraintsList());
+    private Constraints constraints(Group group, Lifeline lifeline) {
+        return plugins.current().compile(group.sample().getSpec().getPlacement().getConstraintsList(), lifeline);
     }
 
     /** Those that were placed, and those that can be placed of the others. */
@@ -259,7 +259,7 @@ final class Placer {
             VolumeFilter volume = use.filter(task).orElseThrow();
             pipeline = conditions.and(volume);
             Group single = group.only(List.of(task));
-            List<Placed> one = pipeline.relaxed(constraints(group), candidates).stream()
+            List<Placed> one = pipeline.relaxed(constraints(group, lifeline), candidates, lifeline).stream()
                     .filter(relaxed -> relaxed.passesAny(trial.nodes()))
                     .findFirst()
                     .map(relaxed -> place(trial, trial.nodes(), single, strategy, relaxed, candidates, lifeline,

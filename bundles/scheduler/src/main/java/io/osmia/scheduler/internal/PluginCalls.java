@@ -120,6 +120,7 @@ final class PluginCalls {
             LOG.info("{} went away in mid-call, the group is tried again", plugin.label());
             return;
         }
+        plugins.get().blocked().note(fault);
         boolean aside = containment.count(fault);
         LOG.error("{}{}", fault.getMessage(), aside ? ", is set aside until it is replaced" : "", fault.getCause());
     }

@@ -29,6 +29,7 @@ public final class SchedulerComponent implements PluginFaults {
 
     private final WatchedAttempts attempts = new WatchedAttempts("scheduler-plugins", PATIENCE);
     private final BundleContext context;
+    private final PlacementPlugins plugins;
     private final Scheduler scheduler;
     private final StoreLoop loop;
     private final AutoCloseable listening;
@@ -41,6 +42,7 @@ public final class SchedulerComponent implements PluginFaults {
             @Reference Clock clock,
             @Reference PlacementPlugins plugins) {
         this.context = context;
+        this.plugins = plugins;
         scheduler = new Scheduler(plugins::current, attempts, clock.steady()::now);
         loop = new StoreLoop("scheduler", store, clock, new Reconciliation(store, leadership.term(), scheduler));
         listening = plugins.onChange(() -> loop.post(scheduler::pluginsChanged));
@@ -54,8 +56,8 @@ public final class SchedulerComponent implements PluginFaults {
         return services == null
                 ? Optional.empty()
                 : Arrays.stream(services)
-                        .flatMap(
-                                service -> scheduler.trouble((Long) service.getProperty(Constants.SERVICE_ID)).stream())
+                        .map(service -> (Long) service.getProperty(Constants.SERVICE_ID))
+                        .flatMap(id -> scheduler.trouble(id).or(() -> plugins.current().blocked().trouble(id)).stream())
                         .findFirst();
     }
 

@@ -8,6 +8,7 @@ import io.osmia.scheduler.internal.cluster.Facts;
 import io.osmia.scheduler.internal.plugin.ConstraintCompiler;
 import io.osmia.scheduler.internal.plugin.Constraints;
 import io.osmia.scheduler.internal.plugin.InstalledPlugin;
+import io.osmia.scheduler.internal.plugin.Lifeline;
 import io.osmia.scheduler.internal.plugin.PluginSet;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeRole;
@@ -20,14 +21,15 @@ import org.osgi.framework.Version;
 
 class ConstraintsTest {
 
+    private final Lifeline lifeline = new Lifeline();
     private final Scene scene = new Scene();
     private final ConstraintCompiler compiler = new ConstraintCompiler(scene.builtIn().build());
 
     @Test
     @DisplayName("without a readable constraint every node will do")
     void nothingToCheck() {
-        assertThat(compiler.compile(List.of())).isEqualTo(Constraints.NONE);
-        assertThat(compiler.compile(List.of("node.id==x", "nonsense"))).isEqualTo(Constraints.NONE);
+        assertThat(compiler.compile(List.of(), lifeline)).isEqualTo(Constraints.NONE);
+        assertThat(compiler.compile(List.of("node.id==x", "nonsense"), lifeline)).isEqualTo(Constraints.NONE);
     }
 
     @Test
@@ -42,7 +44,7 @@ class ConstraintsTest {
         assertThat(check("node.colour==red")).isEqualTo(Match.UNKNOWN);
         assertThat(check("node.colour!=red")).isEqualTo(Match.UNKNOWN);
         assertThat(check("node.colour!=red", "node.id==other")).isEqualTo(Match.NO);
-        assertThat(compiler.compile(List.of("node.colour!=red")).obstacle())
+        assertThat(compiler.compile(List.of("node.colour!=red"), lifeline).obstacle())
                 .contains("no evaluator for node.colour is installed");
     }
 
@@ -70,7 +72,8 @@ class ConstraintsTest {
                 }))
                 .build());
         for (int i = 0; i < 5; i++) {
-            assertThat(once.compile(List.of("node.id==n1")).check(Facts.of(node()))).isEqualTo(Match.YES);
+            assertThat(once.compile(List.of("node.id==n1"), lifeline).check(Facts.of(node()), lifeline))
+                    .isEqualTo(Match.YES);
         }
         assertThat(compiled).hasValue(1);
     }
@@ -79,15 +82,15 @@ class ConstraintsTest {
     void anEvaluatorThatFailsSaysNothingAboutTheNode() {
         assertThat(with((key, operator, value) -> node -> {
             throw new IllegalStateException("broken");
-        }).check(Facts.of(node())))
+        }).check(Facts.of(node()), lifeline))
                 .isEqualTo(Match.UNKNOWN);
         assertThat(with((key, operator, value) -> node -> {
             throw new StackOverflowError();
-        }).check(Facts.of(node()))).isEqualTo(Match.UNKNOWN);
+        }).check(Facts.of(node()), lifeline)).isEqualTo(Match.UNKNOWN);
         Constraints refused = with((key, operator, value) -> {
             throw new IllegalArgumentException("no such colour");
         });
-        assertThat(refused.check(Facts.of(node()))).isEqualTo(Match.UNKNOWN);
+        assertThat(refused.check(Facts.of(node()), lifeline)).isEqualTo(Match.UNKNOWN);
         assertThat(refused.obstacle()).contains("test@1.0.0 refused node.id==n1: no such colour");
         assertThat(with((key, operator, value) -> null).obstacle())
                 .contains("test@1.0.0 gave no answer to node.id==n1");
@@ -98,17 +101,17 @@ class ConstraintsTest {
         ConstraintCompiler refusing = compiler((key, operator, value) -> {
             throw new IllegalArgumentException("no such colour");
         });
-        assertThat(refusing.objection("node.id==n1")).contains("no such colour");
-        assertThat(refusing.objection("node.id")).contains("constraint expected one operator from ==, !=");
-        assertThat(refusing.objection("node.other==n1")).isEmpty();
+        assertThat(refusing.objection("node.id==n1", lifeline)).contains("no such colour");
+        assertThat(refusing.objection("node.id", lifeline)).contains("constraint expected one operator from ==, !=");
+        assertThat(refusing.objection("node.other==n1", lifeline)).isEmpty();
         assertThat(compiler((key, operator, value) -> {
             throw new IllegalStateException("broken");
-        }).objection("node.id==n1")).isEmpty();
-        assertThat(compiler.objection("node.id==n1")).isEmpty();
+        }).objection("node.id==n1", lifeline)).isEmpty();
+        assertThat(compiler.objection("node.id==n1", lifeline)).isEmpty();
     }
 
     private Constraints with(Compiling compiling) {
-        return compiler(compiling).compile(List.of("node.id==n1"));
+        return compiler(compiling).compile(List.of("node.id==n1"), lifeline);
     }
 
     private static ConstraintCompiler compiler(Compiling compiling) {
@@ -117,7 +120,7 @@ class ConstraintsTest {
     }
 
     private Match check(String... expressions) {
-        return compiler.compile(List.of(expressions)).check(Facts.of(node()));
+        return compiler.compile(List.of(expressions), lifeline).check(Facts.of(node()), lifeline);
     }
 
     private static Node node() {

@@ -1,6 +1,7 @@
 package io.osmia.scheduler.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.osmia.api.scheduling.Candidate;
 import io.osmia.api.scheduling.ConstraintEvaluator;
 import io.osmia.api.scheduling.NodePredicate;
@@ -92,6 +93,25 @@ class PlacementPluginsTest {
         assertThat(rules.matches(placement, node)).isTrue();
         plugins.addEvaluator(evaluator(false), reference("1.0.1"));
         assertThat(rules.check(placement, node)).isEqualTo(Match.NO);
+    }
+
+    @Test
+    void anEvaluatorThatBlocksIsSetAsideForAllCallersUntilItIsReplaced() {
+        InstalledRules rules = new InstalledRules(plugins);
+        Placement placement = Placement.newBuilder().addConstraints("colour==red").build();
+        Node node = Node.newBuilder().setId("n1").build();
+        BlockingEvaluator blocking = new BlockingEvaluator(true);
+        plugins.addEvaluator(blocking, reference("1.0.0"));
+
+        assertThat(rules.objection("colour==red")).isEmpty();
+        plugins.addStrategy(strategy("spread"), reference("1.0.0"));
+        assertThat(rules.check(placement, node)).isEqualTo(Match.UNKNOWN);
+        assertThatThrownBy(() -> rules.guarded(blocking, () -> "called")).hasMessageContaining("did not return");
+        assertThat(blocking.blockedCalls).hasValue(1);
+
+        plugins.addEvaluator(evaluator(true), reference("1.0.1"));
+        assertThat(rules.check(placement, node)).isEqualTo(Match.YES);
+        rules.close();
     }
 
     @Test

@@ -230,6 +230,26 @@ class PluginsTest {
         }
     }
 
+    @Test
+    void anEvaluatorThatBlocksIsSetAsideAndOtherServicesArePlaced() {
+        twoNodes();
+        scene.service("s", 1, Map.of());
+        BlockingEvaluator blocking = new BlockingEvaluator(false);
+        scene.install(scene.builtIn()
+                .evaluator("colour", new InstalledPlugin<>(blocking, "paint", new Version("1.0.0"), 99)));
+        try (WatchedAttempts watched = new WatchedAttempts("test-plugins", Duration.ofSeconds(2))) {
+            scene.attempts = watched;
+            scene.start();
+            String waiting = scene.task(
+                    "s", task -> task.getSpecBuilder().getPlacementBuilder().addConstraints("colour==red"));
+            String other = scene.tasks("other", 1, spec(1)).getFirst();
+            scene.run();
+            assertThat(scene.nodeOf(other)).isNotEmpty();
+            assertThat(scene.error(waiting)).contains("paint@1.0.0 did not return within 2000 ms");
+            assertThat(blocking.blockedCalls).hasValue(1);
+        }
+    }
+
     private static int blockUntilInterrupted() {
         try {
             new CountDownLatch(1).await();

@@ -6,6 +6,7 @@ import io.osmia.api.scheduling.ConstraintEvaluator;
 import io.osmia.api.scheduling.ConstraintExpression;
 import io.osmia.api.scheduling.NodePredicate;
 import io.osmia.api.scheduling.NodeTasks;
+import io.osmia.scheduler.PlacementRules;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Locale;
@@ -26,8 +27,9 @@ public final class ConstraintReasons {
      * Why the node does not meet the constraint; empty if it does, or if nobody can read the constraint.
      *
      * @param tasks those that the node has
+     * @param rules limit the time of the evaluator
      */
-    Optional<String> against(String constraint, NodeFacts node, NodeTasks tasks) {
+    Optional<String> against(String constraint, NodeFacts node, NodeTasks tasks, PlacementRules rules) {
         ConstraintExpression expression;
         try {
             expression = ConstraintExpression.parse(constraint);
@@ -39,7 +41,7 @@ public final class ConstraintReasons {
         }
         try {
             return owner(expression.key())
-                    .map(evaluator -> reason(evaluator, expression, node, tasks))
+                    .map(evaluator -> rules.guarded(evaluator, () -> reason(evaluator, expression, node, tasks)))
                     .orElseGet(() -> Optional.of(
                             expression + ": no installed plugin knows the key " + expression.key()));
         } catch (RuntimeException | LinkageError | StackOverflowError e) { // whatever a plugin throws

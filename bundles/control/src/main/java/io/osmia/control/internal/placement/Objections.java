@@ -67,7 +67,7 @@ public final class Objections {
         availability(node, reasons);
         rules.lack(task, node).ifPresent(reasons::add);
         task.getSpec().getPlacement().getConstraintsList().forEach(constraint -> constraints
-                .against(constraint, rules.facts(node), active(others)).ifPresent(reasons::add));
+                .against(constraint, rules.facts(node), active(others), rules).ifPresent(reasons::add));
         resources(node, task, others, reasons);
         ports(task, others, reasons);
         replicas(task, others, reasons);

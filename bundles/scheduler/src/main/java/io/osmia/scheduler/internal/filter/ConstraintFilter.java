@@ -5,6 +5,7 @@ import io.osmia.scheduler.internal.cluster.Label;
 import io.osmia.scheduler.internal.cluster.NodeState;
 import io.osmia.scheduler.internal.plugin.ConstraintCompiler;
 import io.osmia.scheduler.internal.plugin.Constraints;
+import io.osmia.scheduler.internal.plugin.Lifeline;
 import io.osmia.wire.swarmkit.Task;
 import java.util.List;
 import java.util.Optional;
@@ -15,13 +16,13 @@ import java.util.Set;
  *
  * @param changing whether one of them looks at the tasks of the node
  */
-record ConstraintFilter(Constraints constraints, boolean changing) implements Filter {
+record ConstraintFilter(Constraints constraints, boolean changing, Lifeline lifeline) implements Filter {
 
-    static Optional<Filter> of(Task task, ConstraintCompiler compiler) {
-        Constraints constraints = compiler.compile(task.getSpec().getPlacement().getConstraintsList());
+    static Optional<Filter> of(Task task, ConstraintCompiler compiler, Lifeline lifeline) {
+        Constraints constraints = compiler.compile(task.getSpec().getPlacement().getConstraintsList(), lifeline);
         return constraints.tests().isEmpty()
                 ? Optional.empty()
-                : Optional.of(new ConstraintFilter(constraints, constraints.lookAtTasks()));
+                : Optional.of(new ConstraintFilter(constraints, constraints.lookAtTasks(), lifeline));
     }
 
     @Override
@@ -31,7 +32,7 @@ record ConstraintFilter(Constraints constraints, boolean changing) implements Fi
 
     @Override
     public boolean passes(NodeState node) {
-        return constraints.check(node) == Match.YES;
+        return constraints.check(node, lifeline) == Match.YES;
     }
 
     @Override

@@ -67,7 +67,7 @@ public final class Pipeline {
         PluginFilter.of(task).ifPresent(filters::add);
         ExecutorFilter.of(task, need).ifPresent(filters::add);
         NetworkFilter.of(task, need).ifPresent(filters::add);
-        ConstraintFilter.of(task, compiler).ifPresent(filters::add);
+        ConstraintFilter.of(task, compiler, lifeline).ifPresent(filters::add);
         PlatformFilter.of(task).ifPresent(filters::add);
         HostPortFilter.of(task).ifPresent(filters::add);
         MaxReplicasFilter.of(task).ifPresent(filters::add);
@@ -102,13 +102,14 @@ public final class Pipeline {
      * The conditions to try one after the other: first with all preferences among the constraints, then with fewer, at last
      * without them.
      */
-    public List<Pipeline> relaxed(Constraints constraints, Function<NodeState, Candidate> candidates) {
+    public List<Pipeline> relaxed(Constraints constraints, Function<NodeState, Candidate> candidates,
+            Lifeline lifeline) {
         if (constraints.wishes().isEmpty()) {
             return List.of(this);
         }
         List<Pipeline> relaxed = new ArrayList<>();
         for (int missed = 0; missed < constraints.wishes().size(); missed++) {
-            relaxed.add(and(new PreferenceFilter(constraints, missed, candidates)));
+            relaxed.add(and(new PreferenceFilter(constraints, missed, candidates, lifeline)));
         }
         relaxed.add(this);
         return relaxed;

@@ -24,10 +24,20 @@ public final class ConstraintCompiler {
     private static final Set<String> SHARED = Set.of("node.role", "node.platform.os", "node.platform.arch");
 
     private final PluginSet plugins;
+    private final BlockedEvaluators blocked;
     private final Map<List<String>, Constraints> compiled = new ConcurrentHashMap<>();
 
     public ConstraintCompiler(PluginSet plugins) {
+        this(plugins, new BlockedEvaluators());
+    }
+
+    public ConstraintCompiler(PluginSet plugins, BlockedEvaluators blocked) {
         this.plugins = plugins;
+        this.blocked = blocked;
+    }
+
+    public BlockedEvaluators blocked() {
+        return blocked;
     }
 
     public PluginSet plugins() {
@@ -35,7 +45,7 @@ public final class ConstraintCompiler {
     }
 
     /** The constraints; none when one of the expressions cannot be read. */
-    public Constraints compile(List<String> expressions) {
+    public Constraints compile(List<String> expressions, Lifeline lifeline) {
         if (expressions.isEmpty()) {
             return Constraints.NONE;
         }
@@ -44,7 +54,7 @@ public final class ConstraintCompiler {
         if (known != null) {
             return known;
         }
-        Constraints constraints = compileAll(key);
+        Constraints constraints = compileAll(key, lifeline);
         if (compiled.size() >= REMEMBERED) {
             compiled.clear();
         }
@@ -52,7 +62,7 @@ public final class ConstraintCompiler {
         return constraints;
     }
 
-    private Constraints compileAll(List<String> expressions) {
+    private Constraints compileAll(List<String> expressions, Lifeline lifeline) {
         List<Constraints.Test> tests = new ArrayList<>();
         List<Constraints.Test> wishes = new ArrayList<>();
         boolean common = true;
@@ -65,10 +75,10 @@ public final class ConstraintCompiler {
                 return Constraints.NONE;
             }
             if (expression.soft()) {
-                wishes.add(compileOne(expression));
+                wishes.add(compileOne(expression, lifeline));
                 continue;
             }
-            tests.add(compileOne(expression));
+            tests.add(compileOne(expression, lifeline));
             Optional<Label> label = Label.of(expression.key());
             label.ifPresent(labels::add);
             common &= label.isPresent() || SHARED.contains(expression.key().toLowerCase(Locale.ROOT));
@@ -77,10 +87,12 @@ public final class ConstraintCompiler {
     }
 
     /** What is wrong with a constraint, if it cannot be read or its evaluator refuses it; a failure of the evaluator is no answer. */
-    public Optional<String> objection(String constraint) {
+    public Optional<String> objection(String constraint, Lifeline lifeline) {
         try {
             ConstraintExpression expression = ConstraintExpression.parse(constraint);
-            plugins.owner(expression.key()).ifPresent(owner -> compile(owner, expression));
+            plugins.owner(expression.key())
+                    .filter(owner -> blocked.trouble(owner.serviceId()).isEmpty())
+                    .ifPresent(owner -> lifeline.call(owner, () -> compile(owner, expression)));
             return Optional.empty();
         } catch (IllegalArgumentException refused) {
             return Optional.of(String.valueOf(refused.getMessage()));
@@ -94,18 +106,23 @@ public final class ConstraintCompiler {
         return owner.plugin().compile(expression.key(), expression.operator(), expression.value());
     }
 
-    private Constraints.Test compileOne(ConstraintExpression expression) {
+    private Constraints.Test compileOne(ConstraintExpression expression, Lifeline lifeline) {
         Optional<InstalledPlugin<ConstraintEvaluator>> owner = plugins.owner(expression.key());
         if (owner.isEmpty()) {
             return new Constraints.Unjudged("no evaluator for " + expression.key() + " is installed");
         }
+        return blocked.trouble(owner.get().serviceId()).<Constraints.Test>map(Constraints.Unjudged::new)
+                .orElseGet(() -> lifeline.call(owner.get(), () -> test(owner.get(), expression)));
+    }
+
+    private Constraints.Test test(InstalledPlugin<ConstraintEvaluator> owner, ConstraintExpression expression) {
         try {
-            @Nullable NodePredicate predicate = compile(owner.get(), expression);
+            @Nullable NodePredicate predicate = compile(owner, expression);
             return predicate != null
-                    ? new Constraints.Compiled(predicate)
-                    : new Constraints.Unjudged(owner.get().label() + " gave no answer to " + expression);
+                    ? new Constraints.Compiled(predicate, owner, blocked)
+                    : new Constraints.Unjudged(owner.label() + " gave no answer to " + expression);
         } catch (RuntimeException | LinkageError | StackOverflowError e) {
-            return new Constraints.Unjudged(owner.get().label() + " refused " + expression + ": " + e.getMessage());
+            return new Constraints.Unjudged(owner.label() + " refused " + expression + ": " + e.getMessage());
         }
     }
 }

@@ -31,20 +31,20 @@ public record Constraints(List<Test> tests, boolean common, Set<Label> labels, L
     }
 
     /** Judges a node by itself, whatever tasks it has. */
-    public Match check(NodeFacts node) {
-        return check(node, null);
+    public Match check(NodeFacts node, Lifeline lifeline) {
+        return check(node, null, lifeline);
     }
 
     /** Judges a node as a place for another task. */
-    public Match check(NodeState node) {
-        return check(node.facts(), node);
+    public Match check(NodeState node, Lifeline lifeline) {
+        return check(node.facts(), node, lifeline);
     }
 
     /** A miss that is certain outweighs what nobody can tell. */
-    private Match check(NodeFacts node, @Nullable NodeState place) {
+    private Match check(NodeFacts node, @Nullable NodeState place, Lifeline lifeline) {
         Match match = Match.YES;
         for (Test test : tests) {
-            switch (test.check(node, place)) {
+            switch (test.check(node, place, lifeline)) {
                 case NO -> {
                     return Match.NO;
                 }
@@ -56,44 +56,55 @@ public record Constraints(List<Test> tests, boolean common, Set<Label> labels, L
     }
 
     /** How many of the preferences the node does not satisfy. */
-    public int missed(NodeState node) {
+    public int missed(NodeState node, Lifeline lifeline) {
         int missed = 0;
         for (Test wish : wishes) {
-            missed += wish.check(node.facts(), node) == Match.YES ? 0 : 1;
+            missed += wish.check(node.facts(), node, lifeline) == Match.YES ? 0 : 1;
         }
         return missed;
     }
 
     /** Whether the answer for a node depends on its tasks. */
     public boolean lookAtTasks() {
-        return tests.stream().anyMatch(test -> test instanceof Compiled(AffinityPredicate any));
+        return tests.stream()
+                .anyMatch(test -> test instanceof Compiled one && one.predicate() instanceof AffinityPredicate);
     }
 
     /** Why an expression can be judged by nobody now; empty when all can. */
     public Optional<String> obstacle() {
-        return tests.stream()
-                .filter(Unjudged.class::isInstance)
-                .map(test -> ((Unjudged) test).reason())
-                .findFirst();
+        return tests.stream().flatMap(test -> test.obstacle().stream()).findFirst();
     }
 
     /** One expression. */
     sealed interface Test {
 
         /** @param place the node with its tasks; null when they do not matter */
-        Match check(NodeFacts node, @Nullable NodeState place);
+        Match check(NodeFacts node, @Nullable NodeState place, Lifeline lifeline);
+
+        Optional<String> obstacle();
     }
 
     /** An expression that an evaluator gave a meaning. */
-    record Compiled(NodePredicate predicate) implements Test {
+    record Compiled(NodePredicate predicate, InstalledPlugin<?> owner, BlockedEvaluators blocked) implements Test {
 
         @Override
-        public Match check(NodeFacts node, @Nullable NodeState place) {
+        public Optional<String> obstacle() {
+            return blocked.trouble(owner.serviceId());
+        }
+
+        @Override
+        public Match check(NodeFacts node, @Nullable NodeState place, Lifeline lifeline) {
+            if (obstacle().isPresent()) {
+                return Match.UNKNOWN;
+            }
+            lifeline.enter(owner);
             try {
                 return isMet(node, place) ? Match.YES : Match.NO;
             } catch (RuntimeException | LinkageError | StackOverflowError e) {
                 // an evaluator that fails, perhaps because it is just being replaced, says nothing about the node
                 return Match.UNKNOWN;
+            } finally {
+                lifeline.leave();
             }
         }
 
@@ -109,7 +120,12 @@ public record Constraints(List<Test> tests, boolean common, Set<Label> labels, L
     record Unjudged(String reason) implements Test {
 
         @Override
-        public Match check(NodeFacts node, @Nullable NodeState place) {
+        public Optional<String> obstacle() {
+            return Optional.of(reason);
+        }
+
+        @Override
+        public Match check(NodeFacts node, @Nullable NodeState place, Lifeline lifeline) {
             return Match.UNKNOWN;
         }
     }

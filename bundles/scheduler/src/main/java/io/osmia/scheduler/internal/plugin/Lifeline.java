@@ -2,6 +2,7 @@ package io.osmia.scheduler.internal.plugin;
 
 import java.io.Serial;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,16 @@ public final class Lifeline {
 
         CutOff() {
             super("the attempt was given up");
+        }
+    }
+
+    /** Calls into the plugin. */
+    public <R extends @Nullable Object> R call(InstalledPlugin<?> plugin, Supplier<R> call) {
+        enter(plugin);
+        try {
+            return call.get();
+        } finally {
+            leave();
         }
     }
 

@@ -12,33 +12,29 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs attempts on a thread of their own. A plugin that does not come back from one call keeps that thread, which is
- * interrupted and left behind; the next attempt gets another one. Used by one thread.
+ * interrupted and left behind; the next attempt gets another one. Thread-safe.
  */
 public final class WatchedAttempts implements Attempts, AutoCloseable {
 
-    private final String name;
+    /** The time limit is counted in parts, so that a pause of the whole process uses up only one of them. */
+    private static final int PARTS = 10;
+
     private final Duration patience;
-    private ExecutorService thread;
+    private final ExecutorService threads;
 
     /**
      * @param name for the thread
      * @param patience how long one call may take
      */
     public WatchedAttempts(String name, Duration patience) {
-        this.name = name;
         this.patience = patience;
-        this.thread = thread();
-    }
-
-    private ExecutorService thread() {
-        return Executors.newSingleThreadExecutor(
-                Thread.ofPlatform().daemon(true).name(name).factory());
+        this.threads = Executors.newCachedThreadPool(Thread.ofPlatform().daemon(true).name(name).factory());
     }
 
     @Override
     public <R> R run(Function<Lifeline, R> attempt) {
         Lifeline lifeline = new Lifeline();
-        Future<R> result = thread.submit(() -> attempt.apply(lifeline));
+        Future<R> result = threads.submit(() -> attempt.apply(lifeline));
         try {
             return await(result, lifeline);
         } catch (ExecutionException e) {
@@ -50,15 +46,18 @@ public final class WatchedAttempts implements Attempts, AutoCloseable {
     }
 
     private <R> R await(Future<R> result, Lifeline lifeline) throws ExecutionException, InterruptedException {
+        long step = lifeline.step();
+        int unchanged = 0;
         while (true) {
-            long step = lifeline.step();
             try {
-                return result.get(patience.toNanos(), TimeUnit.NANOSECONDS);
+                return result.get(patience.toNanos() / PARTS, TimeUnit.NANOSECONDS);
             } catch (TimeoutException e) {
-                @Nullable InstalledPlugin<?> holder = lifeline.cut(step);
+                long now = lifeline.step();
+                unchanged = now == step ? unchanged + 1 : 0;
+                step = now;
+                @Nullable InstalledPlugin<?> holder = unchanged < PARTS ? null : lifeline.cut(step);
                 if (holder != null) {
-                    thread.shutdownNow();
-                    thread = thread();
+                    result.cancel(true);
                     throw PluginFault.blocked(holder, patience);
                 }
             }
@@ -74,6 +73,6 @@ public final class WatchedAttempts implements Attempts, AutoCloseable {
 
     @Override
     public void close() {
-        thread.shutdownNow();
+        threads.shutdownNow();
     }
 }
