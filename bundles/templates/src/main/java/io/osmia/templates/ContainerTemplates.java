@@ -1,37 +1,43 @@
 package io.osmia.templates;
 
+import io.osmia.templates.internal.Budget;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.Mount;
 import java.util.Map;
 import java.util.Set;
 
-/** Expands the fields of a container's spec that may hold templates (rule 9.6.3). */
+/**
+ * Expands the fields of a container's spec that may hold templates (rule 9.6.3). All fields share the limits for work and
+ * length.
+ */
 public final class ContainerTemplates {
 
-    @FunctionalInterface
-    private interface Expansion {
+    /**
+     * Characters that the templates may add to a spec, beside those of the service's labels. It is small because a node
+     * keeps the result for each of its tasks, and the limits of the store see only the templates.
+     */
+    private static final int MOST_ADDED = 16_384;
 
-        String of(Template template) throws TemplateException;
-    }
+    private final Fields fields;
+    private final boolean checks;
+    private final Budget budget = new Budget();
+    private long room;
 
-    private final Expansion expansion;
-
-    private ContainerTemplates(Expansion expansion) {
-        this.expansion = expansion;
+    private ContainerTemplates(TaskData data, boolean checks) {
+        this.fields = data.fields();
+        this.checks = checks;
+        this.room = MOST_ADDED + data.service().labels().entrySet().stream()
+                .mapToLong(label -> label.getKey().length() + label.getValue().length())
+                .sum();
     }
 
     public static ContainerSpec expand(ContainerSpec container, TaskData data) throws TemplateException {
-        Fields fields = data.fields();
-        return new ContainerTemplates(template -> template.expand(fields, Map.of())).container(container);
+        return new ContainerTemplates(data, false).container(container);
     }
 
     /** As {@link #expand} would do it; also refuses names that do not exist in branches that this data does not reach. */
     public static ContainerSpec check(ContainerSpec container, TaskData example) throws TemplateException {
-        Fields fields = example.fields();
-        return new ContainerTemplates(template -> {
-            template.check(fields, Set.of());
-            return template.expand(fields, Map.of());
-        }).container(container);
+        return new ContainerTemplates(example, true).container(container);
     }
 
     private ContainerSpec container(ContainerSpec container) throws TemplateException {
@@ -86,9 +92,25 @@ public final class ContainerTemplates {
             return text;
         }
         try {
-            return expansion.of(Template.parse(text));
+            return expanded(text);
         } catch (TemplateException e) {
             throw e.in(field);
         }
+    }
+
+    private String expanded(String text) throws TemplateException {
+        Template template = Template.parse(text);
+        if (checks) {
+            template.check(fields, Set.of());
+        }
+        String result = template.expand(fields, Map.of(), budget);
+        room -= result.length() - text.length();
+        if (room < 0) {
+            throw TemplateException.of(
+                    "the templates of the spec together add more than " + MOST_ADDED
+                            + " characters to it; put long texts into a config",
+                    "");
+        }
+        return result;
     }
 }

@@ -1,5 +1,6 @@
 package io.osmia.templates;
 
+import io.osmia.templates.internal.Budget;
 import io.osmia.templates.internal.Checker;
 import io.osmia.templates.internal.Evaluation;
 import io.osmia.templates.internal.Fault;
@@ -54,7 +55,12 @@ public final class Template {
      * @param lookups functions beside the built-in ones, by name
      */
     public String expand(Fields data, Map<String, Lookup> lookups) throws TemplateException {
-        return located(text, () -> new Evaluation(data, lookups).run(statements));
+        return expand(data, lookups, new Budget());
+    }
+
+    /** The same, with a budget that other templates use too. */
+    String expand(Fields data, Map<String, Lookup> lookups, Budget budget) throws TemplateException {
+        return located(text, () -> new Evaluation(data, lookups, budget).run(statements));
     }
 
     private static <T> T located(String text, Supplier<T> work) throws TemplateException {

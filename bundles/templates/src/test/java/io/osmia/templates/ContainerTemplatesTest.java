@@ -87,4 +87,38 @@ class ContainerTemplatesTest {
         container.clearMounts();
         assertThatThrownBy(() -> expand(container)).hasMessage("expanding hostname failed" + cause);
     }
+
+    private static ContainerSpec.Builder variables(int count, String template) {
+        ContainerSpec.Builder container = ContainerSpec.newBuilder();
+        for (int i = 0; i < count; i++) {
+            container.addEnv("V" + i + "=" + template);
+        }
+        return container;
+    }
+
+    @Test
+    void theFieldsOfASpecShareTheLimitForLength() throws Exception {
+        String template = "{{printf \"%999s\" \"\"}}";
+        assertThat(expand(variables(16, template)).getEnv(15)).hasSize(1_003);
+        assertThatThrownBy(() -> expand(variables(17, template))).hasMessageContaining("add more than 16384");
+        assertThatThrownBy(() -> ContainerTemplates.expand(variables(17, template).build(), DATA))
+                .hasMessageContaining("add more than 16384");
+    }
+
+    @Test
+    void theFieldsOfASpecShareTheLimitForWork() throws Exception {
+        String template = "{{range 300000}}{{end}}";
+        assertThat(expand(variables(1, template)).getEnv(0)).isEqualTo("V0=");
+        assertThatThrownBy(() -> expand(variables(2, template))).hasMessageContaining("too much work");
+    }
+
+    @Test
+    void aLongLabelOfTheServiceCanBeCopiedOnce() throws Exception {
+        TaskData data = new TaskData(
+                new TaskData.Service("s1", "web", Map.of("long", "x".repeat(50_000))), DATA.node(), DATA.task());
+        String template = "{{.Service.Labels.long}}";
+        assertThat(ContainerTemplates.expand(variables(1, template).build(), data).getEnv(0)).hasSize(50_003);
+        assertThatThrownBy(() -> ContainerTemplates.expand(variables(2, template).build(), data))
+                .isInstanceOf(TemplateException.class);
+    }
 }

@@ -26,12 +26,14 @@ public final class Evaluation {
     private final Fields data;
     private final Map<String, Lookup> lookups;
     private final Variables variables = new Variables();
-    private final Budget budget = new Budget();
-    private final Output result = new Output(budget);
+    private final Budget budget;
+    private final Output result;
 
-    public Evaluation(Fields data, Map<String, Lookup> lookups) {
+    public Evaluation(Fields data, Map<String, Lookup> lookups, Budget budget) {
         this.data = data;
         this.lookups = lookups;
+        this.budget = budget;
+        this.result = new Output(budget);
         variables.declare(DATA, data);
     }
 

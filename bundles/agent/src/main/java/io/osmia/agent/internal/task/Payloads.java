@@ -219,16 +219,19 @@ final class Payloads {
 
         /** What the template looks up is not expanded itself (rule 9.6.5). */
         private byte[] expanded(Driver templating, ByteString data) throws ExecutorException, InterruptedException {
-            Map<String, byte[]> secrets = new HashMap<>();
-            Map<String, byte[]> configs = new HashMap<>();
+            Map<String, ByteString> secrets = new HashMap<>();
+            Map<String, ByteString> configs = new HashMap<>();
             for (Reference other : user.references()) {
-                byte[] value = payloads.await(other, user.data().task().id()).data().toByteArray();
+                // Not copied here: a spec can refer to one large config thousands of times.
+                ByteString value = payloads.await(other, user.data().task().id()).data();
                 (other.isSecret() ? secrets : configs).put(other.file().getName(), value);
             }
             try {
                 return PayloadTemplates.expand(templating, data, user.data(), Map.of(
-                        PayloadTemplates.SECRET, target -> Optional.ofNullable(secrets.get(target)),
-                        PayloadTemplates.CONFIG, target -> Optional.ofNullable(configs.get(target)),
+                        PayloadTemplates.SECRET,
+                        target -> Optional.ofNullable(secrets.get(target)).map(ByteString::toByteArray),
+                        PayloadTemplates.CONFIG,
+                        target -> Optional.ofNullable(configs.get(target)).map(ByteString::toByteArray),
                         PayloadTemplates.ENV, variable -> Optional.of(env(variable))))
                         .toByteArray();
             } catch (TemplateException e) {
