@@ -50,28 +50,54 @@ final class Authorization implements ServerInterceptor {
     private final Services services;
     private final String clusterId;
     private final Clock clock;
+    private final OpenCalls open;
 
     /**
      * @param clock for certificates that expire while their connection is open
      */
-    Authorization(Services services, String clusterId, Clock clock) {
+    Authorization(Services services, String clusterId, Clock clock, OpenCalls open) {
         this.services = services;
         this.clusterId = clusterId;
         this.clock = clock;
+        this.open = open;
     }
 
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-        Party peer = peer(call.getAttributes());
-        boolean forwarded = !peer.caller().local() && ForwardedHeaders.claimed(headers);
-        Party caller = forwarded ? party(ForwardedHeaders.claim(headers, peer.caller()), null) : peer;
-        Optional<String> refusal = refusal(peer, caller, call.getMethodDescriptor());
+        Caller peer = peer(call.getAttributes()).caller();
+        if (peer.local()) {
+            return Contexts.interceptCall(Context.current().withValue(Caller.KEY, peer), call, headers, next);
+        }
+        Caller claimed = ForwardedHeaders.claimed(headers) ? ForwardedHeaders.claim(headers, peer) : null;
+        Optional<Status> refusal = refusal(call, claimed);
         if (refusal.isPresent()) {
-            call.close(Status.PERMISSION_DENIED.withDescription(refusal.get()), new Metadata());
+            call.close(refusal.get(), new Metadata());
             return new ServerCall.Listener<>() {};
         }
-        return Contexts.interceptCall(Context.current().withValue(Caller.KEY, caller.caller()), call, headers, next);
+        Context context =
+                Context.current().withValue(Caller.KEY, claimed == null ? peer : party(claimed, null).caller());
+        return open.start(call, headers, next, context, () -> refusal(call, claimed));
+    }
+
+    /**
+     * Why the call is not allowed at this moment.
+     *
+     * @param claimed the original caller, if the call was forwarded
+     */
+    private Optional<Status> refusal(ServerCall<?, ?> call, @Nullable Caller claimed) {
+        Party peer = peer(call.getAttributes());
+        return refusal(peer, claimed == null ? peer : party(claimed, null), call.getMethodDescriptor())
+                .or(() -> formerRoot(peer.caller(), call.getAttributes().get(Callers.CHAIN)))
+                .map(Status.PERMISSION_DENIED::withDescription);
+    }
+
+    /** Nodes keep their connections during a rotation, since each of them gets a new certificate. */
+    private static Optional<String> formerRoot(Caller peer, @Nullable PeerChain chain) {
+        return ClientRights.isClient(peer) && !peer.expired() && chain != null && !chain.isTrusted()
+                ? Optional.of("Permission denied: the certificate of " + peer.nodeId()
+                        + " ended with a rotation of the root; 'osmia cluster certificate' issues a new one")
+                : Optional.empty();
     }
 
     /**
@@ -133,9 +159,6 @@ final class Authorization implements ServerInterceptor {
      * @param caller the peer itself, or the original caller when the call was forwarded
      */
     private Optional<String> refusal(Party peer, Party caller, MethodDescriptor<?, ?> method) {
-        if (peer.caller().local()) {
-            return Optional.empty();
-        }
         MethodRoles rule = rule(method);
         List<String> roles = ClientRights.with(rule.roles(), caller.caller().role(), method);
         if (caller.caller().forwarded()) {

@@ -5,6 +5,7 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
 import io.grpc.reflection.v1.ServerReflectionGrpc;
+import io.osmia.wire.osmia.AuditGrpc;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * The services that each listener provides itself: health and reflection. Each is created by its first call, which
+ * The services that each listener provides itself: health, reflection and audit records. Each is created by its first call, which
  * makes the node start faster.
  */
 final class BuiltIn {
@@ -21,8 +22,9 @@ final class BuiltIn {
     private final Map<String, ServerServiceDefinition> made = new ConcurrentHashMap<>();
 
     @SuppressWarnings("deprecation") // older tools only know v1alpha
-    BuiltIn(Reach reach, Services services, HealthServices.Standard standard) {
+    BuiltIn(Reach reach, Services services, HealthServices.Standard standard, Supplier<BindableService> audit) {
         makers = Map.of(
+                AuditGrpc.SERVICE_NAME, audit,
                 io.osmia.wire.swarmkit.HealthGrpc.SERVICE_NAME, () -> new HealthServices.OfManager(reach, services),
                 HealthGrpc.SERVICE_NAME, standard::service,
                 ServerReflectionGrpc.SERVICE_NAME, ProtoReflectionServiceV1::newInstance,

@@ -12,6 +12,7 @@ import java.net.SocketAddress;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.function.Consumer;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
@@ -28,11 +29,17 @@ final class Callers extends ServerTransportFilter {
     /** The certificate of the peer; absent if it presented none. */
     static final Attributes.Key<X509Certificate> CERTIFICATE = Attributes.Key.create("osmia-certificate");
 
+    /** Present together with the certificate. */
+    static final Attributes.Key<PeerChain> CHAIN = Attributes.Key.create("osmia-chain");
+
+    private final Credentials credentials;
     private final @Nullable Caller fixed;
     private final Consumer<@Nullable SocketAddress> ready;
     private final Clock clock;
 
-    private Callers(@Nullable Caller fixed, Consumer<@Nullable SocketAddress> ready, Clock clock) {
+    private Callers(Credentials credentials, @Nullable Caller fixed, Consumer<@Nullable SocketAddress> ready,
+            Clock clock) {
+        this.credentials = credentials;
         this.fixed = fixed;
         this.ready = ready;
         this.clock = clock;
@@ -44,8 +51,8 @@ final class Callers extends ServerTransportFilter {
      * @param handshakes told of each finished handshake
      * @param clock for certificates that are not valid yet
      */
-    static Callers byCertificate(Handshakes handshakes, Clock clock) {
-        return new Callers(null, handshakes::finished, clock);
+    static Callers byCertificate(Credentials credentials, Handshakes handshakes, Clock clock) {
+        return new Callers(credentials, null, handshakes::finished, clock);
     }
 
     /**
@@ -55,6 +62,7 @@ final class Callers extends ServerTransportFilter {
      */
     static Callers thisManager(Credentials credentials, String address) {
         return new Callers(
+                credentials,
                 new Caller(credentials.nodeId(), credentials.role(), credentials.clusterId(), address, true),
                 remote -> {},
                 () -> Instant.MAX);
@@ -67,13 +75,14 @@ final class Callers extends ServerTransportFilter {
             return attributes.toBuilder().set(CALLER, fixed).build();
         }
         String address = address(attributes.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
-        X509Certificate certificate = certificate(attributes.get(Grpc.TRANSPORT_ATTR_SSL_SESSION));
-        if (certificate == null) {
+        X509Certificate[] chain = chain(attributes.get(Grpc.TRANSPORT_ATTR_SSL_SESSION));
+        if (chain.length == 0) {
             return attributes.toBuilder().set(CALLER, new Caller("", "", "", address, false)).build();
         }
         return attributes.toBuilder()
-                .set(CALLER, remote(address, certificate))
-                .set(CERTIFICATE, certificate)
+                .set(CALLER, remote(address, chain[0]))
+                .set(CERTIFICATE, chain[0])
+                .set(CHAIN, new PeerChain(chain, credentials))
                 .build();
     }
 
@@ -92,15 +101,15 @@ final class Callers extends ServerTransportFilter {
         }
     }
 
-    private static @Nullable X509Certificate certificate(@Nullable SSLSession session) {
+    private static X509Certificate[] chain(@Nullable SSLSession session) {
         if (session == null) {
-            return null;
+            return new X509Certificate[0];
         }
         try {
             Certificate[] chain = session.getPeerCertificates();
-            return chain.length > 0 && chain[0] instanceof X509Certificate own ? own : null;
+            return Arrays.copyOf(chain, chain.length, X509Certificate[].class);
         } catch (SSLPeerUnverifiedException withoutCertificate) {
-            return null;
+            return new X509Certificate[0];
         }
     }
 

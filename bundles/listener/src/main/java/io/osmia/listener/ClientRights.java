@@ -3,7 +3,9 @@ package io.osmia.listener;
 import io.grpc.MethodDescriptor;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.reflection.v1.ServerReflectionGrpc;
+import io.osmia.roles.Caller;
 import io.osmia.roles.Credentials;
+import io.osmia.wire.osmia.AuditGrpc;
 import io.osmia.wire.osmia.ManagerStateGrpc;
 import io.osmia.wire.osmia.ManagersGrpc;
 import io.osmia.wire.osmia.NodePluginsGrpc;
@@ -36,6 +38,7 @@ final class ClientRights {
             TaskLogsGrpc.SERVICE_NAME,
             LogsGrpc.SERVICE_NAME,
             PluginsGrpc.SERVICE_NAME,
+            AuditGrpc.SERVICE_NAME,
             HealthGrpc.SERVICE_NAME,
             ServerReflectionGrpc.SERVICE_NAME,
             io.grpc.reflection.v1alpha.ServerReflectionGrpc.SERVICE_NAME);
@@ -49,6 +52,7 @@ final class ClientRights {
             ManagerStateGrpc.SERVICE_NAME + "/GetManagerStatus");
 
     private static final Set<String> VIEWER_SERVICES = Set.of(
+            WatchGrpc.SERVICE_NAME,
             NodesGrpc.SERVICE_NAME,
             PlacementsGrpc.SERVICE_NAME,
             VolumesGrpc.SERVICE_NAME,
@@ -58,14 +62,17 @@ final class ClientRights {
             ServerReflectionGrpc.SERVICE_NAME,
             io.grpc.reflection.v1alpha.ServerReflectionGrpc.SERVICE_NAME);
 
+    /** The leader takes only such orders from a viewer as list plugins. */
     private static final Set<String> VIEWER_METHODS = Set.of(
+            NodePluginsGrpc.SERVICE_NAME + "/Order",
             PluginsGrpc.SERVICE_NAME + "/ListPlugins", ManagerStateGrpc.SERVICE_NAME + "/GetManagerStatus");
 
-    /** The cluster object has the join tokens. */
-    private static final Set<String> NOT_FOR_VIEWERS =
-            Set.of(ControlGrpc.SERVICE_NAME + "/GetCluster", ControlGrpc.SERVICE_NAME + "/ListClusters");
-
     private ClientRights() {}
+
+    /** Whether the caller is a person or a program, and not a node. */
+    static boolean isClient(Caller caller) {
+        return caller.role().equals(Credentials.OPERATOR_NAME) || caller.role().equals(Credentials.VIEWER_NAME);
+    }
 
     /** The roles that may call a method: those that it declares, and this role if it is a client's and may do so. */
     static List<String> with(List<String> declared, String role, MethodDescriptor<?, ?> method) {
@@ -85,8 +92,7 @@ final class ClientRights {
         String name = method.getFullMethodName();
         String service = String.valueOf(method.getServiceName());
         boolean reads = service.equals(ControlGrpc.SERVICE_NAME)
-                && Route.isRead(String.valueOf(method.getBareMethodName()))
-                && !NOT_FOR_VIEWERS.contains(name);
+                && Route.isRead(String.valueOf(method.getBareMethodName()));
         return reads || VIEWER_SERVICES.contains(service) || VIEWER_METHODS.contains(name);
     }
 }

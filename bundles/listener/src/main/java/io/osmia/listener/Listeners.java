@@ -39,6 +39,8 @@ final class Listeners {
     private final Clock clock;
     private final List<ServerInterceptor> interceptors;
     private final UnaryCalls unaryCalls = new UnaryCalls();
+    private final OpenCalls openCalls = new OpenCalls();
+    private final AuditLog audit;
     private final HealthServices.Standard health;
     private final LocalSocket socket;
     private final AddressesFile addresses;
@@ -65,9 +67,13 @@ final class Listeners {
         this.credentials = credentials;
         this.services = services;
         this.clock = clock;
+        this.audit = new AuditLog(settings.stateDir(), credentials.nodeId(), clock);
         this.interceptors = List.of(
-                unaryCalls, new AnswerFilter(NonNullable::fill),
-                new Authorization(services, credentials.clusterId(), clock));
+                unaryCalls,
+                new Auditing(audit, services),
+                new AnswerFilter(NonNullable::fill),
+                new Authorization(services, credentials.clusterId(), clock, openCalls),
+                new Quotas());
         this.leaders = new Leaders(services, credentials.nodeId(), LONGEST_WAIT, System::nanoTime);
         this.health = new HealthServices.Standard(services);
         this.socket = new LocalSocket(settings.listenControlApi());
@@ -83,7 +89,8 @@ final class Listeners {
                     Addresses.advertised(settings.advertiseRemoteApi(), address),
                     Addresses.self(address),
                     InProcessServerBuilder.generateName(),
-                    loops.calls());
+                    loops.calls(),
+                    audit);
             renewals = credentials.onChange(leaders::renew);
             Callers thisManager = Callers.thisManager(credentials, bound.remoteAddress());
             bindLocal(thisManager);
@@ -120,7 +127,7 @@ final class Listeners {
                     Negotiation.remote(new Tls(credentials, Reach.REMOTE), handshakes),
                     loops,
                     handlers(Reach.REMOTE),
-                    Callers.byCertificate(handshakes, clock),
+                    Callers.byCertificate(credentials, handshakes, clock),
                     interceptors);
             remote = started;
             return (InetSocketAddress) started.addresses().getFirst();
@@ -134,7 +141,7 @@ final class Listeners {
         return new Handlers(
                 reach,
                 services,
-                new BuiltIn(reach, services, health),
+                new BuiltIn(reach, services, health, () -> new AuditService(audit, services, credentials.nodeId())),
                 new Forwarding(reach, services, leaders));
     }
 
@@ -185,6 +192,8 @@ final class Listeners {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
+            openCalls.close();
+            audit.close();
             removeFiles();
         }
     }

@@ -14,6 +14,7 @@ import io.grpc.stub.MetadataUtils;
 import io.osmia.roles.Credentials;
 import io.osmia.wire.MethodRoles;
 import io.osmia.wire.osmia.AccessProto;
+import io.osmia.wire.osmia.AuditProto;
 import io.osmia.wire.osmia.ExecProto;
 import io.osmia.wire.osmia.OsmiaProto;
 import io.osmia.wire.osmia.PlacementProto;
@@ -83,6 +84,7 @@ class AuthorizationTableTest {
                 OsmiaProto.getDescriptor(),
                 PlacementProto.getDescriptor(),
                 AccessProto.getDescriptor(),
+                AuditProto.getDescriptor(),
                 ExecProto.getDescriptor());
         files.stream()
                 .flatMap(file -> file.getServices().stream())

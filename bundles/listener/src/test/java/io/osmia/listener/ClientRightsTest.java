@@ -28,12 +28,12 @@ class ClientRightsTest {
     private static final List<String> READS = List.of(
             CONTROL + "ListNodes", CONTROL + "GetService", CONTROL + "ListSecrets", "osmia.v1.Nodes/ListEvidence",
             "osmia.v1.Placements/ListObjections", "osmia.v1.TaskLogs/ReadLogs", "docker.swarmkit.v1.Logs/SubscribeLogs",
-            "osmia.v1.Plugins/ListPlugins",
+            "osmia.v1.Plugins/ListPlugins", "docker.swarmkit.v1.Watch/Watch", CONTROL + "ListClusters",
             "osmia.v1.ManagerState/GetManagerStatus", "grpc.health.v1.Health/Check");
 
     private static final List<String> CHANGES = List.of(
-            CONTROL + "CreateService", CONTROL + "UpdateNode", CONTROL + "GetCluster", CONTROL + "ListClusters",
-            "docker.swarmkit.v1.Watch/Watch", "osmia.v1.Plugins/InstallPlugin", "osmia.v1.NodePlugins/Order",
+            CONTROL + "CreateService", CONTROL + "UpdateNode", "osmia.v1.Audit/ListAuditRecords",
+            "osmia.v1.Plugins/InstallPlugin", "osmia.v1.NodePlugins/RollOut",
             "osmia.v1.TaskExecs/Exec", "osmia.v1.Managers/TransferLeadership");
 
     /** Among managers, of nodes, and what gives out keys. */

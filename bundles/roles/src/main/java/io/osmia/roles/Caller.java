@@ -29,6 +29,12 @@ public record Caller(
 
     public static final Context.Key<Caller> KEY = Context.key("osmia-caller");
 
+    /** Whether the current call is that of a viewer; false outside of a call. */
+    public static boolean isViewer() {
+        Caller caller = KEY.get();
+        return caller != null && caller.role().equals(Credentials.VIEWER_NAME);
+    }
+
     /**
      * The caller of the current call.
      *

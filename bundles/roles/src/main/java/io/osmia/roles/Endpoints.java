@@ -16,4 +16,6 @@ public interface Endpoints {
      * the local socket.
      */
     ManagedChannel openHere();
+
+    AuditTrail audit();
 }

@@ -4,6 +4,7 @@ import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
 import io.osmia.wire.osmia.AccessProto;
+import io.osmia.wire.osmia.AuditProto;
 import io.osmia.wire.osmia.ExecProto;
 import io.osmia.wire.osmia.OsmiaProto;
 import io.osmia.wire.osmia.PlacementProto;
@@ -43,6 +44,7 @@ public record MethodRoles(List<String> roles, boolean insecure) {
             OsmiaProto.getDescriptor(),
             PlacementProto.getDescriptor(),
             AccessProto.getDescriptor(),
+            AuditProto.getDescriptor(),
             ShellProto.getDescriptor(),
             ExecProto.getDescriptor());
 

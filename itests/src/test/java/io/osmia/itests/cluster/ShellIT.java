@@ -8,11 +8,14 @@ import io.osmia.itests.harness.Ports;
 import io.osmia.itests.harness.Services;
 import io.osmia.itests.harness.Tmux;
 import io.osmia.itests.harness.Wanted;
+import io.osmia.wire.swarmkit.GetNodeRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -111,6 +114,10 @@ class ShellIT {
         assertThat(ssh("operator", "node leave").err()).contains("'osmia node leave' has no role");
         assertThat(ssh("viewer", "(service ls) getClass").err()).contains("for the role operator");
         assertThat(node.running()).hasSize(3);
+        assertThat(ssh("operator", "node update --label-add by=ssh " + node.id().orElseThrow()).err()).isEmpty();
+        assertThat(ssh("operator", "audit").out())
+                .containsPattern("viewer@test +ssh +.*service rm +PERMISSION_DENIED")
+                .containsPattern("operator@test +ssh +Control.UpdateNode .* OK");
         assertThat(node.logText()).containsPattern("let in as viewer, by the key .*viewer@test");
     }
 
@@ -125,7 +132,15 @@ class ShellIT {
         assertThat(password.err()).contains("Permission denied (publickey)");
         Path keys = node.stateDir().resolve("conf/authorized_keys");
         String all = Files.readString(keys);
+        FutureTask<Distribution.Result> open = new FutureTask<>(
+                () -> ssh("operator", "node update --label-add open=yes " + node.id().orElseThrow() + "; events"));
+        Thread.startVirtualThread(open);
+        Awaitility.await().atMost(Node.SOON).until(() -> node.control()
+                .getNode(GetNodeRequest.newBuilder().setNodeId(node.id().orElseThrow()).build())
+                .getNode().getSpec().getAnnotations().containsLabels("open"));
         Files.writeString(keys, all.replace("osmia-role=\"operator\"", "# osmia-role=\"operator\""));
+        assertThat(open.get(2, TimeUnit.MINUTES).code()).as("the open session is ended").isEqualTo(255);
+        assertThat(node.cli("audit").out()).contains("SSH.Login", "SSH.Session");
         assertThat(ssh("operator", "version").err()).contains("Permission denied (publickey)");
         Files.writeString(keys, all);
         assertThat(ssh("operator", "version").code()).isZero();

@@ -4,6 +4,7 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.osmia.roles.Caller;
 import io.osmia.wire.osmia.PluginOrder;
 import io.osmia.wire.osmia.PluginReport;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -29,6 +30,11 @@ final class PassedOrder implements StreamObserver<PluginOrder>, AttendingNode.Wa
 
     @Override
     public void onNext(PluginOrder part) {
+        if (Caller.isViewer() && !part.hasList()) {
+            failed(Status.PERMISSION_DENIED.withDescription("a viewer may only list the plugins of a node"));
+            drop();
+            return;
+        }
         AttendingNode to = node;
         if (to == null) {
             to = begin(part.getNodeId());

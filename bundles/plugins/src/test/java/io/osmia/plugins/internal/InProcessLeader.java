@@ -22,6 +22,9 @@ final class InProcessLeader implements AutoCloseable {
 
     private static final Metadata.Key<String> NODE = Metadata.Key.of("node", Metadata.ASCII_STRING_MARSHALLER);
 
+    /** The name of the caller that has this role; all others are workers. */
+    static final String VIEWER = "viewer";
+
     private final Server server;
     private final ManagedChannel way;
 
@@ -34,7 +37,8 @@ final class InProcessLeader implements AutoCloseable {
                     public <Q, A> ServerCall.Listener<Q> interceptCall(
                             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
                         String node = String.valueOf(headers.get(NODE));
-                        Caller caller = new Caller(node, "swarm-worker", "cluster", "", false);
+                        Caller caller = new Caller(node, node.equals(VIEWER) ? "osmia-viewer" : "swarm-worker",
+                                "cluster", "", false);
                         return Contexts.interceptCall(
                                 Context.current().withValue(Caller.KEY, caller), call, headers, next);
                     }

@@ -136,7 +136,15 @@ class NodePluginsTest {
     private final class Given implements StreamObserver<PluginReport> {
 
         final CompletableFuture<PluginReport> answer = new CompletableFuture<>();
-        final StreamObserver<PluginOrder> order = NodePluginsGrpc.newStub(leader.way()).order(this);
+        final StreamObserver<PluginOrder> order;
+
+        Given() {
+            this(leader.way());
+        }
+
+        Given(Channel channel) {
+            order = NodePluginsGrpc.newStub(channel).order(this);
+        }
 
         Given say(PluginOrder.Builder part) {
             order.onNext(part.build());
@@ -209,6 +217,14 @@ class NodePluginsTest {
         assertThat(given.answer.get(10, TimeUnit.SECONDS).getRefusal().getReason()).isEqualTo("no room for it");
         assertThat(new Given().say(list("worker")).end().hasList()).isTrue();
         assertThat(hands.uploads.get()).isEqualTo(1);
+    }
+
+    @Test
+    void aViewerMayOnlyList() throws Exception {
+        Channel viewer = leader.as(InProcessLeader.VIEWER);
+        assertThat(new Given(viewer).say(list("worker")).end().hasList()).isTrue();
+        assertThatThrownBy(() -> new Given(viewer).say(install()).end()).hasMessageContaining("PERMISSION_DENIED");
+        assertThat(hands.uploads.get()).isZero();
     }
 
     @Test

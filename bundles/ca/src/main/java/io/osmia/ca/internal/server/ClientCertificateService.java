@@ -8,15 +8,20 @@ import io.osmia.ca.CaException;
 import io.osmia.ca.RootCa;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Credentials;
+import io.osmia.roles.Ids;
 import io.osmia.roles.Leadership;
 import io.osmia.roles.ManagerRole;
 import io.osmia.store.Store;
 import io.osmia.store.StoreException;
 import io.osmia.store.Table;
+import io.osmia.store.View;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.ClientCertificatesGrpc;
 import io.osmia.wire.osmia.IssueClientCertificateRequest;
 import io.osmia.wire.osmia.IssueClientCertificateResponse;
+import io.osmia.wire.osmia.IssuedCertificate;
+import io.osmia.wire.osmia.ListClientCertificatesRequest;
+import io.osmia.wire.osmia.ListClientCertificatesResponse;
 import io.osmia.wire.osmia.RevokeClientCertificatesRequest;
 import io.osmia.wire.osmia.RevokeClientCertificatesResponse;
 import io.osmia.wire.swarmkit.BlacklistedCertificate;
@@ -24,7 +29,13 @@ import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.RootCA;
 import io.osmia.wire.swarmkit.RootRotation;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -47,19 +58,21 @@ public final class ClientCertificateService extends ClientCertificatesGrpc.Clien
     private final long term;
     private final String clusterId;
     private final Clock clock;
+    private final Ids ids;
 
     @Activate
     public ClientCertificateService(
             @Reference Store store, @Reference ManagerRole role, @Reference Leadership leadership,
-            @Reference Clock clock) {
-        this(store, leadership.term(), role.clusterId(), clock);
+            @Reference Clock clock, @Reference Ids ids) {
+        this(store, leadership.term(), role.clusterId(), clock, ids);
     }
 
-    ClientCertificateService(Store store, long term, String clusterId, Clock clock) {
+    ClientCertificateService(Store store, long term, String clusterId, Clock clock, Ids ids) {
         this.store = store;
         this.term = term;
         this.clusterId = clusterId;
         this.clock = clock;
+        this.ids = ids;
     }
 
     @Override
@@ -77,11 +90,42 @@ public final class ClientCertificateService extends ClientCertificatesGrpc.Clien
             return;
         }
         try {
-            answer.onNext(issue(request, cluster, now));
+            IssueClientCertificateResponse issued = issue(request, cluster, now);
+            IssuedCertificate record = IssuedCertificate.newBuilder()
+                    .setName(request.getName())
+                    .setRole(request.getRole().name().toLowerCase(Locale.ROOT))
+                    .setIssued(Times.of(now))
+                    .setExpires(request.getExpires())
+                    .build();
+            store.update(term, tx -> IssuedCertificates.add(tx, ids, record));
+            answer.onNext(issued);
             answer.onCompleted();
         } catch (CaException e) {
             refuse(answer, Status.FAILED_PRECONDITION, e.getMessage());
+        } catch (StoreException e) {
+            refuse(answer, Status.UNAVAILABLE, e.getMessage() + "; try again");
         }
+    }
+
+    @Override
+    public void listClientCertificates(
+            ListClientCertificatesRequest request, StreamObserver<ListClientCertificatesResponse> answer) {
+        View view = store.view();
+        Cluster cluster = view.get(Table.CLUSTERS, clusterId);
+        Set<String> revoked = cluster == null ? Set.of() : cluster.getBlacklistedCertificatesMap().keySet();
+        List<IssuedCertificate> issued = IssuedCertificates.all(view);
+        Set<String> names = issued.stream().map(IssuedCertificate::getName).collect(Collectors.toSet());
+        Stream<IssuedCertificate> withoutRecord = revoked.stream()
+                .filter(name -> isClient(name) && !names.contains(name))
+                .map(name -> IssuedCertificate.newBuilder().setName(name).build());
+        answer.onNext(ListClientCertificatesResponse.newBuilder()
+                .addAllCertificates(Stream.concat(issued.stream(), withoutRecord)
+                        .map(one -> one.toBuilder().setRevoked(revoked.contains(one.getName())).build())
+                        .sorted(Comparator.comparing(IssuedCertificate::getName)
+                                .thenComparing(one -> Times.of(one.getIssued())))
+                        .toList())
+                .build());
+        answer.onCompleted();
     }
 
     private static String objection(IssueClientCertificateRequest request, Cluster cluster, Instant now) {
@@ -164,7 +208,8 @@ public final class ClientCertificateService extends ClientCertificatesGrpc.Clien
             return;
         }
         LOG.info("the certificates of client {} are revoked", name);
-        answer.onNext(RevokeClientCertificatesResponse.getDefaultInstance());
+        boolean unknown = IssuedCertificates.all(store.view()).stream().noneMatch(one -> one.getName().equals(name));
+        answer.onNext(RevokeClientCertificatesResponse.newBuilder().setUnknown(unknown).build());
         answer.onCompleted();
     }
 

@@ -8,6 +8,8 @@ import io.osmia.wire.Times;
 import io.osmia.wire.osmia.IssueClientCertificateRequest;
 import io.osmia.wire.osmia.IssueClientCertificateRequest.Role;
 import io.osmia.wire.osmia.IssueClientCertificateResponse;
+import io.osmia.wire.osmia.ListClientCertificatesRequest;
+import io.osmia.wire.osmia.ListClientCertificatesResponse;
 import io.osmia.wire.osmia.RevokeClientCertificatesRequest;
 import io.osmia.wire.osmia.RevokeClientCertificatesResponse;
 import java.security.KeyPair;
@@ -26,7 +28,7 @@ class ClientCertificateServiceTest {
     private final LeadingCa ca = new LeadingCa();
     private final KeyPair pair = PrivateKeys.generate();
     private final ClientCertificateService service = new ClientCertificateService(
-            ca.simulation.store(), LeadingCa.TERM, LeadingCa.CLUSTER, ca.simulation.clock());
+            ca.simulation.store(), LeadingCa.TERM, LeadingCa.CLUSTER, ca.simulation.clock(), ca.simulation.ids());
 
     private IssueClientCertificateRequest.Builder request(String name) {
         return IssueClientCertificateRequest.newBuilder()
@@ -105,5 +107,25 @@ class ClientCertificateServiceTest {
             return changed.build();
         });
         assertThat(issue(request("anna")).text()).contains("external CA", "OU=osmia-viewer, CN=anna");
+    }
+
+    @Test
+    void issuedCertificatesAreListedAndAnUnknownNameIsRevokedWithANote() {
+        issue(request("olaf").setRole(Role.OPERATOR));
+        issue(request("anna"));
+        assertThat(isUnknown("anna")).isFalse();
+        assertThat(isUnknown("ana")).isTrue();
+
+        Answer<ListClientCertificatesResponse> answer = new Answer<>();
+        service.listClientCertificates(ListClientCertificatesRequest.getDefaultInstance(), answer);
+        assertThat(answer.value().getCertificatesList())
+                .map(one -> one.getName() + "/" + one.getRole() + "/" + one.getRevoked())
+                .containsExactly("ana//true", "anna/viewer/true", "olaf/operator/false");
+    }
+
+    private boolean isUnknown(String name) {
+        Answer<RevokeClientCertificatesResponse> answer = new Answer<>();
+        service.revokeClientCertificates(RevokeClientCertificatesRequest.newBuilder().setName(name).build(), answer);
+        return answer.value().getUnknown();
     }
 }

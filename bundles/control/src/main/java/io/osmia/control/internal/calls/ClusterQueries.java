@@ -1,5 +1,6 @@
 package io.osmia.control.internal.calls;
 
+import io.osmia.roles.Caller;
 import io.osmia.store.Table;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.GetClusterRequest;
@@ -19,7 +20,7 @@ public final class ClusterQueries {
     public GetClusterResponse get(GetClusterRequest request) {
         Cluster cluster = StoreAccess.existing(store.view(), Table.CLUSTERS, request.getClusterId());
         return GetClusterResponse.newBuilder()
-                .setCluster(Redaction.cluster(cluster))
+                .setCluster(shown(cluster))
                 .build();
     }
 
@@ -36,8 +37,12 @@ public final class ClusterQueries {
                                 cluster -> cluster.getSpec().getAnnotations().getLabelsMap())
                         .from(store.view())
                         .stream()
-                        .map(Redaction::cluster)
+                        .map(ClusterQueries::shown)
                         .toList())
                 .build();
+    }
+
+    private static Cluster shown(Cluster cluster) {
+        return Caller.isViewer() ? Redaction.clusterWithoutTokens(cluster) : Redaction.cluster(cluster);
     }
 }

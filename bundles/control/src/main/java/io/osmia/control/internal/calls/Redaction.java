@@ -29,6 +29,13 @@ public final class Redaction {
         return addressPool(shown, cluster).build();
     }
 
+    /** For viewers and watches: a join token would give further access. */
+    public static Cluster clusterWithoutTokens(Cluster cluster) {
+        Cluster.Builder shown = cluster(cluster).toBuilder();
+        shown.getRootCaBuilder().clearJoinTokens();
+        return shown.build();
+    }
+
     private static Cluster.Builder addressPool(Cluster.Builder shown, Cluster cluster) {
         return cluster.getDefaultAddressPoolCount() == 0
                 ? shown.addDefaultAddressPool(DEFAULT_POOL).setSubnetSize(DEFAULT_SUBNET_SIZE)

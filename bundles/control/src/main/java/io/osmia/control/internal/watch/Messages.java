@@ -81,7 +81,7 @@ final class Messages {
             case Service o -> object.setService(o).build();
             case Network o -> object.setNetwork(o).build();
             case Task o -> object.setTask(o).build();
-            case Cluster o -> object.setCluster(Redaction.cluster(o)).build();
+            case Cluster o -> object.setCluster(Redaction.clusterWithoutTokens(o)).build();
             case Secret o -> object.setSecret(Redaction.secret(o)).build();
             case Resource o -> object.setResource(o).build();
             case Extension o -> object.setExtension(o).build();

@@ -1,15 +1,20 @@
 package io.osmia.shell.internal.cluster;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Timestamp;
 import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
+import io.osmia.shell.internal.command.OutputOptions;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.text.GoDuration;
+import io.osmia.shell.internal.text.TextTable;
 import io.osmia.shell.internal.text.Words;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.IssueClientCertificateRequest;
 import io.osmia.wire.osmia.IssueClientCertificateResponse;
+import io.osmia.wire.osmia.IssuedCertificate;
+import io.osmia.wire.osmia.ListClientCertificatesRequest;
 import io.osmia.wire.osmia.RevokeClientCertificatesRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -27,19 +32,22 @@ import java.security.spec.ECGenParameterSpec;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Base64;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "certificate", description = "Issue a certificate for a person or a program that uses the API.", footer = {
+@Command(name = "certificate", description = "Issue a certificate for a person or a program that uses the API, or list them.", footer = {
     "",
     "A viewer reads everything but join tokens and keys; an operator also changes it.",
     "The private key is made here and goes nowhere. As in:",
     "  osmia cluster certificate anna ./anna --role viewer --expires 720h",
-    "  osmia cluster certificate --revoke anna"})
+    "  osmia cluster certificate --revoke anna",
+    "Without a name it lists the certificates that were issued."})
 final class ClusterCertificate extends SessionCommand {
 
     private static final int PEM_LINE = 64;
@@ -52,7 +60,7 @@ final class ClusterCertificate extends SessionCommand {
         OPERATOR
     }
 
-    @Parameters(index = "0", paramLabel = "NAME", description = "Whose certificate it is: a name of its own for each person and program.")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "NAME", description = "Whose certificate it is: a name of its own for each person and program.")
     private String name = "";
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "DIR", description = "New folder for the certificate and its key; what --certificates takes.")
@@ -67,6 +75,9 @@ final class ClusterCertificate extends SessionCommand {
     @Option(names = "--revoke", description = "Refuse all certificates with this name from now on.")
     private boolean revoke;
 
+    @Mixin
+    private final OutputOptions output = new OutputOptions();
+
     ClusterCertificate(NodeConnection session) {
         super(session);
     }
@@ -74,18 +85,47 @@ final class ClusterCertificate extends SessionCommand {
     @Override
     protected void run() throws IOException, NotReachable, GeneralSecurityException {
         Path given = folder;
-        if (revoke == (given != null)) {
+        if (name.isEmpty() && given == null && !revoke) {
+            list();
+            return;
+        }
+        if (revoke == (given != null) || (revoke && name.isEmpty())) {
             throw Failure.usage(revoke
                     ? "--revoke takes a name and no folder"
                     : "give the folder for the certificate as well, such as ./" + name);
         }
         if (given == null) {
-            session.clientCertificates().revokeClientCertificates(
-                    RevokeClientCertificatesRequest.newBuilder().setName(name).build());
+            boolean unknown = session.clientCertificates()
+                    .revokeClientCertificates(RevokeClientCertificatesRequest.newBuilder().setName(name).build())
+                    .getUnknown();
+            if (unknown) {
+                Words.print(session.err(), "", "osmia: no certificate of " + name
+                        + " is on record; check the name in the list of 'osmia cluster certificate'");
+            }
             session.out().println("certificates of " + name + " are refused from now on");
             return;
         }
         issue(given);
+    }
+
+    private void list() throws NotReachable {
+        List<IssuedCertificate> all = session.clientCertificates()
+                .listClientCertificates(ListClientCertificatesRequest.getDefaultInstance())
+                .getCertificatesList();
+        if (output.printedJson(session.out(), all)) {
+            return;
+        }
+        TextTable table = new TextTable("Name", "Role", "Issued", "Expires", "State");
+        for (IssuedCertificate one : all) {
+            String state = Times.of(one.getExpires()).isAfter(session.now()) ? "issued" : "expired";
+            table.row(one.getName(), one.getRole(), time(one.getIssued()), time(one.getExpires()),
+                    one.getRevoked() ? "revoked" : state);
+        }
+        table.print(session.out());
+    }
+
+    private static String time(Timestamp time) {
+        return time.getSeconds() == 0 ? "" : Instant.ofEpochSecond(time.getSeconds()).toString();
     }
 
     private void issue(Path given) throws IOException, NotReachable, GeneralSecurityException {

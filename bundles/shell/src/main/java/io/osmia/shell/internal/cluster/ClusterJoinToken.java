@@ -73,6 +73,9 @@ final class ClusterJoinToken extends SessionCommand {
                 .orElseThrow(() -> Failure.refused("this node knows of no cluster yet; try again"))
                 .getRootCa()
                 .getJoinTokens();
+        if (tokens.getWorker().isEmpty()) {
+            throw Failure.refused("this certificate does not allow that: viewers do not see the join tokens");
+        }
         return role == Role.WORKER ? tokens.getWorker() : tokens.getManager();
     }
 

@@ -3,6 +3,7 @@ package io.osmia.shell.internal.command;
 import io.osmia.shell.Surroundings;
 import io.osmia.shell.internal.attach.ShellCommand;
 import io.osmia.shell.internal.cluster.ClusterCommands;
+import io.osmia.shell.internal.events.AuditCommand;
 import io.osmia.shell.internal.events.EventsCommand;
 import io.osmia.shell.internal.network.NetworkCommands;
 import io.osmia.shell.internal.node.NodeCommands;
@@ -79,6 +80,7 @@ public final class CommandTree {
                 ExecutorCommands.GROUP,
                 StrategyCommands.GROUP,
                 EventsCommand.ENTRY,
+                AuditCommand.ENTRY,
                 Entry.command("quickstart", QuickstartCommand::new),
                 Entry.command("shell", ShellCommand::new),
                 Entry.command("version", VersionCommand::new).forViewers()));

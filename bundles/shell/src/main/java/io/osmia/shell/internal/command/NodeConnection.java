@@ -7,6 +7,7 @@ import io.osmia.shell.NotReachable;
 import io.osmia.shell.Surroundings;
 import io.osmia.shell.internal.connect.SocketPath;
 import io.osmia.shell.internal.text.AtTerminal;
+import io.osmia.wire.osmia.AuditGrpc;
 import io.osmia.wire.osmia.ClientCertificatesGrpc;
 import io.osmia.wire.osmia.ManagerStateGrpc;
 import io.osmia.wire.osmia.ManagersGrpc;
@@ -136,6 +137,10 @@ public final class NodeConnection {
 
     public ClientCertificatesGrpc.ClientCertificatesBlockingStub clientCertificates() throws NotReachable {
         return bounded(ClientCertificatesGrpc.newBlockingStub(channel()));
+    }
+
+    public AuditGrpc.AuditBlockingStub audit() throws NotReachable {
+        return bounded(AuditGrpc.newBlockingStub(channel()));
     }
 
     public PlacementsGrpc.PlacementsBlockingStub placements() throws NotReachable {

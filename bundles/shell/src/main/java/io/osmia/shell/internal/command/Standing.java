@@ -1,6 +1,7 @@
 package io.osmia.shell.internal.command;
 
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -10,8 +11,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param role absent at a command line
  * @param more commands that only this place has
+ * @param refusals told the name of each command that is refused
  */
-public record Standing(@Nullable Role role, List<Entry> more) {
+public record Standing(@Nullable Role role, List<Entry> more, Consumer<String> refusals) {
 
     /** Commands that a text quotes, but those that only a command line has. */
     private static final Pattern COMMANDS_HERE =
@@ -21,6 +23,10 @@ public record Standing(@Nullable Role role, List<Entry> more) {
 
     public Standing {
         more = List.copyOf(more);
+    }
+
+    public Standing(@Nullable Role role, List<Entry> more) {
+        this(role, more, command -> {});
     }
 
     public boolean isInNode() {
@@ -39,17 +45,16 @@ public record Standing(@Nullable Role role, List<Entry> more) {
      */
     public void check(String command, @Nullable Role needed) {
         Role own = role;
-        if (own == null) {
+        if (own == null || (needed != null && own.may(needed))) {
             return;
         }
+        refusals.accept(command);
         if (needed == null) {
             throw Failure.refused(
                     "'" + command
                             + "' has no role, so it is for nobody in a shell of the node; give it at a command line");
         }
-        if (!own.may(needed)) {
-            throw Failure.refused(
-                    "'" + command + "' is for the role " + needed.word() + ", and this is a shell of a " + own.word());
-        }
+        throw Failure.refused(
+                "'" + command + "' is for the role " + needed.word() + ", and this is a shell of a " + own.word());
     }
 }

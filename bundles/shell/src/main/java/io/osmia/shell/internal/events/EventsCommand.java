@@ -118,7 +118,7 @@ public final class EventsCommand extends SessionCommand {
         }
     }
 
-    /** As JSON they would be shown, also to viewers, who must not see them. */
+    /** Managers of older versions send them, and as JSON they would be shown. */
     private static WatchMessage.Event withoutTokens(WatchMessage.Event event) {
         if (!event.getObject().hasCluster()) {
             return event;

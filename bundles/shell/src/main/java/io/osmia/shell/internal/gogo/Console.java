@@ -12,8 +12,8 @@ import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.Role;
 import io.osmia.shell.internal.command.Standing;
 import io.osmia.shell.internal.filter.Filters;
-import io.osmia.shell.internal.text.AtTerminal.Screen;
 import io.osmia.shell.internal.text.AtTerminal;
+import io.osmia.shell.internal.text.AtTerminal.Screen;
 import io.osmia.shell.internal.text.DockerWords;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -60,8 +60,8 @@ final class Console implements AutoCloseable {
     Console(Within within, Role role, InputStream in, OutputStream out, OutputStream err) {
         this.within = within;
         this.role = role;
-        this.standing = new Standing(role, Filters.ALL);
-        this.processor = new RoleProcessor(within.commands(), this, role);
+        this.standing = new Standing(role, Filters.ALL, within.user()::refused);
+        this.processor = new RoleProcessor(within.commands(), this, standing);
         this.screen = out instanceof SessionOutput shown ? shown : null;
         this.out = new PrintStream(out, true, StandardCharsets.UTF_8);
         this.err = out == err ? this.out : new PrintStream(err, true, StandardCharsets.UTF_8);

@@ -1,10 +1,8 @@
 package io.osmia.shell.internal.gogo;
 
 import io.osmia.shell.internal.command.Failure;
-import io.osmia.shell.internal.command.Role;
 import io.osmia.shell.internal.command.Standing;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
@@ -21,10 +19,10 @@ final class RoleProcessor extends CommandProcessorImpl {
     private final Console console;
     private final Standing standing;
 
-    RoleProcessor(GogoCommands commands, Console console, Role role) {
+    RoleProcessor(GogoCommands commands, Console console, Standing standing) {
         this.commands = commands;
         this.console = console;
-        this.standing = new Standing(role, List.of());
+        this.standing = standing;
     }
 
     /** The console that a command was given at. */

@@ -34,7 +34,7 @@ public final class ShellService extends ShellsGrpc.ShellsImplBase {
     /** Groups and commands that a viewer may name; each command of a group is looked at when it is given. */
     static final List<String> NAMES = List.of(
             "service", "svc", "node", "task", "cluster", "network", "volume", "secret", "config", "plugin", "executor",
-            "strategy", "events",
+            "strategy", "events", "audit",
             "version", "where", "get", "sort", "count", "grep", "head");
 
     /** Those that mean nothing inside a node: they are there, and for nobody. */
@@ -46,7 +46,7 @@ public final class ShellService extends ShellsGrpc.ShellsImplBase {
     @Activate
     public ShellService(BundleContext bundles, @Reference NodeSettings settings, @Reference Endpoints endpoints) {
         this.shells = new Shells(new RegisteredCommands(bundles), settings.listenControlApi(), endpoints::openHere,
-                settings.hostname(), new Histories(settings.stateDir().resolve("shell")));
+                settings.hostname(), new Histories(settings.stateDir().resolve("shell")), AuditedUser.LOCAL);
         NAMES.forEach(name -> register(bundles, name, "viewer"));
         register(bundles, "help", "viewer");
         FOR_NOBODY.forEach(name -> register(bundles, name, ""));

@@ -23,6 +23,7 @@ public final class Shells {
     private final Supplier<ManagedChannel> node;
     private final String nodeName;
     private final Histories histories;
+    private final AuditedUser user;
 
     /**
      * @param socket the node's control socket, for texts that name it
@@ -34,12 +35,19 @@ public final class Shells {
             Path socket,
             Supplier<ManagedChannel> node,
             String nodeName,
-            Histories histories) {
+            Histories histories,
+            AuditedUser user) {
+        this.user = user;
         this.nodeName = nodeName;
         this.histories = histories;
         this.commands = commands;
         this.socket = socket;
         this.node = node;
+    }
+
+    /** The same shells for another user. */
+    public Shells of(AuditedUser other) {
+        return new Shells(commands, socket, node, nodeName, histories, other);
     }
 
     /** A console and its connection to the node. */
@@ -52,8 +60,8 @@ public final class Shells {
     }
 
     Open open(Role role, InputStream in, OutputStream out, OutputStream err) {
-        OwnConnection connection = new OwnConnection(node);
-        Within within = new Within(commands, socket, connection, InstantSource.system());
+        OwnConnection connection = new OwnConnection(node, user);
+        Within within = new Within(commands, socket, connection, InstantSource.system(), user);
         return new Open(new Console(within, role, in, out, err), connection);
     }
 

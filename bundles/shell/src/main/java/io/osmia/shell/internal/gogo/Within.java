@@ -11,5 +11,6 @@ import java.time.InstantSource;
  * @param socket the node's control socket
  * @param connector the way there
  * @param clock the time that ages are told by
+ * @param user who gives the commands
  */
-record Within(GogoCommands commands, Path socket, Connector connector, InstantSource clock) {}
+record Within(GogoCommands commands, Path socket, Connector connector, InstantSource clock, AuditedUser user) {}

@@ -22,12 +22,22 @@ import java.util.concurrent.CompletableFuture;
  */
 record Seen(Node node, List<Plugin> plugins, String away) {
 
+    /** Well below the calls that a manager takes from one client. */
+    private static final int AT_ONCE = 128;
+
     Seen {
         plugins = List.copyOf(plugins);
     }
 
-    /** Asks all of them at once. */
     static List<Seen> of(NodeConnection session, List<Node> nodes) throws NotReachable {
+        List<Seen> seen = new ArrayList<>();
+        for (int from = 0; from < nodes.size(); from += AT_ONCE) {
+            seen.addAll(atOnce(session, nodes.subList(from, Math.min(nodes.size(), from + AT_ONCE))));
+        }
+        return seen;
+    }
+
+    private static List<Seen> atOnce(NodeConnection session, List<Node> nodes) throws NotReachable {
         NodeOrders orders = new NodeOrders(session);
         List<CompletableFuture<List<Plugin>>> answers = new ArrayList<>();
         for (Node node : nodes) {

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.sshd.common.config.keys.AuthorizedKeyEntry;
@@ -70,7 +71,7 @@ record AuthorizedKeys(List<Key> keys) {
                     throw new IOException(where + ": the option " + option + " is not kept here; take it away");
                 }
             }
-            return new Key(resolved(where, entry), role, String.valueOf(entry.getComment()));
+            return new Key(resolved(where, entry), role, Objects.toString(entry.getComment(), ""));
         } catch (IllegalArgumentException e) {
             throw noKey(where, e);
         }

@@ -1,5 +1,6 @@
 package io.osmia.shell.internal.ssh;
 
+import io.osmia.roles.AuditTrail;
 import io.osmia.roles.Endpoints;
 import io.osmia.roles.HostPort;
 import io.osmia.roles.NodeSettings;
@@ -27,7 +28,7 @@ public final class SshComponent {
     private @Nullable AutoCloseable door;
     private @Nullable ServiceRegistration<StartFailure> failure;
 
-    /** @param endpoints only their presence counts: the commands need what answers there */
+    /** @param endpoints the commands need what answers there */
     @Activate
     public SshComponent(
             BundleContext bundles,
@@ -38,20 +39,21 @@ public final class SshComponent {
             return;
         }
         try {
-            door = open(settings, service);
+            door = open(settings, service, endpoints.audit());
         } catch (IOException e) {
             failure = bundles.registerService(
                     StartFailure.class, new StartFailure("ssh: " + e.getMessage()), null);
         }
     }
 
-    private static AutoCloseable open(NodeSettings settings, ShellService service) throws IOException {
+    private static AutoCloseable open(NodeSettings settings, ShellService service, AuditTrail audit)
+            throws IOException {
         Path folder = settings.stateDir().resolve("ssh");
         Files.createDirectories(
                 folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         SshDoor opened = new SshDoor(
                 address(settings.listenSsh()), folder.resolve("host_key"), settings.sshAuthorizedKeys(),
-                service.shells());
+                service.shells(), audit);
         opened.open();
         return opened;
     }

@@ -1,15 +1,20 @@
 package io.osmia.shell.internal.ssh;
 
+import io.osmia.roles.AuditTrail;
 import io.osmia.roles.HostPort;
 import io.osmia.shell.internal.command.Role;
+import io.osmia.shell.internal.gogo.AuditedUser;
 import io.osmia.shell.internal.gogo.Shells;
+import io.osmia.wire.osmia.AuditRecord;
 import java.io.IOException;
 import java.net.BindException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.PublicKey;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.apache.sshd.common.AttributeRepository.AttributeKey;
 import org.apache.sshd.common.config.keys.KeyUtils;
 import org.apache.sshd.common.session.Session;
@@ -31,15 +36,20 @@ final class SshDoor implements SessionListener, AutoCloseable {
     private static final AttributeKey<AuthorizedKeys.Key> KEY = new AttributeKey<>();
     private static final int WORKERS = 2;
 
+    /** The fingerprint of the last key that a client offered in vain. */
+    private static final AttributeKey<String> UNKNOWN_KEY = new AttributeKey<>();
+
     private final Path authorized;
+    private final AuditTrail audit;
     private final SshServer server = SshServer.setUpDefaultServer();
 
     /**
      * @param hostKey where this node's key is, or is put when there is none
-     * @param authorized read at each login, so that a key that is taken out of it is refused from then on
+     * @param authorized read at each login, and each second while there are sessions
      */
-    SshDoor(HostPort address, Path hostKey, Path authorized, Shells shells) {
+    SshDoor(HostPort address, Path hostKey, Path authorized, Shells shells, AuditTrail audit) {
         this.authorized = authorized;
+        this.audit = audit;
         server.setHost(address.host());
         server.setPort(address.port());
         SimpleGeneratorHostKeyProvider key = new SimpleGeneratorHostKeyProvider(hostKey);
@@ -49,8 +59,8 @@ final class SshDoor implements SessionListener, AutoCloseable {
         server.setPublickeyAuthenticator(this::letsIn);
         server.addSessionListener(this);
         server.setForwardingFilter(RejectAllForwardingFilter.INSTANCE);
-        server.setShellFactory(channel -> new SshConsole(shells, role(channel), ""));
-        server.setCommandFactory((channel, line) -> new SshConsole(shells, role(channel), line));
+        server.setShellFactory(channel -> new SshConsole(shells.of(user(channel)), role(channel), ""));
+        server.setCommandFactory((channel, line) -> new SshConsole(shells.of(user(channel)), role(channel), line));
         CoreModuleProperties.NIO_WORKERS.set(server, WORKERS);
     }
 
@@ -66,7 +76,54 @@ final class SshDoor implements SessionListener, AutoCloseable {
                     + " with --listen-ssh HOST:PORT",
                     e);
         }
+        server.getScheduledExecutorService().scheduleWithFixedDelay(this::endRevoked, 1, 1, TimeUnit.SECONDS);
         LOG.info("ssh on {}:{}, for {} keys in {}", server.getHost(), server.getPort(), keys.keys().size(), authorized);
+    }
+
+    /** Ends the sessions whose key was removed, or has another role now (rule 7.9.6). */
+    private void endRevoked() {
+        List<? extends Session> sessions =
+                server.getActiveSessions().stream().filter(Session::isAuthenticated).toList();
+        try {
+            AuthorizedKeys keys = sessions.isEmpty() || Files.notExists(authorized)
+                    ? new AuthorizedKeys(List.of())
+                    : AuthorizedKeys.read(authorized);
+            for (Session session : sessions) {
+                AuthorizedKeys.Key key = key(session);
+                if (keys.find(key.key()).filter(listed -> listed.role() == key.role()).isEmpty()) {
+                    user(session).refused("SSH.Session");
+                    session.close(true);
+                }
+            }
+        } catch (IOException e) {
+            LOG.debug("ssh: sessions go on until the keys can be read: {}", e.getMessage());
+        }
+    }
+
+    private AuditedUser user(ChannelSession channel) {
+        return user(channel.getServerSession());
+    }
+
+    /** The user name of SSH is the client's choice, so the key gives the name. */
+    private AuditedUser user(Session session) {
+        AuthorizedKeys.Key key = key(session);
+        String name = key.comment().isBlank() ? KeyUtils.getFingerPrint(key.key()) : key.comment();
+        return new AuditedUser(from(session).setName(name).setRole(key.role().word()).build(), audit);
+    }
+
+    private static AuditRecord.Builder from(Session session) {
+        return AuditRecord.newBuilder()
+                .setWay("ssh")
+                .setAddress(String.valueOf(session.getRemoteAddress()).replaceFirst(".*/", ""));
+    }
+
+    /** A client offers all of its keys, so only a session that ends without a login is a refusal. */
+    @Override
+    public void sessionClosed(Session session) {
+        String offered = session.getAttribute(UNKNOWN_KEY);
+        if (offered != null && !session.isAuthenticated()) {
+            new AuditedUser(from(session).setName(offered).build(), audit).refused("SSH.Login");
+        }
     }
 
     int port() {
@@ -81,6 +138,9 @@ final class SshDoor implements SessionListener, AutoCloseable {
                     known -> session.setAttribute(KEY, known),
                     () -> LOG.info("ssh: {} from {} is not let in: no line of {} has the key {}", plain(user),
                             session.getClientAddress(), authorized, KeyUtils.getFingerPrint(shown)));
+            if (key.isEmpty()) {
+                session.setAttribute(UNKNOWN_KEY, KeyUtils.getFingerPrint(shown));
+            }
             return key.isPresent();
         } catch (IOException e) {
             LOG.warn("ssh: nobody is let in: {}", e.getMessage());

@@ -12,7 +12,7 @@ import java.time.ZoneId;
 import java.util.regex.Pattern;
 
 /** Times as Docker's commands take them. */
-final class PointInTime {
+public final class PointInTime {
 
     private static final Pattern SECONDS = Pattern.compile("\\d{1,11}(\\.\\d{1,9})?");
     private static final Pattern DATE = Pattern.compile("\\d{4}-\\d\\d-\\d\\d");
@@ -25,7 +25,7 @@ final class PointInTime {
      *
      * @param zone for dates without an offset
      */
-    static Instant parse(String text, Instant now, ZoneId zone) {
+    public static Instant parse(String text, Instant now, ZoneId zone) {
         try {
             if (SECONDS.matcher(text).matches()) {
                 BigDecimal seconds = new BigDecimal(text);

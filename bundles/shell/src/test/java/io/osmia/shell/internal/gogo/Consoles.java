@@ -47,7 +47,7 @@ public final class Consoles {
 
     private Shells shells() {
         return new Shells(this::commands, socket, () -> InProcessChannelBuilder.forName(socket.toString()).build(),
-                "node-1", new Histories(socket.resolveSibling("shell")));
+                "node-1", new Histories(socket.resolveSibling("shell")), AuditedUser.LOCAL);
     }
 
     private List<GogoCommands.Command> commands() {

@@ -1,0 +1,185 @@
+package io.osmia.listener;
+
+import com.google.protobuf.MessageLite;
+import io.grpc.Context;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.Status;
+import io.osmia.roles.Caller;
+import io.osmia.roles.Credentials;
+import io.osmia.wire.swarmkit.DispatcherGrpc;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Limits for each caller the calls in progress, and the bytes of answers that it has not read, which take direct memory
+ * (rule 7.9.7). Managers, the local socket and the sessions of agents have no quota.
+ */
+final class Quotas implements ServerInterceptor {
+
+    static final int CLIENT_CALLS = 256;
+
+    /** A worker has a call for each exec and log subscription, and many machines may join from one address. */
+    private static final int NODE_CALLS = 4_096;
+
+    static final long CALLER_BYTES = 16 << 20;
+
+    /** What a call may always have unsent: twice the amount at which gRPC asks a handler to pause. */
+    private static final int FREE_BYTES = 64 << 10;
+
+    /** How long an answer waits for the caller to read earlier ones. */
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    /** Direct memory is as large as the heap. */
+    private final long allBytes = Runtime.getRuntime().maxMemory() / 4;
+
+    // guarded by this, as are the fields of the accounts
+    private final Map<String, Account> accounts = new HashMap<>();
+    private long unsent;
+
+    /** What one caller uses, over all of its connections. */
+    private static final class Account {
+        final String name;
+        int calls;
+        long unsent;
+
+        Account(String name) {
+            this.name = name;
+        }
+    }
+
+    @Override
+    public <Q, A> ServerCall.Listener<Q> interceptCall(
+            ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+        Caller caller = Caller.current();
+        if (caller.local()
+                || caller.role().equals(Credentials.MANAGER_NAME)
+                || DispatcherGrpc.SERVICE_NAME.equals(call.getMethodDescriptor().getServiceName())) {
+            return next.startCall(call, headers);
+        }
+        String name = name(caller);
+        int most = ClientRights.isClient(caller) ? CLIENT_CALLS : NODE_CALLS;
+        Account account = open(name, most);
+        if (account == null) {
+            call.close(
+                    Status.RESOURCE_EXHAUSTED.withDescription(name + " has " + most
+                            + " calls in progress at this manager, which is the limit; end some of them first"),
+                    new Metadata());
+            return new ServerCall.Listener<>() {};
+        }
+        return new Counted<>(call, account).start(next, headers);
+    }
+
+    /** Callers without a certificate are told apart by their host. */
+    private static String name(Caller caller) {
+        String address = caller.remoteAddress();
+        return caller.nodeId().isEmpty()
+                ? "host " + address.substring(0, Math.max(0, address.lastIndexOf(':')))
+                : caller.nodeId();
+    }
+
+    private synchronized @Nullable Account open(String name, int most) {
+        Account account = accounts.computeIfAbsent(name, Account::new);
+        if (account.calls >= most) {
+            return null;
+        }
+        account.calls++;
+        return account;
+    }
+
+    private synchronized void leave(Account account) {
+        if (--account.calls == 0) {
+            accounts.remove(account.name);
+        }
+    }
+
+    /** The size of the next message does not count, so that a caller who reads can get an answer of any size. */
+    private boolean isFull(Account account) {
+        return account.unsent >= CALLER_BYTES || (account.unsent > 0 && unsent >= allBytes);
+    }
+
+    private synchronized boolean reserve(Account account, int bytes, Duration patience) {
+        long deadline = System.nanoTime() + patience.toNanos();
+        try {
+            while (isFull(account)) {
+                long left = deadline - System.nanoTime();
+                if (left <= 0) {
+                    return false;
+                }
+                TimeUnit.NANOSECONDS.timedWait(this, left);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+        count(account, bytes);
+        return true;
+    }
+
+    private synchronized void count(Account account, long bytes) {
+        account.unsent += bytes;
+        unsent += bytes;
+        if (bytes < 0) {
+            notifyAll();
+        }
+    }
+
+    private final class Counted<Q, A> extends EndableCall<Q, A> {
+
+        private final Account account;
+
+        // guarded by this
+        private long pending;
+        private boolean finished;
+
+        Counted(ServerCall<Q, A> call, Account account) {
+            super(call, Context.current());
+            this.account = account;
+        }
+
+        @Override
+        public void sendMessage(A message) {
+            int size = message instanceof MessageLite parsed ? parsed.getSerializedSize() : ((byte[]) message).length;
+            if (isFree(size)) {
+                count(account, size);
+            } else if (!reserve(account, size, isOnOwnThread() ? PATIENCE : Duration.ZERO)) {
+                end(Status.RESOURCE_EXHAUSTED.withDescription("the answer was dropped, because " + account.name
+                        + " has not read earlier ones; a change, if the call was one, has been made."
+                        + " Read the answers, or make fewer calls at a time"));
+                return;
+            }
+            synchronized (this) {
+                pending += size;
+                super.sendMessage(message);
+                drained();
+            }
+        }
+
+        private synchronized boolean isFree(int size) {
+            return pending + size <= FREE_BYTES;
+        }
+
+        /** gRPC holds a single answer back until the call is closed, and reports it as sent only at the end. */
+        @Override
+        synchronized void drained() {
+            if (finished || (!getMethodDescriptor().getType().serverSendsOneMessage() && isReady())) {
+                count(account, -pending);
+                pending = 0;
+            }
+        }
+
+        @Override
+        synchronized void finished() {
+            if (!finished) {
+                finished = true;
+                drained();
+                leave(account);
+            }
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package io.osmia.listener;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import com.google.protobuf.ByteString;
+import io.osmia.roles.Credentials;
+import io.osmia.wire.Times;
+import io.osmia.wire.osmia.AuditGrpc;
+import io.osmia.wire.osmia.AuditRecord;
+import io.osmia.wire.osmia.ListAuditRecordsRequest;
+import io.osmia.wire.osmia.ListAuditRecordsResponse;
+import io.osmia.wire.swarmkit.CreateSecretRequest;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Rule 7.9.8. */
+class AuditTest extends TwoManagers {
+
+    private static ListAuditRecordsResponse list(ListenerFixture manager, ListAuditRecordsRequest.Builder request) {
+        return AuditGrpc.newBlockingStub(manager.plain("localhost")).listAuditRecords(request.build());
+    }
+
+    private List<String> lines(ListAuditRecordsRequest.Builder request) {
+        return list(follower, request).getRecordsList().stream()
+                .map(one -> String.join(" ", one.getName(), one.getWay(), one.getMethod(), one.getObject(),
+                        one.getResult(), one.getManager().equals(FOLLOWER) ? "follower" : "leader"))
+                .toList();
+    }
+
+    @Test
+    void eachChangeAndRefusalIsRecordedOnceAndWithoutSecretData() throws Exception {
+        CreateSecretRequest.Builder request = secret("pw").toBuilder();
+        request.getSpecBuilder().setData(ByteString.copyFromUtf8("hunter2"));
+        control(follower.withCertificate("olaf", Credentials.OPERATOR_NAME, ListenerFixture.CLUSTER))
+                .createSecret(request.build());
+        leader.now = follower.now.plusSeconds(1);
+        refuses(() -> control(leader.plain("localhost")).createSecret(secret("refused")), null);
+        refuses(() -> control(leader.withCertificate("anna", Credentials.VIEWER_NAME, ListenerFixture.CLUSTER))
+                .createSecret(secret("other")), null);
+        beat(leader.worker());
+
+        assertThat(lines(ListAuditRecordsRequest.newBuilder())).containsExactly(
+                "olaf tls Control.CreateSecret pw OK follower",
+                " socket Control.CreateSecret refused ALREADY_EXISTS leader",
+                "anna tls Control.CreateSecret  PERMISSION_DENIED leader");
+        assertThat(lines(ListAuditRecordsRequest.newBuilder().setLimit(1))).singleElement().asString().contains("anna");
+        assertThat(lines(ListAuditRecordsRequest.newBuilder().setName("olaf"))).hasSize(1);
+        assertThat(lines(ListAuditRecordsRequest.newBuilder().setObject("pw"))).hasSize(1);
+        assertThat(lines(ListAuditRecordsRequest.newBuilder().setSince(Times.of(leader.now)))).hasSize(2);
+        assertThat(Files.readString(follower.state.resolve("audit/changes.jsonl")))
+                .hasLineCount(1)
+                .doesNotContain("hunter2", "aHVudGVy");
+        assertThat(Files.readString(leader.state.resolve("audit/refusals.jsonl"))).hasLineCount(1);
+    }
+
+    @Test
+    void aManagerThatDoesNotAnswerIsNamed() {
+        leader.stopListeners();
+        assertThat(list(follower, ListAuditRecordsRequest.newBuilder()).getMissingManagersList())
+                .containsExactly(ListenerFixture.NODE);
+    }
+
+    @Test
+    void theFilesKeepTheirLimitAndSurviveADamagedLine() throws Exception {
+        Path path = Files.writeString(directory.resolve("records"), "{\"name\":\"cut o");
+        List<String> names = new ArrayList<>();
+        try (AuditFile file = new AuditFile(path, 45)) {
+            file.add(AuditRecord.newBuilder().setName("a").build());
+            file.read(record -> names.add(record.getName()));
+            assertThat(names).containsExactly("a");
+
+            "bcdefghi".chars().forEach(c -> file.add(AuditRecord.newBuilder().setName(Character.toString(c)).build()));
+            names.clear();
+            file.read(record -> names.add(record.getName()));
+        }
+        assertThat(names).containsExactly("f", "g", "h", "i");
+    }
+}

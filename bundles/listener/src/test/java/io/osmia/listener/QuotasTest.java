@@ -1,0 +1,109 @@
+package io.osmia.listener;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import com.google.protobuf.ByteString;
+import io.grpc.Channel;
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+import io.osmia.roles.Credentials;
+import io.osmia.wire.swarmkit.Config;
+import io.osmia.wire.swarmkit.ConfigSpec;
+import io.osmia.wire.swarmkit.ControlGrpc;
+import io.osmia.wire.swarmkit.GetConfigRequest;
+import io.osmia.wire.swarmkit.GetConfigResponse;
+import io.osmia.wire.swarmkit.WatchMessage;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Rule 7.9.7. */
+class QuotasTest extends TwoManagers {
+
+    /** More than a client's flow control window takes. */
+    private static final Config LARGE = Config.newBuilder()
+            .setSpec(ConfigSpec.newBuilder().setData(ByteString.copyFrom(new byte[(int) Quotas.CALLER_BYTES + 1])))
+            .build();
+
+    private static final WatchMessage LARGE_EVENT = WatchMessage.newBuilder()
+            .addEvents(WatchMessage.Event.newBuilder()
+                    .setObject(io.osmia.wire.swarmkit.Object.newBuilder().setConfig(LARGE)))
+            .build();
+
+    private final HeldWatches watches = new HeldWatches();
+
+    @BeforeEach
+    void offerServices() {
+        follower.offer(watches);
+        follower.offer(new ControlGrpc.ControlImplBase() {
+            @Override
+            public void getConfig(GetConfigRequest request, StreamObserver<GetConfigResponse> answer) {
+                answer.onNext(GetConfigResponse.newBuilder()
+                        .setConfig(Config.newBuilder().setSpec(ConfigSpec.newBuilder()
+                                .setData(LARGE.getSpec().getData().substring(0, 1_000_000))))
+                        .build());
+                answer.onCompleted();
+            }
+        });
+    }
+
+    private Channel viewer(String name) throws Exception {
+        return follower.withCertificate(name, Credentials.VIEWER_NAME, ListenerFixture.CLUSTER);
+    }
+
+    @Test
+    void theCallsOfAClientAreLimitedOverAllItsConnections() throws Exception {
+        Channel anna = viewer("anna");
+        var first = HeldWatches.open(anna);
+        watches.next();
+        for (int i = 1; i < Quotas.CLIENT_CALLS; i++) {
+            HeldWatches.open(anna);
+            watches.next();
+        }
+        Status refusal = HeldWatches.open(viewer("anna")).read().status();
+        assertThat(refusal.getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
+        assertThat(refusal.getDescription()).startsWith("anna has 256 calls in progress");
+
+        HeldWatches.open(viewer("berta"));
+        watches.next();
+        beat(follower.worker());
+        assertThat(getConfig(follower.plain("localhost")).status().isOk()).isTrue();
+
+        first.cancel();
+        assertThat(watches.cancelled.tryAcquire(60, TimeUnit.SECONDS)).isTrue();
+        HeldWatches.open(anna);
+        watches.next();
+    }
+
+    @Test
+    void aClientThatDoesNotReadGetsNoFurtherLargeMessagesUntilItDoes() throws Exception {
+        Channel anna = viewer("anna");
+        var unread = HeldWatches.open(anna);
+        var handler = watches.next();
+        handler.onNext(LARGE_EVENT);
+
+        var second = HeldWatches.open(anna).read();
+        watches.next().onNext(LARGE_EVENT);
+        assertThat(second.status().getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
+        assertThat(second.messages).isEmpty();
+        assertThat(getConfig(viewer("berta")).status().isOk()).isTrue();
+
+        unread.read();
+        assertThat(unread.messages.poll(60, TimeUnit.SECONDS)).isNotNull();
+        assertThat(getConfig(anna).status().isOk()).isTrue();
+    }
+
+    @Test
+    void aClientThatReadsGetsMoreThanItsQuotaInParallel() throws Exception {
+        Channel anna = viewer("anna");
+        for (var call : Stream.generate(() -> getConfig(anna)).limit(24).toList()) {
+            assertThat(call.status().getCode()).isEqualTo(Status.Code.OK);
+        }
+    }
+
+    private static ReceivedCall<GetConfigRequest, GetConfigResponse> getConfig(Channel channel) {
+        return new ReceivedCall<>(channel, ControlGrpc.getGetConfigMethod())
+                .send(GetConfigRequest.getDefaultInstance())
+                .read();
+    }
+}
