@@ -94,4 +94,14 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Only for the script fuzz: the tests run its inputs without Jazzer. -->
+    <profile>
+      <id>fuzz</id>
+      <dependencies>
+        <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer</artifactId><version>${jazzer.version}</version><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>
