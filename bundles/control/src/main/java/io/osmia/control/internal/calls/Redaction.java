@@ -1,7 +1,6 @@
 package io.osmia.control.internal.calls;
 
 import io.osmia.roles.Caller;
-import io.osmia.roles.Credentials;
 import io.osmia.wire.ViewerRedaction;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Secret;
@@ -56,8 +55,7 @@ public final class Redaction {
 
     /** What the caller of the current call may see of a response (rule 1.7.8). */
     public static <T> UnaryOperator<T> forCaller() {
-        Caller caller = Caller.KEY.get();
-        return caller != null && caller.role().equals(Credentials.VIEWER_NAME)
+        return Caller.isViewer()
                 ? ViewerRedaction::of
                 : UnaryOperator.identity();
     }
