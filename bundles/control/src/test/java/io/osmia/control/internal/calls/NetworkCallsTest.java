@@ -27,9 +27,11 @@ import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.UpdateServiceRequest;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -392,5 +394,19 @@ class NetworkCallsTest {
         create(network("host"));
         assertThatThrownBy(() -> cluster.api.getNetwork(host)).as("the name is a stored network's")
                 .hasMessageContaining("NOT_FOUND");
+    }
+
+    /** Comparing each port with each other one would take minutes, and hold up all writes. */
+    @Test
+    @Timeout(30)
+    void twoServicesMayShareAllPortsBetweenThem() {
+        for (int first : List.of(1, 32_001)) {
+            ServiceSpec.Builder spec = spec("from-" + first);
+            IntStream.range(first, first + 32_000)
+                    .forEach(port -> spec.getEndpointBuilder().addPorts(port(port, PublishMode.INGRESS)));
+            assertThat(create(spec).getId()).isNotEmpty();
+        }
+        assertThatThrownBy(() -> create(publishing("late", 64_000, PublishMode.HOST)))
+                .hasMessageContaining("from-32001");
     }
 }
