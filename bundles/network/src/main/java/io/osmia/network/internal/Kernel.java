@@ -88,14 +88,23 @@ final class Kernel {
             }
         }
         List<Publication> publications = publications();
-        boolean published = problems.attempt(RULES, () -> publisher.keep(state.joined(), publications));
-        problems.attempt(FIREWALL, publisher::passFirewall);
+        boolean published = publish(publications);
         boolean balanced = problems.attempt("the rules of tasks", this::keepTasks);
-        problems.attempt("flows of UDP", () -> publisher.moveFlows(publications));
+        moveFlows(publications);
         problems.attempt("return routes", this::keepReturnRoutes);
         problems.attempt("spare name servers",
                 () -> spares.keep(GatewayRules.spares(ResolverRoute.of(state.ownTasks()).values())));
         return published && balanced;
+    }
+
+    private boolean publish(List<Publication> publications) throws InterruptedException {
+        boolean published = problems.attempt(RULES, () -> publisher.keep(state.joined(), publications));
+        problems.attempt(FIREWALL, publisher::passFirewall);
+        return published;
+    }
+
+    private void moveFlows(List<Publication> publications) throws InterruptedException {
+        problems.attempt("flows of UDP", () -> publisher.moveFlows(publications));
     }
 
     List<Publication> publications() {
@@ -182,9 +191,12 @@ final class Kernel {
         returnRoutes.remove(task);
     }
 
-    /** Lets the next {@link #apply} repair the part on the machine, which firewalls and container engines change. */
+    /** Repairs the part on the machine, which firewalls and container engines change. */
     void auditMachine() throws InterruptedException {
         publisher.auditMachine();
+        List<Publication> publications = publications();
+        publish(publications);
+        moveFlows(publications);
     }
 
     /** Lets the next {@link #apply} repair the node's own namespaces. */

@@ -13,7 +13,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -142,9 +141,10 @@ final class NetworkLoop implements AutoCloseable {
         try {
             resume();
             while (!closed) {
-                long next = LongStream.of(firstNews.left(), save.left(), firstNews.running
-                        ? Long.MAX_VALUE
-                        : Math.min(retry.left(), Math.min(audit.left(), machineAudit.left()))).min().orElseThrow();
+                long work = firstNews.running
+                        ? firstNews.left()
+                        : Math.min(retry.left(), Math.min(audit.left(), machineAudit.left()));
+                long next = Math.min(work, save.left());
                 Runnable message = inbox.poll(next, TimeUnit.NANOSECONDS);
                 for (; message != null; message = inbox.poll()) {
                     message.run();
@@ -182,12 +182,11 @@ final class NetworkLoop implements AutoCloseable {
             }
             changed = true;
         }
-        if (machineAudit.expires()) {
-            kernel.auditMachine();
-            changed = true;
-        }
         if (retry.expires() || changed) {
             apply();
+        }
+        if (machineAudit.expires()) {
+            kernel.auditMachine();
         }
         if (applied && confirmation != null) {
             confirmation.run();

@@ -1,5 +1,6 @@
 package io.osmia.network.internal;
 
+import io.osmia.network.internal.TaskTable.VirtualAddresses;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -86,17 +87,17 @@ final class TaskRules {
     Map<String, String> keep(Map<String, List<KnownNetwork>> tasks, Function<String, List<Publication.Port>> hostPorts)
             throws InterruptedException {
         Map<String, ResolverRoute> routes = ResolverRoute.of(tasks);
-        Map<List<KnownNetwork>, Map<String, List<String>>> shared = new HashMap<>();
+        Map<List<KnownNetwork>, VirtualAddresses> shared = new HashMap<>();
         Map<String, Future<?>> changes = new TreeMap<>();
         try (ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE, THREADS)) {
             tasks.forEach((task, networks) -> {
                 if (present.test(Names.task(task))) {
-                    Map<String, List<String>> virtual = shared.computeIfAbsent(networks, TaskRules::virtualAddresses);
+                    VirtualAddresses virtual = shared.computeIfAbsent(networks, VirtualAddresses::of);
                     ResolverRoute route = Objects.requireNonNull(routes.get(task));
                     RuleTable wanted = TaskTable.of(task, networks, virtual, route, hostPorts.apply(task));
                     Installed rules = installed.computeIfAbsent(task, Installed::new);
                     changes.put(task, threads.submit(() -> {
-                        rules.keep(wanted, virtual);
+                        rules.keep(wanted, virtual.backends());
                         return task;
                     }));
                 }
@@ -104,12 +105,6 @@ final class TaskRules {
             installed.keySet().retainAll(changes.keySet());
             return failures(changes);
         }
-    }
-
-    private static Map<String, List<String>> virtualAddresses(List<KnownNetwork> networks) {
-        Map<String, List<String>> all = new TreeMap<>();
-        networks.forEach(network -> all.putAll(network.virtualAddresses()));
-        return all;
     }
 
     private Map<String, String> failures(Map<String, Future<?>> changes) throws InterruptedException {

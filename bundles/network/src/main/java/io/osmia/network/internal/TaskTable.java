@@ -61,20 +61,31 @@ final class TaskTable {
     private TaskTable() {}
 
     /**
-     * @param virtual the backends behind each virtual address of the task's networks
-     * @param hostPorts its ports in mode host
+     * The virtual addresses of some networks; all tasks in these networks share them.
+     *
+     * @param backends by virtual address
      */
-    static RuleTable of(String task, List<KnownNetwork> networks, Map<String, List<String>> virtual,
-            ResolverRoute route,
+    record VirtualAddresses(Map<String, List<String>> backends, Map<String, Part> parts) {
+
+        static VirtualAddresses of(List<KnownNetwork> networks) {
+            Map<String, List<String>> all = new HashMap<>();
+            networks.forEach(network -> all.putAll(network.virtualAddresses()));
+            Map<String, Part> parts = new HashMap<>();
+            all.forEach((address, backends) -> {
+                String chain = "s_" + Names.hex(address);
+                parts.put(chain, backends.isEmpty()
+                        ? Part.of(List.of(new Element("idle", address)))
+                        : new Part(List.of(new Element("vips", address, "goto " + chain)),
+                                List.of("dnat to " + RuleTable.roundRobin(backends))));
+            });
+            return new VirtualAddresses(all, parts);
+        }
+    }
+
+    /** @param hostPorts the task's ports in mode host */
+    static RuleTable of(String task, List<KnownNetwork> networks, VirtualAddresses virtual, ResolverRoute route,
             List<Port> hostPorts) {
-        Map<String, Part> parts = new HashMap<>();
-        virtual.forEach((address, backends) -> {
-            String chain = "s_" + Names.hex(address);
-            parts.put(chain, backends.isEmpty()
-                    ? Part.of(List.of(new Element("idle", address)))
-                    : new Part(List.of(new Element("vips", address, "goto " + chain)),
-                            List.of("dnat to " + RuleTable.roundRobin(backends))));
-        });
+        Map<String, Part> parts = new HashMap<>(virtual.parts());
         parts.put("resolver", Part.of(List.of(new Element("resolver", ResolverRoute.RESOLVER, route.server()))));
         if (!route.spare().isEmpty()) {
             // An answer of the spare has to look like one of the server that was asked.

@@ -30,7 +30,7 @@ class TaskTableTest {
     @Test
     void aTaskHasTheVirtualAddressesOfItsNetworksAndOnlyItsPublishedPortsInTheIngressNetwork() {
         assertThat(state.get("ingress").orElseThrow().virtualAddresses()).isEmpty();
-        RuleTable table = TaskTable.of("a", state.joined(), state.get("back").orElseThrow().virtualAddresses(), route(),
+        RuleTable table = TaskTable.of("a", state.joined(), TaskTable.VirtualAddresses.of(state.joined()), route(),
                 List.of());
         assertThat(table.changeFrom(table.withoutParts())).isEqualTo("""
                 add chain ip osm_vip s_0a000002
