@@ -185,6 +185,16 @@ class FiltersTest {
         assertThat(scene.nodeOf(task)).isEqualTo("n2");
     }
 
+    @Test
+    void aTaskThatWaitsForNetworksNamesWhatTheMachineLacks() {
+        scene.node("n1", node -> node.getDescriptionBuilder().getEngineBuilder().putLabels(NetworkLabels.OFF,
+                "there is no program nft"));
+        String task = scene.task("s",
+                it -> it.addNetworksBuilder().getNetworkBuilder().getDriverStateBuilder().setName("overlay"));
+        scene.start();
+        assertThat(scene.error(task)).contains("Network/overlay (there is no program nft)");
+    }
+
     private static Consumer<Task.Builder> network(boolean encrypted) {
         return task -> {
             Network.Builder network = task.addNetworksBuilder().getNetworkBuilder();
