@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -21,10 +22,23 @@ import org.jspecify.annotations.Nullable;
  * Replacements that are prepared (desired READY) and wait for their turn: for a delay, and for the tasks before them to
  * stop, but not longer than the old-task timeout or their grace period, which run beside the delay (rule 3.4.4). Only those that
  * a commit or the time has touched are looked at.
+ *
+ * <p>A task on a DOWN node may still run. Its replacement waits as long as it has no node itself: a desired state cannot be taken
+ * back, and the node that it gets may be the returning one.
  */
 final class DelayedStarts {
 
-    private record Start(List<String> olds, Instant notBefore, Instant timeout) {}
+    /**
+     * @param patience how long to wait for the old tasks
+     * @param timeout when that time ends; null while the task has no node and an old one is on a DOWN node, which has
+     *     not got the order to stop
+     */
+    private record Start(List<String> olds, Instant notBefore, Duration patience, @Nullable Instant timeout) {
+
+        Start with(@Nullable Instant end) {
+            return new Start(olds, notBefore, patience, end);
+        }
+    }
 
     private final Duration oldTaskTimeout;
     private final SortedMap<String, Start> waiting = new TreeMap<>();
@@ -41,7 +55,7 @@ final class DelayedStarts {
         cancel(id);
         List<String> olds = before.stream().map(Task::getId).toList();
         Duration patience = before.isEmpty() ? Duration.ZERO : Grace.over(with(before, task), oldTaskTimeout);
-        waiting.put(id, new Start(olds, now.plus(delay), now.plus(patience)));
+        waiting.put(id, new Start(olds, now.plus(delay), patience, now.plus(patience)));
         olds.forEach(old -> byOld.computeIfAbsent(old, k -> new TreeSet<>()).add(id));
         timetable.set(id, now);
     }
@@ -77,11 +91,7 @@ final class DelayedStarts {
             Task task = view.get(Table.TASKS, id);
             if (start == null || task == null || !TaskStates.desires(task, TaskState.READY)) {
                 cancel(id);
-            } else if (now.isBefore(start.notBefore())) {
-                timetable.set(id, start.notBefore());
-            } else if (now.isBefore(start.timeout()) && !allStopped(view, start.olds())) {
-                timetable.set(id, start.timeout());
-            } else {
+            } else if (isDue(view, task, start, now)) {
                 cancel(id);
                 edits.add(new TaskEdits.Desire(id, Jobs.goal(task)));
             }
@@ -89,8 +99,26 @@ final class DelayedStarts {
         return edits;
     }
 
-    private static boolean allStopped(View view, List<String> olds) {
-        return olds.stream().allMatch(old -> TaskStates.stopped(view, view.get(Table.TASKS, old)));
+    /** Whether the task may start. If it may not, the timetable or a change of one of the tasks causes the next look. */
+    private boolean isDue(View view, Task task, Start start, Instant now) {
+        List<Task> olds = start.olds().stream()
+                .flatMap(old -> Stream.ofNullable(view.get(Table.TASKS, old)))
+                .filter(old -> !TaskStates.stopped(view, old))
+                .toList();
+        long unreachable = olds.stream().filter(old -> TaskStates.unreachable(view, old)).count();
+        Instant timeout = Objects.requireNonNullElse(start.timeout(), now.plus(start.patience()));
+        boolean stopping = olds.size() > unreachable;
+        boolean unplaced = unreachable > 0 && task.getNodeId().isEmpty() && !TaskStates.dead(task);
+        waiting.put(task.getId(), start.with(unplaced ? null : timeout));
+        if (unplaced) {
+            return false;
+        }
+        Instant earliest = stopping && timeout.isAfter(start.notBefore()) ? timeout : start.notBefore();
+        if (now.isBefore(earliest)) {
+            timetable.set(task.getId(), earliest);
+            return false;
+        }
+        return true;
     }
 
     private void cancel(String task) {

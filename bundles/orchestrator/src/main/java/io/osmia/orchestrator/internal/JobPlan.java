@@ -157,9 +157,9 @@ final class JobPlan {
                 .orElse(Progress.OPEN);
     }
 
-    /** Whether something of them may still run, even if another one has done the work. */
+    /** Whether one of them may still run, even if another one has done the work. A job does not wait for a DOWN node. */
     private boolean isStopping(List<Task> tasks) {
-        return tasks.stream().anyMatch(task -> !TaskStates.stopped(view, task));
+        return tasks.stream().anyMatch(task -> !TaskStates.stopped(view, task) && !TaskStates.unreachable(view, task));
     }
 
     private boolean complete(Task task) {

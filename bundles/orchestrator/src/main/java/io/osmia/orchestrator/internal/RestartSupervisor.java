@@ -60,13 +60,12 @@ public final class RestartSupervisor {
         return List.of(new TaskEdits.Replace(List.of(old.getId()), replacement));
     }
 
-    /** The task, and those that it waited for itself if it has not begun. */
+    /** The task, those of its slot on DOWN nodes, and those that it waited for itself if it has not begun. */
     private static List<Task> before(View view, SlotKey key, Task old) {
-        if (!TaskStates.desires(old, TaskState.READY)) {
-            return List.of(old);
-        }
+        boolean waited = TaskStates.desires(old, TaskState.READY);
         return Slots.tasks(view, key).stream()
-                .filter(task -> task.getId().equals(old.getId()) || TaskStates.stopping(view, task))
+                .filter(task -> task.getId().equals(old.getId())
+                        || (TaskStates.stopping(view, task) && (waited || TaskStates.unreachable(view, task))))
                 .toList();
     }
 
@@ -80,7 +79,8 @@ public final class RestartSupervisor {
         List<Task> olds =
                 slot.stream().filter(task -> TaskStates.stopping(view, task)).toList();
         // The delay is for what ended by itself, and not for what an update or a lost node replaces.
-        boolean displaced = olds.stream().anyMatch(old -> TaskStates.onInvalidNode(view, old))
+        boolean displaced = olds.stream()
+                .anyMatch(old -> TaskStates.onInvalidNode(view, old) && !TaskStates.unreachable(view, old))
                 || slot.stream()
                         .filter(t -> !t.getId().equals(waiting.getId()))
                         .max(TaskStates.BY_TIME)

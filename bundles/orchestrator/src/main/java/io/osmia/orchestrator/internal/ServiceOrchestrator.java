@@ -214,7 +214,8 @@ abstract class ServiceOrchestrator implements Reconciler {
             }
             Service service = view.get(Table.SERVICES, task.getServiceId());
             if (service == null) {
-                edits.add(new TaskEdits.Delete(task.getId()));
+                // The task may still run, so it keeps its reservations, ports and volumes until its node reports the end.
+                edits.add(new TaskEdits.Desire(task.getId(), TaskState.REMOVE));
             } else if (services.contains(task.getServiceId()) && TaskStates.runnable(task)) {
                 takeUp(view, service, task, now);
             }

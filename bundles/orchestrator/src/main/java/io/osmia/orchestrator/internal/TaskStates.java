@@ -100,12 +100,17 @@ final class TaskStates {
         return !runnable(task) && !stopped(view, task);
     }
 
-    /** Whether nothing of the task can be running any more: it ended, never began, or its node is down or gone. */
+    /** Whether nothing of the task can be running any more: it ended, never began, or its node was removed. */
     static boolean stopped(View view, @Nullable Task task) {
-        if (task == null || reapable(task) || task.getNodeId().isEmpty()) {
-            return true;
-        }
-        Node node = view.get(Table.NODES, task.getNodeId());
-        return node == null || down(node);
+        return task == null
+                || reapable(task)
+                || task.getNodeId().isEmpty()
+                || view.get(Table.NODES, task.getNodeId()) == null;
+    }
+
+    /** Whether the task may still run on a node that is DOWN. Its end is not reported until that node returns. */
+    static boolean unreachable(View view, @Nullable Task task) {
+        return task != null && !reapable(task) && view.get(Table.NODES, task.getNodeId()) instanceof Node node
+                && down(node);
     }
 }

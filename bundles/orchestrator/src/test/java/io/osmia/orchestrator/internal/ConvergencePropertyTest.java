@@ -234,7 +234,7 @@ class ConvergencePropertyTest {
             assertThat(live.stream().map(SlotKey::of)).as("slots").doesNotHaveDuplicates();
             assertThat(scene.tasks(service.getId()).stream()
                     .filter(t -> t.getStatus().getState() == TaskState.RUNNING)
-                    .filter(t -> !TaskStates.stopped(view, t))
+                    .filter(t -> !TaskStates.stopped(view, t) && !TaskStates.unreachable(view, t))
                     .filter(t -> !Scene.image(t).equals("stubborn"))
                     .map(SlotKey::of))
                     .as("slots with something running")

@@ -200,7 +200,7 @@ class GlobalOrchestratorTest {
         scene.stored("drained-task", agent, 0, "drained", TaskState.RUNNING, TaskState.RUNNING);
         scene.stored("missing-task", agent, 0, "missing", TaskState.RUNNING, TaskState.RUNNING);
         scene.global();
-        assertThat(scene.exists("orphan")).isFalse();
+        assertThat(scene.task("orphan").getDesiredState()).isEqualTo(TaskState.REMOVE);
         assertThat(scene.task("drained-task").getDesiredState()).isEqualTo(TaskState.SHUTDOWN);
         assertThat(scene.task("missing-task").getDesiredState()).isEqualTo(TaskState.SHUTDOWN);
         assertThat(nodesOf(agent)).containsExactly("a");

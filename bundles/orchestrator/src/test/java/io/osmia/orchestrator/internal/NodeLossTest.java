@@ -70,6 +70,54 @@ class NodeLossTest {
         assertThat(nodesOf(web)).containsExactly("b", "b");
     }
 
+    /** A service whose only task does not stop, on a node that has been DOWN for longer than anything waits. */
+    private String pinnedToALostNode() {
+        scene.drain("b");
+        String db = scene.service("db", 1, Scene.image("stubborn"));
+        scene.down("a");
+        scene.sim.advance(Duration.ofMinutes(10));
+        return db;
+    }
+
+    private void requireStartAfterTheFormerTask(String service) {
+        Task former = everything().stream().filter(t -> t.getNodeId().equals("a")).findFirst().orElseThrow();
+        scene.node("a");
+        scene.sim.advance(Duration.ofSeconds(12));
+        assertThat(scene.live(service, 1).getDesiredState()).isEqualTo(TaskState.READY);
+        scene.observe(former.getId(), TaskState.SHUTDOWN);
+        assertThat(scene.live(service, 1).getStatus().getState()).isEqualTo(TaskState.RUNNING);
+    }
+
+    @Test // rule 3.4.4
+    void aReplacementOnTheReturningNodeWaitsForTheTaskThatStillRunsThere() {
+        requireStartAfterTheFormerTask(pinnedToALostNode());
+    }
+
+    @Test // rule 3.4.4
+    void anUpdateWhileTheNodeIsDownWaitsAsWell() {
+        String db = pinnedToALostNode();
+        scene.update(db, Scene.image("newer"));
+        requireStartAfterTheFormerTask(db);
+    }
+
+    @Test // rule 3.4.4
+    void aSlotThatIsScaledAwayAndBackWhileTheNodeIsDownWaitsAsWell() {
+        String db = pinnedToALostNode();
+        scene.update(db, Scene.replicas(0));
+        scene.update(db, Scene.replicas(1));
+        requireStartAfterTheFormerTask(db);
+    }
+
+    @Test // rule 3.4.4
+    void theWaitForATaskOnAReturningNodeHasItsLimit() {
+        String db = pinnedToALostNode();
+        scene.node("a");
+        scene.sim.advance(Duration.ofSeconds(59));
+        assertThat(scene.live(db, 1).getDesiredState()).isEqualTo(TaskState.READY);
+        scene.sim.advance(Duration.ofSeconds(1));
+        assertThat(scene.live(db, 1).getDesiredState()).isEqualTo(TaskState.RUNNING);
+    }
+
     @Test // rules 3.1.6, 3.2.3
     void aDrainMovesReplicasWithoutDelayAndEndsGlobalTasks() {
         String web = scene.service("web", 2, Scene.restart(Scene.policy(RestartCondition.ANY, Duration.ofSeconds(30))));
@@ -181,7 +229,7 @@ class NodeLossTest {
     }
 
     @Test // rule 3.8, without the restart delay as for a task that is replaced now
-    void aNewLeaderStartsTheReplacementsOfADownNodeAtOnce() {
+    void aNewLeaderStartsTheReplacementsOfADownNodeAsSoonAsTheyHaveANode() {
         String web = scene.service("web", 1, Scene.restart(Scene.policy(RestartCondition.ANY, Duration.ofSeconds(30))));
         Scene next = new Scene();
         next.node("a", NodeStatus.State.DOWN, NodeSpec.Availability.ACTIVE);
@@ -191,6 +239,9 @@ class NodeLossTest {
         next.change("new", t -> t.setSpec(scene.get(web).getSpec().getTask()));
 
         next.replicated();
+        assertThat(next.task("new").getDesiredState()).isEqualTo(TaskState.READY);
+        next.node("b");
+        next.assign("new", "b");
 
         assertThat(next.task("new").getDesiredState()).isEqualTo(TaskState.RUNNING);
     }

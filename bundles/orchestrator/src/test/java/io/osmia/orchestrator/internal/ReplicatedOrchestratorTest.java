@@ -216,10 +216,16 @@ class ReplicatedOrchestratorTest {
     }
 
     @Test
-    void tasksWhoseServiceIsGoneAreDeletedAtTheStart() {
+    void tasksWhoseServiceIsGoneAreDeletedByANewLeaderWhenTheyHaveStopped() {
         scene.stored("t", "gone", 1, "", TaskState.RUNNING, TaskState.NEW);
-        scene.replicated();
+        scene.stored("running", "gone", 2, "a", TaskState.RUNNING, TaskState.RUNNING);
+        scene.replicated().reaper();
+        scene.sim.advance(Duration.ofSeconds(10));
         assertThat(scene.exists("t")).isFalse();
+        assertThat(scene.task("running").getDesiredState()).isEqualTo(TaskState.REMOVE);
+        scene.observe("running", TaskState.SHUTDOWN);
+        scene.sim.advance(Duration.ofSeconds(10));
+        assertThat(scene.exists("running")).isFalse();
     }
 
     @Test
