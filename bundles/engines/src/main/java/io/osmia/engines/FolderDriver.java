@@ -1,6 +1,8 @@
 package io.osmia.engines;
 
 import com.google.protobuf.BoolValue;
+import io.grpc.Context;
+import io.grpc.Deadline;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
 import io.grpc.Server;
@@ -50,9 +52,12 @@ import io.osmia.wire.csi.ProbeRequest;
 import io.osmia.wire.csi.ProbeResponse;
 import io.osmia.wire.csi.VolumeCapability;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.net.UnixDomainSocketAddress;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -78,7 +83,9 @@ public final class FolderDriver implements AutoCloseable {
     public enum Ability {
         CONTROLLER,
         PUBLISH,
-        STAGE
+        STAGE,
+        /** Stages and publishes with bind mounts instead of links. Needs STAGE, and root. */
+        MOUNT
     }
 
     private final Path folder;
@@ -94,6 +101,7 @@ public final class FolderDriver implements AutoCloseable {
     private final Map<String, String> staged = new HashMap<>();
     private final Map<String, Queue<Status>> failures = new HashMap<>();
     private final List<String> calls = new ArrayList<>();
+    private final Map<String, Duration> timeLimits = new HashMap<>();
     private boolean ready = true;
 
     /**
@@ -140,6 +148,11 @@ public final class FolderDriver implements AutoCloseable {
     /** The secrets that came with the last call of each method, such as {@code DeleteVolume}. */
     public synchronized Map<String, Map<String, String>> secrets() {
         return Map.copyOf(secrets);
+    }
+
+    /** The time that was left for the last call of each kind, by its entry in {@link #calls}. */
+    public synchronized Map<String, Duration> timeLimits() {
+        return Map.copyOf(timeLimits);
     }
 
     /** Names of the volumes that there are. */
@@ -203,6 +216,9 @@ public final class FolderDriver implements AutoCloseable {
             A given;
             synchronized (this) {
                 record(call);
+                if (Context.current().getDeadline() instanceof Deadline deadline) {
+                    timeLimits.put(call, Duration.ofSeconds(deadline.timeRemaining(TimeUnit.SECONDS)));
+                }
                 given = answer.get();
             }
             observer.onNext(given);
@@ -361,6 +377,24 @@ public final class FolderDriver implements AutoCloseable {
         }
     }
 
+    /** Runs {@code mount} or {@code umount}; false when it fails. */
+    private static boolean run(String... command) throws IOException {
+        return new ProcessBuilder(command).redirectError(Redirect.DISCARD).start().onExit().join().exitValue() == 0;
+    }
+
+    private static void bind(Path source, Path target) throws IOException {
+        if (!run("mount", "--bind", source.toString(), target.toString())) {
+            throw new IOException("cannot mount " + target);
+        }
+    }
+
+    /** Ends a mount, if there is one at this path. */
+    public static void unmount(Path path) throws IOException {
+        if (!Files.isSymbolicLink(path)) {
+            run("umount", path.toString());
+        }
+    }
+
     private final class Node extends NodeGrpc.NodeImplBase {
         @Override
         public void nodeGetInfo(NodeGetInfoRequest request, StreamObserver<NodeGetInfoResponse> observer) {
@@ -390,6 +424,9 @@ public final class FolderDriver implements AutoCloseable {
                 if (former != null && !former.equals(request.getStagingTargetPath())) {
                     throw refusal(Status.FAILED_PRECONDITION, volume + " is staged at " + former);
                 }
+                if (former == null && abilities.contains(Ability.MOUNT)) {
+                    bind(folder.resolve(volume), Path.of(request.getStagingTargetPath()));
+                }
                 return NodeStageVolumeResponse.getDefaultInstance();
             });
         }
@@ -398,7 +435,9 @@ public final class FolderDriver implements AutoCloseable {
         public void nodeUnstageVolume(
                 NodeUnstageVolumeRequest request, StreamObserver<NodeUnstageVolumeResponse> observer) {
             answer("NodeUnstageVolume " + request.getVolumeId(), observer, () -> {
-                staged.remove(request.getVolumeId());
+                if (staged.remove(request.getVolumeId()) != null && abilities.contains(Ability.MOUNT)) {
+                    unmount(Path.of(request.getStagingTargetPath()));
+                }
                 return NodeUnstageVolumeResponse.getDefaultInstance();
             });
         }
@@ -418,7 +457,13 @@ public final class FolderDriver implements AutoCloseable {
                     throw refusal(Status.FAILED_PRECONDITION, volume + " cannot be reached from " + nodeId);
                 }
                 Path target = Path.of(request.getTargetPath());
-                if (!Files.isSymbolicLink(target)) {
+                if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
+                    // Like many drivers, this one does not check whether its earlier mount is still there.
+                    return NodePublishVolumeResponse.getDefaultInstance();
+                }
+                if (abilities.contains(Ability.MOUNT)) {
+                    bind(Path.of(request.getStagingTargetPath()), Files.createDirectory(target));
+                } else {
                     Files.createSymbolicLink(target, folder.resolve(volume).toAbsolutePath());
                 }
                 return NodePublishVolumeResponse.getDefaultInstance();
@@ -429,6 +474,9 @@ public final class FolderDriver implements AutoCloseable {
         public void nodeUnpublishVolume(
                 NodeUnpublishVolumeRequest request, StreamObserver<NodeUnpublishVolumeResponse> observer) {
             answer("NodeUnpublishVolume " + request.getVolumeId(), observer, () -> {
+                if (abilities.contains(Ability.MOUNT)) {
+                    unmount(Path.of(request.getTargetPath()));
+                }
                 Files.deleteIfExists(Path.of(request.getTargetPath()));
                 return NodeUnpublishVolumeResponse.getDefaultInstance();
             });

@@ -91,6 +91,28 @@ class VolumeTest {
     }
 
     @Test
+    void aFileSystemMountOptionsAndExistingStorageHaveFlags() {
+        cli.prints("created\n", "volume", "create", "-d", "ebs", "--fs-type", "xfs", "--mount-flag", "noatime",
+                "--mount-flag", "nouuid", "--adopt", "archive", "data");
+        VolumeSpec spec = cli.control.onlyChange(CreateVolumeRequest.class).getSpec();
+        assertThat(spec.getAccessMode().getMount().getFsType()).isEqualTo("xfs");
+        assertThat(spec.getAccessMode().getMount().getMountFlagsList()).containsExactly("noatime", "nouuid");
+        assertThat(spec.getAnnotations().getLabelsMap()).containsEntry("osmia.adopt", "archive");
+        assertThat(cli.refusal(2, "volume", "create", "-d", "ebs", "--type", "block", "--fs-type", "xfs", "data"))
+                .contains("need --type mount");
+    }
+
+    @Test
+    void rmSaysThatAdoptedStorageStays() {
+        Volume.Builder adopted = volume("vol3oldid", "old");
+        adopted.getSpecBuilder().getAnnotationsBuilder().putLabels("osmia.adopt", "archive");
+        cli.control.volumes.add(adopted.build());
+        cli.atTerminal = true;
+        cli.meanwhile = cli.control.volumes::clear;
+        cli.prints("volume old removed; the adopted storage keeps its data\n", "volume", "rm", "old");
+    }
+
+    @Test
     void lsTellsWhichAreInUse() {
         cli.prints(
                 """

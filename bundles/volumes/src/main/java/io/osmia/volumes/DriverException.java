@@ -27,6 +27,11 @@ public final class DriverException extends IOException {
         return FINAL.contains(code);
     }
 
+    /** Whether the driver is not installed, does not run or is not ready. */
+    public boolean unavailable() {
+        return code == Status.Code.UNAVAILABLE;
+    }
+
     /** Whether the driver does not know the volume. */
     public boolean notFound() {
         return code == Status.Code.NOT_FOUND;

@@ -8,6 +8,8 @@ import io.osmia.wire.csi.ControllerGrpc.ControllerBlockingStub;
 import io.osmia.wire.csi.GetPluginCapabilitiesRequest;
 import io.osmia.wire.csi.IdentityGrpc;
 import io.osmia.wire.csi.IdentityGrpc.IdentityBlockingStub;
+import io.osmia.wire.csi.NodeGetInfoRequest;
+import io.osmia.wire.csi.NodeGetInfoResponse;
 import io.osmia.wire.csi.NodeGrpc;
 import io.osmia.wire.csi.NodeGrpc.NodeBlockingStub;
 import io.osmia.wire.csi.PluginCapability;
@@ -19,10 +21,13 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** A connection to one storage driver. Calls block, for 15 seconds at most (rule 9.7.3). */
+/** A connection to one storage driver. Calls block for a limited time (rule 9.7.3). */
 public final class StorageDriver implements AutoCloseable {
 
-    private static final long PATIENCE_SECONDS = 15;
+    /** Time limit for questions about the driver itself. */
+    private static final long QUERY_SECONDS = 15;
+    /** Time limit for work on volumes. Attaching a cloud disk or formatting it takes minutes, and a deadline cancels it. */
+    private static final long WORK_SECONDS = 300;
 
     private final String name;
     private final ManagedChannel channel;
@@ -61,7 +66,7 @@ public final class StorageDriver implements AutoCloseable {
     }
 
     private IdentityBlockingStub identity() {
-        return IdentityGrpc.newBlockingStub(channel).withDeadlineAfter(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        return IdentityGrpc.newBlockingStub(channel).withDeadlineAfter(QUERY_SECONDS, TimeUnit.SECONDS);
     }
 
     private void probe(IdentityBlockingStub identity) throws DriverException {
@@ -74,13 +79,19 @@ public final class StorageDriver implements AutoCloseable {
     /** A call of the service that makes volumes. */
     public <T> T controller(Function<ControllerBlockingStub, T> call) throws DriverException {
         return ask(() -> call.apply(
-                ControllerGrpc.newBlockingStub(channel).withDeadlineAfter(PATIENCE_SECONDS, TimeUnit.SECONDS)));
+                ControllerGrpc.newBlockingStub(channel).withDeadlineAfter(WORK_SECONDS, TimeUnit.SECONDS)));
     }
 
     /** A call of the service that mounts volumes on this machine. */
     public <T> T node(Function<NodeBlockingStub, T> call) throws DriverException {
         return ask(() -> call.apply(
-                NodeGrpc.newBlockingStub(channel).withDeadlineAfter(PATIENCE_SECONDS, TimeUnit.SECONDS)));
+                NodeGrpc.newBlockingStub(channel).withDeadlineAfter(WORK_SECONDS, TimeUnit.SECONDS)));
+    }
+
+    /** How the driver sees this machine. */
+    public NodeGetInfoResponse nodeInfo() throws DriverException {
+        return node(calls -> calls.withDeadlineAfter(QUERY_SECONDS, TimeUnit.SECONDS)
+                .nodeGetInfo(NodeGetInfoRequest.getDefaultInstance()));
     }
 
     private <T> T ask(Supplier<T> call) throws DriverException {

@@ -340,7 +340,7 @@ public final class Dispatching implements Reactor {
     }
 
     /** Rule 6.8. */
-    void volumeStatus(
+    public void volumeStatus(
             Caller caller,
             String sessionId,
             List<VolumeStatusUpdate> updates,

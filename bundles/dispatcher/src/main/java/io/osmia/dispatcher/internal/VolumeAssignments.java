@@ -1,5 +1,6 @@
 package io.osmia.dispatcher.internal;
 
+import io.osmia.wire.VolumeKeys;
 import io.osmia.wire.swarmkit.AssignmentChange.AssignmentAction;
 import io.osmia.wire.swarmkit.Volume;
 import io.osmia.wire.swarmkit.VolumeAssignment;
@@ -87,6 +88,7 @@ final class VolumeAssignments {
                 .setDriver(volume.getSpec().getDriver())
                 .putAllVolumeContext(volume.getVolumeInfo().getVolumeContextMap())
                 .putAllPublishContext(entry(volume).orElseThrow().getPublishContextMap())
+                .removePublishContext(VolumeKeys.DRIVER_NODE_ID)
                 .setAccessMode(volume.getSpec().getAccessMode())
                 .addAllSecrets(volume.getSpec().getSecretsList())
                 .build();

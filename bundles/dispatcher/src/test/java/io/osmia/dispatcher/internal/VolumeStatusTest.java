@@ -2,6 +2,7 @@ package io.osmia.dispatcher.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.store.Table;
+import io.osmia.wire.VolumeKeys;
 import io.osmia.wire.swarmkit.Assignment;
 import io.osmia.wire.swarmkit.AssignmentChange;
 import io.osmia.wire.swarmkit.AssignmentChange.AssignmentAction;
@@ -30,7 +31,8 @@ class VolumeStatusTest extends DispatcherScene {
         volume.getSpecBuilder().getDriverBuilder().setName("folders");
         volume.getSpecBuilder().addSecretsBuilder().setKey("password").setSecret("s1");
         volume.getVolumeInfoBuilder().setVolumeId("data").putVolumeContext("a", "b");
-        volume.addPublishStatusBuilder().setNodeId("n").putPublishContext("c", "d");
+        volume.addPublishStatusBuilder().setNodeId("n").putPublishContext("c", "d")
+                .putPublishContext(VolumeKeys.DRIVER_NODE_ID, "n-csi");
         Objects.create(store, Objects.node("n", NodeStatus.State.READY), Objects.secret("s1"));
         store.update(Objects.TERM, tx -> tx.create(Table.VOLUMES, volume.build()));
         begin();

@@ -8,6 +8,7 @@ import io.osmia.volumes.CsiForms;
 import io.osmia.volumes.DriverException;
 import io.osmia.volumes.StorageDriver;
 import io.osmia.volumes.StorageDrivers;
+import io.osmia.wire.VolumeKeys;
 import io.osmia.wire.csi.CapacityRange;
 import io.osmia.wire.csi.ControllerGetCapabilitiesRequest;
 import io.osmia.wire.csi.ControllerPublishVolumeRequest;
@@ -17,8 +18,6 @@ import io.osmia.wire.csi.CreateVolumeRequest;
 import io.osmia.wire.csi.DeleteVolumeRequest;
 import io.osmia.wire.csi.PluginCapability.Service;
 import io.osmia.wire.csi.TopologyRequirement;
-import io.osmia.wire.swarmkit.Node;
-import io.osmia.wire.swarmkit.NodeCSIInfo;
 import io.osmia.wire.swarmkit.Secret;
 import io.osmia.wire.swarmkit.Volume;
 import io.osmia.wire.swarmkit.VolumeInfo;
@@ -27,6 +26,7 @@ import io.osmia.wire.swarmkit.VolumeSpec;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -60,7 +60,7 @@ final class ControllerCalls {
             return switch (need) {
                 case Need.Create() -> create(driver, volume, makes, services, secrets);
                 case Need.Delete() -> {
-                    if (makes) {
+                    if (makes && !DriverNames.isAdopted(volume)) {
                         delete(driver, volume, secrets);
                     }
                     yield tx -> VolumeEdits.deleted(tx, volume.getId());
@@ -110,13 +110,16 @@ final class ControllerCalls {
             Map<String, String> secrets)
             throws DriverException {
         VolumeSpec spec = volume.getSpec();
-        String name = spec.getAnnotations().getName();
         if (!makes) {
-            VolumeInfo existing = VolumeInfo.newBuilder().setVolumeId(name).build();
+            // Without CreateVolume, the context is the only way by which options reach the driver.
+            VolumeInfo existing = VolumeInfo.newBuilder()
+                    .setVolumeId(DriverNames.existing(volume))
+                    .putAllVolumeContext(spec.getDriver().getOptionsMap())
+                    .build();
             return tx -> VolumeEdits.created(tx, volume.getId(), existing);
         }
         CreateVolumeRequest.Builder request = CreateVolumeRequest.newBuilder()
-                .setName(name)
+                .setName(DriverNames.toCreate(volume))
                 .addVolumeCapabilities(CsiForms.capability(spec.getAccessMode()))
                 .putAllParameters(spec.getDriver().getOptionsMap())
                 .putAllSecrets(secrets);
@@ -169,49 +172,46 @@ final class ControllerCalls {
     private static Map<String, String> publish(
             StorageDriver driver, View view, Volume volume, String nodeId, Map<String, String> secrets)
             throws DriverException {
-        @Nullable String driversName = nameOf(view.get(Table.NODES, nodeId), driver.name());
-        if (driversName == null) {
-            throw unknownNode();
-        }
-        return driver.controller(calls -> calls.controllerPublishVolume(ControllerPublishVolumeRequest.newBuilder()
+        String driversName = DriverNames.ofNode(view, volume, nodeId).orElseThrow(ControllerCalls::unknownNode);
+        ControllerPublishVolumeRequest request = ControllerPublishVolumeRequest.newBuilder()
                 .setVolumeId(volume.getVolumeInfo().getVolumeId())
                 .setNodeId(driversName)
                 .setVolumeCapability(CsiForms.capability(volume.getSpec().getAccessMode()))
                 .putAllSecrets(secrets)
                 .putAllVolumeContext(volume.getVolumeInfo().getVolumeContextMap())
-                .build()))
-                .getPublishContextMap();
+                .build();
+        Map<String, String> context =
+                new HashMap<>(
+                        driver.controller(calls -> calls.controllerPublishVolume(request)).getPublishContextMap());
+        context.put(VolumeKeys.DRIVER_NODE_ID, driversName);
+        return context;
     }
 
     /**
-     * When a node was removed, nobody knows any more how the driver called it. The driver then takes the volume from all
-     * nodes, as soon as no other one has it.
+     * The id of a node is unknown if it was removed under a leader that did not store such ids. The driver is then asked to take
+     * the volume from all nodes, provided that no other one needs it.
      */
     private static void unpublish(
             StorageDriver driver, View view, Volume volume, String nodeId, Map<String, String> secrets)
             throws DriverException {
-        @Nullable Node node = view.get(Table.NODES, nodeId);
-        @Nullable String driversName = nameOf(node, driver.name());
-        boolean onlyOne = volume.getPublishStatusCount() == 1;
-        if (driversName == null && !(node == null && onlyOne)) {
+        Optional<String> driversName = DriverNames.ofHolder(view, volume, nodeId);
+        if (driversName.isEmpty() && (view.get(Table.NODES, nodeId) != null || isNeeded(volume))) {
             throw unknownNode();
         }
         driver.controller(calls -> calls.controllerUnpublishVolume(ControllerUnpublishVolumeRequest.newBuilder()
                 .setVolumeId(volume.getVolumeInfo().getVolumeId())
-                .setNodeId(driversName == null ? "" : driversName)
+                .setNodeId(driversName.orElse(""))
                 .putAllSecrets(secrets)
                 .build()));
     }
 
-    /** Rule 9.7.5. */
-    private static @Nullable String nameOf(@Nullable Node node, String driver) {
-        return node == null
-                ? null
-                : node.getDescription().getCsiInfoList().stream()
-                        .filter(info -> info.getPluginName().equals(driver))
-                        .map(NodeCSIInfo::getNodeId)
-                        .findFirst()
-                        .orElse(null);
+    /** Whether a node has the volume or is getting it. One that waits until another has left it does not count. */
+    private static boolean isNeeded(Volume volume) {
+        return volume.getPublishStatusList().stream().anyMatch(status -> switch (status.getState()) {
+            case PENDING_UNPUBLISH -> false;
+            case PENDING_PUBLISH -> Need.mayReach(volume, status);
+            default -> true;
+        });
     }
 
     private static DriverException unknownNode() {

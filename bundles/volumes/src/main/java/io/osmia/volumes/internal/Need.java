@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** What the driver of a volume has to do for it next. */
-sealed interface Need {
+public sealed interface Need {
 
     record Create() implements Need {}
 
@@ -40,7 +40,7 @@ sealed interface Need {
     }
 
     /** A volume for one node moves to the next one when the former has left it: entries are in the order of their beginning. */
-    private static boolean mayReach(Volume volume, VolumePublishStatus status) {
+    static boolean mayReach(Volume volume, VolumePublishStatus status) {
         return volume.getSpec().getAccessMode().getScope() != VolumeAccessMode.Scope.SINGLE_NODE
                 || volume.getPublishStatus(0).equals(status);
     }

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.function.ObjIntConsumer;
 
 /** What is written after a driver has answered. A volume that has moved on since then is left alone. */
-final class VolumeEdits {
+public final class VolumeEdits {
 
     private VolumeEdits() {}
 
@@ -28,14 +28,14 @@ final class VolumeEdits {
         }
     }
 
-    static void published(Tx tx, String id, String nodeId, Map<String, String> context) {
+    public static void published(Tx tx, String id, String nodeId, Map<String, String> context) {
         change(tx, id, nodeId, State.PENDING_PUBLISH, (volume, index) -> volume.getPublishStatusBuilder(index)
                 .setState(State.PUBLISHED)
                 .putAllPublishContext(context)
                 .clearMessage());
     }
 
-    static void unpublished(Tx tx, String id, String nodeId) {
+    public static void unpublished(Tx tx, String id, String nodeId) {
         change(tx, id, nodeId, State.PENDING_UNPUBLISH, Volume.Builder::removePublishStatus);
     }
 

@@ -10,6 +10,7 @@ import io.osmia.store.loop.Edit;
 import io.osmia.store.loop.Reconciler;
 import io.osmia.store.loop.Result;
 import io.osmia.wire.Rejections;
+import io.osmia.wire.VolumeKeys;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
@@ -104,6 +105,9 @@ public final class VolumePlan implements Reconciler {
                     state == status.getState() ? status : status.toBuilder().setState(state).clearMessage().build());
         }
         nodes.forEach(node -> next.addPublishStatusBuilder().setNodeId(node).setState(State.PENDING_PUBLISH));
+        // Stored before the driver is called: a call that fails may have attached the volume all the same.
+        next.getPublishStatusBuilderList().forEach(status -> DriverNames.ofHolder(view, volume, status.getNodeId())
+                .ifPresent(id -> status.putPublishContext(VolumeKeys.DRIVER_NODE_ID, id)));
         Volume settled = next.build();
         return settled.equals(volume) ? Optional.empty() : Optional.of(settled);
     }

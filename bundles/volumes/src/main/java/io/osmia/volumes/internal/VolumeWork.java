@@ -40,6 +40,8 @@ final class VolumeWork implements Reactor {
 
     private static final Duration FIRST_PAUSE = Duration.ofMillis(200);
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
+    /** A driver that is unavailable counts as so many failures at most, a pause of 3.2 s: no event tells of its arrival. */
+    private static final int MOST_FAILURES_OF_UNAVAILABLE = 5;
     /** So many volumes are worked on at the same time. */
     private static final int MOST_AT_ONCE = 16;
 
@@ -51,7 +53,13 @@ final class VolumeWork implements Reactor {
      */
     private record Appointment(Instant at, int failures, String trouble) {}
 
-    private record Finished(String volumeId, Appointment former, String trouble) {}
+    /**
+     * @param trouble what went wrong, or empty
+     * @param unavailable whether the driver was unavailable
+     */
+    private record Attempt(String trouble, boolean unavailable) {}
+
+    private record Finished(String volumeId, Appointment former, Attempt attempt) {}
 
     private final Store store;
     private final long term;
@@ -144,11 +152,14 @@ final class VolumeWork implements Reactor {
     public void tick(Instant now) {
         for (Finished done = finished.poll(); done != null; done = finished.poll()) {
             busy.remove(done.volumeId());
-            if (!done.trouble().isEmpty()) {
-                int failures = done.former().failures() + 1;
+            String trouble = done.attempt().trouble();
+            if (!trouble.isEmpty()) {
+                int failures = Math.min(
+                        done.former().failures() + 1,
+                        done.attempt().unavailable() ? MOST_FAILURES_OF_UNAVAILABLE : Integer.MAX_VALUE);
                 // What has changed in the meantime is looked at sooner.
                 Instant next = now.plus(Backoff.doubling(FIRST_PAUSE, failures, LONGEST_PAUSE));
-                appointments.putIfAbsent(done.volumeId(), new Appointment(next, failures, done.trouble()));
+                appointments.putIfAbsent(done.volumeId(), new Appointment(next, failures, trouble));
             }
         }
         for (Map.Entry<String, Appointment> due : List.copyOf(appointments.entrySet())) {
@@ -164,41 +175,44 @@ final class VolumeWork implements Reactor {
     private void begin(String volumeId, Appointment appointment) {
         busy.add(volumeId);
         threads.execute(() -> {
-            String trouble;
+            Attempt attempt;
             try {
-                trouble = work(volumeId);
+                attempt = work(volumeId);
             } catch (StoreException e) {
-                trouble = String.valueOf(e.getMessage());
+                attempt = new Attempt(String.valueOf(e.getMessage()), false);
             } catch (RuntimeException e) {
                 // Without a result the volume would never be looked at again.
                 LOG.error("volume {}: failed, it is tried again", volumeId, e);
-                trouble = e.toString();
+                attempt = new Attempt(e.toString(), false);
             }
+            String trouble = attempt.trouble();
             if (!trouble.isEmpty() && !trouble.equals(appointment.trouble())) {
                 LOG.warn("volume {}: {}; it is tried again", volumeId, trouble);
             }
             troubles.tell(volumeId, trouble);
-            finished.add(new Finished(volumeId, appointment, trouble));
+            finished.add(new Finished(volumeId, appointment, attempt));
             wake.run();
         });
     }
 
-    /** Does all that the volume needs; what went wrong, or an empty text. */
-    private String work(String volumeId) {
+    /** Does all that the volume needs. */
+    private Attempt work(String volumeId) {
         View view = store.view();
         @Nullable Volume volume = view.get(Table.VOLUMES, volumeId);
         if (volume == null) {
-            return "";
+            return new Attempt("", false);
         }
         List<String> troubles = new ArrayList<>();
+        boolean unavailable = false;
         for (Need need : Need.of(volume)) {
             try {
                 write(drivers.meet(view, volume, need));
             } catch (DriverException e) {
+                unavailable |= e.unavailable();
                 troubles.add(hindered(volumeId, need, String.valueOf(e.getMessage())));
             }
         }
-        return String.join("; ", troubles);
+        return new Attempt(String.join("; ", troubles), unavailable);
     }
 
     private String hindered(String volumeId, Need need, String why) {

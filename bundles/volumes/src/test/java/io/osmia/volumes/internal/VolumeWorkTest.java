@@ -9,15 +9,19 @@ import io.osmia.engines.FolderDriver.Ability;
 import io.osmia.store.Table;
 import io.osmia.store.loop.Simulation;
 import io.osmia.volumes.StorageDrivers;
+import io.osmia.wire.VolumeKeys;
 import io.osmia.wire.csi.VolumeCapability.AccessMode.Mode;
 import io.osmia.wire.osmia.VolumeTrouble;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Secret;
+import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.Volume;
 import io.osmia.wire.swarmkit.VolumeAccessMode;
 import io.osmia.wire.swarmkit.VolumePublishStatus;
 import io.osmia.wire.swarmkit.VolumePublishStatus.State;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -107,7 +111,7 @@ class VolumeWorkTest {
     }
 
     private static Consumer<Volume.Builder> made() {
-        return volume -> volume.getVolumeInfoBuilder().setVolumeId("data");
+        return volume -> volume.getVolumeInfoBuilder().setVolumeId("data-v1");
     }
 
     @Test
@@ -118,14 +122,14 @@ class VolumeWorkTest {
         simulation.store().update(1, tx -> tx.create(Table.SECRETS, secret.build()));
         volume(volume -> volume.getSpecBuilder().addSecretsBuilder().setKey("password").setSecret("s1"));
         start();
-        assertThat(stored().getVolumeInfo().getVolumeId()).isEqualTo("data");
+        assertThat(stored().getVolumeInfo().getVolumeId()).isEqualTo("data-v1");
         assertThat(stored().getVolumeInfo().getVolumeContextMap()).containsEntry("kind", "folder");
-        assertThat(driver.request("data").getParametersMap()).containsEntry("size", "small");
-        assertThat(driver.request("data").getSecretsMap()).containsEntry("password", "hush");
-        assertThat(driver.request("data").getVolumeCapabilities(0).getAccessMode().getMode())
+        assertThat(driver.request("data-v1").getParametersMap()).containsEntry("size", "small");
+        assertThat(driver.request("data-v1").getSecretsMap()).containsEntry("password", "hush");
+        assertThat(driver.request("data-v1").getVolumeCapabilities(0).getAccessMode().getMode())
                 .isEqualTo(Mode.SINGLE_NODE_WRITER);
         simulation.advance(Duration.ofHours(1));
-        assertThat(driver.calls()).containsExactly("CreateVolume data");
+        assertThat(driver.calls()).containsExactly("CreateVolume data-v1");
     }
 
     @Test
@@ -144,7 +148,7 @@ class VolumeWorkTest {
         simulation.advance(Duration.ofMillis(799));
         assertThat(driver.volumes()).isEmpty();
         simulation.advance(Duration.ofMillis(1));
-        assertThat(stored().getVolumeInfo().getVolumeId()).isEqualTo("data");
+        assertThat(stored().getVolumeInfo().getVolumeId()).isEqualTo("data-v1");
     }
 
     @Test
@@ -158,7 +162,7 @@ class VolumeWorkTest {
         assertThat(driver.calls()).isEmpty();
         driver.ready(true);
         simulation.advance(Duration.ofSeconds(1));
-        assertThat(driver.volumes()).containsExactly("data");
+        assertThat(driver.volumes()).containsExactly("data-v1");
         assertThat(trouble()).isEmpty();
     }
 
@@ -173,11 +177,12 @@ class VolumeWorkTest {
                         .setNodeId("n1")
                         .setState(State.PUBLISHED)
                         .putPublishContext("reachable-from", "n1-csi")
+                        .putPublishContext(VolumeKeys.DRIVER_NODE_ID, "n1-csi")
                         .build());
-        assertThat(driver.nodesOf("data")).containsExactly("n1-csi");
+        assertThat(driver.nodesOf("data-v1")).containsExactly("n1-csi");
         change(volume -> volume.getPublishStatusBuilder(0).setState(State.PENDING_UNPUBLISH));
         assertThat(stored().getPublishStatusList()).isEmpty();
-        assertThat(driver.nodesOf("data")).isEmpty();
+        assertThat(driver.nodesOf("data-v1")).isEmpty();
     }
 
     @Test
@@ -194,10 +199,10 @@ class VolumeWorkTest {
         change(volume -> volume.setPendingDelete(true));
         assertThat(driver.calls())
                 .containsExactly(
-                        "CreateVolume data",
-                        "ControllerPublishVolume data n1-csi",
-                        "ControllerUnpublishVolume data n1-csi",
-                        "DeleteVolume data");
+                        "CreateVolume data-v1",
+                        "ControllerPublishVolume data-v1 n1-csi",
+                        "ControllerUnpublishVolume data-v1 n1-csi",
+                        "DeleteVolume data-v1");
         assertThat(driver.secrets()).hasSize(3).allSatisfy((call, given) -> assertThat(given)
                 .containsExactly(Map.entry("password", "hush")));
     }
@@ -230,9 +235,9 @@ class VolumeWorkTest {
         node("n2");
         volume(published("n1", State.PUBLISHED).andThen(published("n2", State.PENDING_PUBLISH)));
         start();
-        assertThat(driver.nodesOf("data")).isEmpty();
+        assertThat(driver.nodesOf("data-v1")).isEmpty();
         change(volume -> volume.getPublishStatusBuilder(0).setState(State.PENDING_UNPUBLISH));
-        assertThat(driver.nodesOf("data")).containsExactly("n2-csi");
+        assertThat(driver.nodesOf("data-v1")).containsExactly("n2-csi");
         assertThat(stored().getPublishStatusList())
                 .extracting(VolumePublishStatus::getNodeId, VolumePublishStatus::getState)
                 .containsExactly(tuple("n2", State.PUBLISHED));
@@ -243,16 +248,17 @@ class VolumeWorkTest {
         driver(Ability.CONTROLLER, Ability.PUBLISH);
         volume(made().andThen(published("gone", State.PENDING_UNPUBLISH)));
         start();
-        assertThat(driver.calls()).containsExactly("ControllerUnpublishVolume data ");
+        assertThat(driver.calls()).containsExactly("ControllerUnpublishVolume data-v1 ");
         assertThat(stored().getPublishStatusList()).isEmpty();
     }
 
     @Test
-    void aDriverWithoutTheseCallsHasNothingToDo() throws IOException {
+    void aDriverWithoutAControllerGetsTheOptionsAsContext() throws IOException {
         driver();
         volume(published("n1", State.PENDING_PUBLISH));
         start();
         assertThat(stored().getVolumeInfo().getVolumeId()).isEqualTo("data");
+        assertThat(stored().getVolumeInfo().getVolumeContextMap()).containsExactly(Map.entry("size", "small"));
         assertThat(stored().getPublishStatus(0).getState()).isEqualTo(State.PUBLISHED);
         change(volume -> volume.clearPublishStatus().setPendingDelete(true));
         assertThat(stored()).isNull();
@@ -281,5 +287,117 @@ class VolumeWorkTest {
         change(volume -> volume.setPendingDelete(true));
         assertThat(stored()).isNull();
         assertThat(driver.volumes()).isEmpty();
+    }
+
+    private void task(String id, String node) {
+        Task.Builder task = Task.newBuilder().setId(id).setNodeId(node).setDesiredState(TaskState.RUNNING);
+        task.addVolumesBuilder().setId("v1");
+        task.getStatusBuilder().setState(TaskState.ASSIGNED);
+        simulation.store().update(1, tx -> tx.create(Table.TASKS, task.build()));
+        run();
+    }
+
+    /** A task on n1 has asked for the volume. */
+    private void useOnFirstNode() {
+        node("n1");
+        node("n2");
+        volume(volume -> {});
+        simulation.add("plan", new VolumePlan());
+        start();
+        task("t1", "n1");
+    }
+
+    private void removeFirstNode() {
+        simulation.store().update(1, tx -> {
+            tx.delete(Table.NODES, "n1");
+            return true;
+        });
+        run();
+    }
+
+    @Test
+    void aRemovedNodeIsDetachedByItsIdAlsoAfterTheNextTaskIsPlaced() throws IOException {
+        driver(Ability.CONTROLLER, Ability.PUBLISH);
+        useOnFirstNode();
+        driver.fail("ControllerUnpublishVolume", Status.ABORTED);
+        removeFirstNode();
+        task("t2", "n2");
+        simulation.advance(Duration.ofSeconds(1));
+        assertThat(driver.calls())
+                .endsWith("ControllerUnpublishVolume data-v1 n1-csi", "ControllerPublishVolume data-v1 n2-csi");
+        assertThat(driver.nodesOf("data-v1")).containsExactly("n2-csi");
+    }
+
+    @Test
+    void aNodeThatIsRemovedBeforeItsDriverConfirmedTheAttachmentIsDetachedByItsId() throws IOException {
+        driver(Ability.CONTROLLER, Ability.PUBLISH);
+        driver.fail("ControllerPublishVolume", Status.DEADLINE_EXCEEDED);
+        useOnFirstNode();
+        removeFirstNode();
+        assertThat(driver.calls())
+                .endsWith("ControllerPublishVolume failed", "ControllerUnpublishVolume data-v1 n1-csi");
+    }
+
+    @Test
+    void aRemovedNodeWithoutAStoredIdIsDetachedWhileTheNextOneWaits() throws IOException {
+        driver(Ability.CONTROLLER, Ability.PUBLISH);
+        node("n2");
+        volume(published("gone", State.PENDING_UNPUBLISH).andThen(published("n2", State.PENDING_PUBLISH)));
+        start();
+        assertThat(driver.nodesOf("data-v1")).containsExactly("n2-csi");
+    }
+
+    @Test
+    void aVolumeIsNotTakenFromAllNodesWhileOneHasIt() throws IOException {
+        driver(Ability.CONTROLLER, Ability.PUBLISH);
+        node("n2");
+        volume(made().andThen(published("gone", State.PENDING_UNPUBLISH)).andThen(published("n2", State.PUBLISHED)));
+        start();
+        assertThat(driver.calls()).isEmpty();
+    }
+
+    @Test
+    void aDriverHasMinutesToAttachAVolume() throws IOException {
+        driver(Ability.CONTROLLER, Ability.PUBLISH);
+        useOnFirstNode();
+        assertThat(driver.timeLimits().get("ControllerPublishVolume data-v1 n1-csi"))
+                .isGreaterThan(Duration.ofMinutes(2));
+    }
+
+    @Test
+    void aDriverThatIsInstalledLateIsUsedWithinSeconds() throws IOException {
+        volume(volume -> {});
+        start();
+        simulation.advance(Duration.ofMinutes(15));
+        driver(Ability.CONTROLLER);
+        simulation.advance(Duration.ofSeconds(4));
+        assertThat(driver.volumes()).containsExactly("data-v1");
+    }
+
+    private Path existingStorage(String name) throws IOException {
+        return Files.writeString(Files.createDirectories(folder.resolve("data").resolve(name)).resolve("file"), "old");
+    }
+
+    @Test
+    void aNewVolumeLeavesExistingStorageOfItsNameAlone() throws IOException {
+        driver(Ability.CONTROLLER);
+        Path file = existingStorage("data");
+        volume(volume -> {});
+        start();
+        change(volume -> volume.setPendingDelete(true));
+        assertThat(stored()).isNull();
+        assertThat(file).hasContent("old");
+    }
+
+    @Test
+    void adoptedStorageIsUsedAndNotDeleted() throws IOException {
+        driver(Ability.CONTROLLER);
+        Path file = existingStorage("archive");
+        volume(volume -> volume.getSpecBuilder().getAnnotationsBuilder().putLabels(VolumeKeys.ADOPT, "archive"));
+        start();
+        assertThat(stored().getVolumeInfo().getVolumeId()).isEqualTo("archive");
+        change(volume -> volume.setPendingDelete(true));
+        assertThat(stored()).isNull();
+        assertThat(file).hasContent("old");
     }
 }

@@ -13,7 +13,9 @@ import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.Task;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * What all runners of a node share.
@@ -22,6 +24,7 @@ import java.util.function.Consumer;
  * @param retry time between attempts (rule 6.14.4)
  * @param turns of which a runner needs one to begin or to end its task
  * @param crash told of each {@link CrashPoint} that a task reaches
+ * @param predecessor the id of a task that has to stop before the given one may start
  * @param ended called on a runner's thread as its last act
  */
 record RunnerContext(
@@ -34,6 +37,7 @@ record RunnerContext(
         Duration retry,
         Turn.Queues turns,
         CrashPoint.Watcher crash,
+        Function<Task, Optional<String>> predecessor,
         Consumer<TaskRunner> ended) {
 
     String nodeId() {

@@ -155,6 +155,10 @@ final class TaskLife {
             wishes.awaitChange(wish.version());
             return;
         }
+        if (step == Step.BEGIN_START && waitsForPredecessor()) {
+            pause(wish);
+            return;
+        }
         StepOutcome outcome = step.verb()
                 ? wishes.perform(wish.version(), step == Step.SHUTDOWN, step.name().toLowerCase(Locale.ROOT), hold,
                         () -> verb(step, controller))
@@ -188,6 +192,12 @@ final class TaskLife {
             }
             default -> problem = "";
         }
+    }
+
+    private boolean waitsForPredecessor() {
+        Optional<String> former = context.predecessor().apply(known.task());
+        former.ifPresent(other -> known.complain("waits until task " + other + " of the same slot has stopped"));
+        return former.isPresent();
     }
 
     private StepOutcome verb(Step step, TaskController controller) throws ExecutorException, InterruptedException {

@@ -1,16 +1,18 @@
 package io.osmia.agent.internal.task;
 
 import io.osmia.agent.internal.volumes.Surroundings;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
  * The tasks and secrets of this node, as its volumes see them.
  *
  * @param ended whether the task with this id has no workload any more
- * @param running whether a workload with this volume may be running
+ * @param running the tasks with this volume whose workloads may be running
  */
-record VolumeSurroundings(Payloads payloads, Predicate<String> ended, Predicate<String> running)
+record VolumeSurroundings(Payloads payloads, Predicate<String> ended, Function<String, List<String>> running)
         implements Surroundings {
 
     @Override
@@ -24,7 +26,7 @@ record VolumeSurroundings(Payloads payloads, Predicate<String> ended, Predicate<
     }
 
     @Override
-    public boolean runsWith(String volumeId) {
-        return running.test(volumeId);
+    public List<String> runningWith(String volumeId) {
+        return running.apply(volumeId);
     }
 }

@@ -53,6 +53,9 @@ public final class Worker implements Executors.Listener, AutoCloseable {
     private final Object assigning = new Object();
     // the following are guarded by assigning
     private final Set<TaskRunner> held = new HashSet<>();
+    private final SlotRunners slots = new SlotRunners();
+    /** Whether a manager has sent tasks. Until then the desired states in the journal may be outdated. */
+    private boolean informed;
     private boolean complete;
     private boolean frozen;
 
@@ -96,18 +99,20 @@ public final class Worker implements Executors.Listener, AutoCloseable {
         this.parting = parting;
         this.payloads = new Payloads(retry.multipliedBy(PATIENCE));
         this.context = new RunnerContext(
-                node, journal, executors, payloads, reports, clock, retry, new Turn.Queues(), crash, this::ended);
+                node, journal, executors, payloads, reports, clock, retry, new Turn.Queues(), crash,
+                this::predecessor, this::ended);
     }
 
     /** Resumes the tasks of the journal. */
     public void start() throws IOException {
         // Must come first: a task that starts before its executor arrives relies on being notified.
         executors.listen(this);
-        executors.volumes().within(new VolumeSurroundings(payloads, this::hasEnded, this::runsWith));
+        executors.volumes().within(new VolumeSurroundings(payloads, this::hasEnded, this::runningWith));
         synchronized (assigning) {
             for (JournalEntry entry : journal.load()) {
                 TaskRunner runner = new TaskRunner(entry, true, context);
                 runners.put(runner.id(), runner);
+                slots.add(runner);
                 if (entry.assigned()) {
                     runner.start();
                 } else {
@@ -178,12 +183,14 @@ public final class Worker implements Executors.Listener, AutoCloseable {
     }
 
     private void update(Task task) {
+        informed = true;
         TaskRunner runner = runners.get(task.getId());
         if (runner != null) {
             runner.update(task);
         } else if (TaskJournal.holds(task.getId())) {
             TaskRunner added = new TaskRunner(new JournalEntry(task, true, null, null), false, context);
             runners.put(added.id(), added);
+            slots.add(added);
             added.start();
         } else {
             LOG.error("task id {} cannot be a file name, the task is left alone", task.getId());
@@ -302,6 +309,22 @@ public final class Worker implements Executors.Listener, AutoCloseable {
     private void ended(TaskRunner runner) {
         if (runner.removed()) {
             runners.remove(runner.id(), runner);
+            synchronized (assigning) {
+                slots.remove(runner);
+            }
+        }
+    }
+
+    /**
+     * The id of a task in the same slot that is to end and still runs (rule 6.14.9). Tasks do not carry the update order, but
+     * only a start-first update leaves the former task wanted. The lock makes a list of assignments count as a whole.
+     */
+    private Optional<String> predecessor(Task task) {
+        synchronized (assigning) {
+            return slots.of(task).stream()
+                    .filter(other -> runs(other) && (other.ending() || !informed))
+                    .map(TaskRunner::id)
+                    .findFirst();
         }
     }
 
@@ -338,11 +361,13 @@ public final class Worker implements Executors.Listener, AutoCloseable {
         return runner == null || hasEnded(runner);
     }
 
-    private boolean runsWith(String volumeId) {
+    private List<String> runningWith(String volumeId) {
         return runners.values().stream()
                 .filter(Worker::runs)
-                .anyMatch(runner -> runner.task().getVolumesList().stream()
-                        .anyMatch(volume -> volume.getId().equals(volumeId)));
+                .filter(runner -> runner.task().getVolumesList().stream()
+                        .anyMatch(volume -> volume.getId().equals(volumeId)))
+                .map(TaskRunner::id)
+                .toList();
     }
 
     private static boolean runs(TaskRunner runner) {

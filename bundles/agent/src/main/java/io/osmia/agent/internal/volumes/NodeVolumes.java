@@ -33,7 +33,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The cluster volumes on this node. Managers say which ones it has; each is published before a task mounts it, and stays so
+ * The cluster volumes on this node. Managers say which ones it has; each is published again for each task, and stays so
  * until no task here uses it, whatever managers say (rule 9.7.8). Nothing of this is stored: after a restart managers say it
  * again, and drivers take repeated calls. Thread-safe.
  */
@@ -65,8 +65,11 @@ public final class NodeVolumes implements TaskVolumes, AutoCloseable {
     private static final class Entry {
         private VolumeAssignment volume;
         private boolean wanted;
-        private boolean published;
         private String trouble = "";
+        /** Tasks for which the volume has yet to be published. */
+        private final Set<String> waiting = new HashSet<>();
+        /** Those of them that waited already when the current call of the driver began. */
+        private Set<String> served = Set.of();
         /** Tasks that were given the volume; some may have ended. */
         private final Set<String> tasks = new HashSet<>();
 
@@ -132,7 +135,8 @@ public final class NodeVolumes implements TaskVolumes, AutoCloseable {
         if (entry == null) {
             Entry added = new Entry(volume);
             entries.put(volume.getId(), added);
-            Thread.ofVirtual().name("volume-" + volume.getId()).start(() -> careFor(added));
+            // A mount that hangs blocks in the kernel, where a virtual thread would take its carrier with it.
+            Thread.ofPlatform().daemon().name("volume-" + volume.getId()).start(() -> careFor(added));
             entry = added;
         }
         entry.volume = volume;
@@ -160,12 +164,12 @@ public final class NodeVolumes implements TaskVolumes, AutoCloseable {
     /** Waits until there is something to do. */
     private synchronized Act next(Entry entry) throws InterruptedException {
         while (!closed) {
-            if (entry.wanted && !entry.published) {
+            forgetEnded(entry);
+            if (entry.wanted && !entry.waiting.isEmpty()) {
+                entry.served = Set.copyOf(entry.waiting);
                 return Act.PUBLISH;
             }
-            if (!entry.wanted && !inUse(entry)) {
-                // No task gets it from now on.
-                entry.published = false;
+            if (!entry.wanted && entry.tasks.isEmpty() && !isInUse(entry)) {
                 return Act.UNPUBLISH;
             }
             wait(entry.wanted ? 0 : LOOK.toMillis());
@@ -173,14 +177,18 @@ public final class NodeVolumes implements TaskVolumes, AutoCloseable {
         return Act.END;
     }
 
-    private boolean inUse(Entry entry) {
+    /** Not each end of a task comes with a notice. */
+    private void forgetEnded(Entry entry) {
         @Nullable Surroundings agent = surroundings;
-        if (agent == null) {
-            return !entry.tasks.isEmpty();
+        if (agent != null) {
+            entry.waiting.removeIf(agent::hasEnded);
+            entry.tasks.removeIf(agent::hasEnded);
         }
-        // Not each end of a task comes with a notice.
-        entry.tasks.removeIf(agent::hasEnded);
-        return !entry.tasks.isEmpty() || agent.runsWith(entry.volume.getId());
+    }
+
+    /** Whether a workload may have files of the volume open. A task that waits for the volume may be STARTING, but has none. */
+    private boolean isInUse(Entry entry) {
+        return surroundings != null && !entry.waiting.containsAll(surroundings.runningWith(entry.volume.getId()));
     }
 
     /** What went wrong, or an empty text. */
@@ -188,12 +196,14 @@ public final class NodeVolumes implements TaskVolumes, AutoCloseable {
         try {
             VolumeAssignment volume;
             Map<String, String> secrets;
+            boolean inUse;
             synchronized (this) {
                 volume = entry.volume;
                 secrets = act == Act.PUBLISH ? secrets(volume) : Map.of();
+                inUse = isInUse(entry);
             }
             if (act == Act.PUBLISH) {
-                folders.publish(volume, secrets);
+                folders.publish(volume, secrets, inUse);
             } else {
                 folders.unpublish(volume);
             }
@@ -226,7 +236,9 @@ public final class NodeVolumes implements TaskVolumes, AutoCloseable {
                     act == Act.PUBLISH ? "published" : "taken from this node", trouble);
         }
         entry.trouble = trouble;
-        entry.published = act == Act.PUBLISH && trouble.isEmpty();
+        if (act == Act.PUBLISH && trouble.isEmpty()) {
+            entry.served.stream().filter(entry.waiting::remove).forEach(entry.tasks::add);
+        }
         boolean left = act == Act.UNPUBLISH && trouble.isEmpty() && !entry.wanted;
         if (left) {
             entries.remove(id);
@@ -255,22 +267,46 @@ public final class NodeVolumes implements TaskVolumes, AutoCloseable {
     }
 
     @Override
-    public synchronized void prepare(Task task) throws ExecutorException, InterruptedException {
+    public void prepare(Task task) throws ExecutorException, InterruptedException {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         for (VolumeAttachment attachment : task.getVolumesList()) {
-            Entry entry = entries.get(attachment.getId());
-            while (entry == null || !entry.wanted || !entry.published) {
-                long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
-                if (left <= 0) {
-                    throw ExecutorException.temporary(
-                            "waits for volume " + attachment.getSource() + " (" + attachment.getId() + "): "
-                                    + lack(entry));
-                }
-                wait(left);
-                entry = entries.get(attachment.getId());
-            }
-            entry.tasks.add(task.getId());
+            awaitPublication(task.getId(), attachment, deadline);
         }
+        // A prepared task can wait long for its start, and a driver can lose its mounts meanwhile.
+        for (VolumeAttachment attachment : task.getVolumesList()) {
+            if (!folders.isMounted(attachment.getId())) {
+                publishAgain(task.getId(), attachment);
+                throw waitsFor(attachment, "its mount was lost and is made again");
+            }
+        }
+    }
+
+    /** @param deadline in nano time */
+    private synchronized void awaitPublication(String taskId, VolumeAttachment attachment, long deadline)
+            throws ExecutorException, InterruptedException {
+        Entry entry = entries.get(attachment.getId());
+        while (entry == null || !entry.wanted || !entry.tasks.contains(taskId)) {
+            publishAgain(taskId, attachment);
+            long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
+            if (left <= 0) {
+                throw waitsFor(attachment, lack(entry));
+            }
+            wait(left);
+            entry = entries.get(attachment.getId());
+        }
+    }
+
+    private synchronized void publishAgain(String taskId, VolumeAttachment attachment) {
+        Entry entry = entries.get(attachment.getId());
+        if (entry != null && entry.waiting.add(taskId)) {
+            entry.tasks.remove(taskId);
+            notifyAll();
+        }
+    }
+
+    private static ExecutorException waitsFor(VolumeAttachment attachment, String reason) {
+        return ExecutorException.temporary(
+                "waits for volume " + attachment.getSource() + " (" + attachment.getId() + "): " + reason);
     }
 
     private static String lack(@Nullable Entry entry) {
@@ -285,7 +321,10 @@ public final class NodeVolumes implements TaskVolumes, AutoCloseable {
 
     @Override
     public synchronized void release(String taskId) {
-        entries.values().forEach(entry -> entry.tasks.remove(taskId));
+        entries.values().forEach(entry -> {
+            entry.waiting.remove(taskId);
+            entry.tasks.remove(taskId);
+        });
         notifyAll();
     }
 

@@ -1,5 +1,6 @@
 package io.osmia.agent.internal.volumes;
 
+import java.util.List;
 import java.util.Optional;
 
 /** What volumes need of the rest of the agent. Methods do not block. */
@@ -11,6 +12,6 @@ public interface Surroundings {
     /** Whether the task has no workload any more that could use its volumes. */
     boolean hasEnded(String taskId);
 
-    /** Whether a workload that has the volume may be running, also one from before a restart. */
-    boolean runsWith(String volumeId);
+    /** Ids of the tasks with this volume whose workloads may be running, also from before a restart. */
+    List<String> runningWith(String volumeId);
 }

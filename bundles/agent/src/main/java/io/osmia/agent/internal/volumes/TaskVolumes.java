@@ -9,7 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The cluster volumes of tasks. What stands here is true of a node without any. Thread-safe. */
+/** The cluster volumes of tasks. The default methods serve a node without volumes. Thread-safe. */
 public interface TaskVolumes {
 
     TaskVolumes NONE = new TaskVolumes() {};
@@ -33,7 +33,7 @@ public interface TaskVolumes {
     }
 
     /**
-     * Waits until the volumes of the task are published, and keeps them so until {@link #release}.
+     * Has the volumes of the task published, and keeps them so until {@link #release}. Each call checks that they are mounted.
      *
      * @throws ExecutorException temporary
      */

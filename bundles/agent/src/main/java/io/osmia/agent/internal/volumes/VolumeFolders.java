@@ -6,7 +6,6 @@ import io.osmia.volumes.DriverException;
 import io.osmia.volumes.StorageDriver;
 import io.osmia.volumes.StorageDrivers;
 import io.osmia.wire.csi.NodeGetCapabilitiesRequest;
-import io.osmia.wire.csi.NodeGetInfoRequest;
 import io.osmia.wire.csi.NodeGetInfoResponse;
 import io.osmia.wire.csi.NodePublishVolumeRequest;
 import io.osmia.wire.csi.NodeServiceCapability.RPC;
@@ -53,13 +52,52 @@ final class VolumeFolders {
         return folder.resolve(id).resolve("staged");
     }
 
-    void publish(VolumeAssignment volume, Map<String, String> secrets) throws IOException {
+    /** Whether a task would find the storage of the volume in its folder, and not the disk of this node. */
+    boolean isMounted(String id) {
+        Path published = published(id);
+        // A driver that has lost the staged mount may bind the empty folder below it.
+        return Mounts.isMounted(published) && (Mounts.isMounted(staged(id)) || !Mounts.isSame(published, staged(id)));
+    }
+
+    /**
+     * Returns when the volume is mounted. A driver may confirm a mount that it has lost, or fail on the remains of one, so such
+     * a mount is taken back first.
+     *
+     * @param inUse whether workloads run with the volume; it then stays staged, unless that mount is broken anyway
+     */
+    void publish(VolumeAssignment volume, Map<String, String> secrets, boolean inUse) throws IOException {
+        String id = volume.getId();
+        if (!Mounts.isBroken(published(id)) && !Mounts.isBroken(staged(id))) {
+            mount(volume, secrets);
+            if (isMounted(id)) {
+                return;
+            }
+        }
+        unmount(volume, !inUse || Mounts.isBroken(staged(id)));
+        mount(volume, secrets);
+        if (!isMounted(id)) {
+            throw new DriverException(
+                    Status.Code.INTERNAL,
+                    "driver " + volume.getDriver().getName() + " reports success, but the volume is not mounted at "
+                            + published(id) + "; " + (inUse
+                                    ? "stop the other tasks of the volume on this node, so that it can be staged again"
+                                    : "a driver in a container needs this folder with shared mounts"));
+        }
+        LOG.warn("volume {} had lost its mount at {}, and is mounted again; running tasks keep the former mount", id,
+                published(id));
+    }
+
+    private void mount(VolumeAssignment volume, Map<String, String> secrets) throws IOException {
         VolumeCapability capability = CsiForms.capability(volume.getAccessMode());
         try (StorageDriver driver = drivers.connect(volume.getDriver().getName())) {
             Files.createDirectories(folder.resolve(volume.getId()));
             String staging = "";
             if (stages(driver)) {
-                staging = Files.createDirectories(staged(volume.getId())).toString();
+                staging = staged(volume.getId()).toString();
+                // A broken mount that the driver has left there is for the driver to replace.
+                if (!Mounts.isBroken(staged(volume.getId()))) {
+                    Files.createDirectories(staged(volume.getId()));
+                }
                 NodeStageVolumeRequest request = NodeStageVolumeRequest.newBuilder()
                         .setVolumeId(volume.getVolumeId())
                         .putAllPublishContext(volume.getPublishContextMap())
@@ -84,19 +122,23 @@ final class VolumeFolders {
         }
     }
 
-    void unpublish(VolumeAssignment volume) throws IOException {
+    private void unmount(VolumeAssignment volume, boolean unstage) throws IOException {
         try (StorageDriver driver = drivers.connect(volume.getDriver().getName())) {
             gone(() -> driver.node(calls -> calls.nodeUnpublishVolume(NodeUnpublishVolumeRequest.newBuilder()
                     .setVolumeId(volume.getVolumeId())
                     .setTargetPath(published(volume.getId()).toString())
                     .build())));
-            if (stages(driver)) {
+            if (unstage && stages(driver)) {
                 gone(() -> driver.node(calls -> calls.nodeUnstageVolume(NodeUnstageVolumeRequest.newBuilder()
                         .setVolumeId(volume.getVolumeId())
                         .setStagingTargetPath(staged(volume.getId()).toString())
                         .build())));
             }
         }
+    }
+
+    void unpublish(VolumeAssignment volume) throws IOException {
+        unmount(volume, true);
         // Only empty folders: what is in others may be the data of the volume.
         delete(published(volume.getId()));
         delete(staged(volume.getId()));
@@ -138,8 +180,7 @@ final class VolumeFolders {
     /** How the driver sees this node (rule 9.7.10). */
     NodeCSIInfo describe(String driverName) throws DriverException {
         try (StorageDriver driver = drivers.connect(driverName)) {
-            NodeGetInfoResponse info =
-                    driver.node(calls -> calls.nodeGetInfo(NodeGetInfoRequest.getDefaultInstance()));
+            NodeGetInfoResponse info = driver.nodeInfo();
             if (info.getNodeId().isEmpty()) {
                 throw new DriverException(Status.Code.INTERNAL, "driver " + driverName + " has no id for this node");
             }

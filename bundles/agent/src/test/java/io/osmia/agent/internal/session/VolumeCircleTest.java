@@ -201,7 +201,7 @@ class VolumeCircleTest {
         volume.getSpecBuilder().getDriverBuilder().setName("folders");
         volume.getSpecBuilder().getAccessModeBuilder().getMountBuilder();
         store.update(TERM, tx -> tx.create(Table.VOLUMES, volume.build()));
-        await("creation", view -> view.get(Table.VOLUMES, "v1").getVolumeInfo().getVolumeId().equals("data"));
+        await("creation", view -> view.get(Table.VOLUMES, "v1").getVolumeInfo().getVolumeId().equals("data-v1"));
 
         runTask("t");
     }
@@ -219,7 +219,7 @@ class VolumeCircleTest {
         stopNode();
         startNode();
         runTask("t2");
-        assertThat(driver.calls()).containsOnlyOnce("ControllerPublishVolume data me-csi");
+        assertThat(driver.calls()).containsOnlyOnce("ControllerPublishVolume data-v1 me-csi");
     }
 
     @Test
@@ -232,7 +232,7 @@ class VolumeCircleTest {
                 Table.TASKS, tx.get(Table.TASKS, "t").toBuilder().setDesiredState(TaskState.SHUTDOWN).build()));
         await("farewell", view -> view.get(Table.VOLUMES, "v1").getPublishStatusCount() == 0
                 && view.get(Table.TASKS, "t").getStatus().getState() == TaskState.SHUTDOWN);
-        assertThat(driver.nodesOf("data")).isEmpty();
+        assertThat(driver.nodesOf("data-v1")).isEmpty();
         assertThat(folder.resolve("volumes/v1")).doesNotExist();
 
         store.update(TERM, tx -> tx.update(
@@ -240,13 +240,13 @@ class VolumeCircleTest {
         await("deletion", view -> view.get(Table.VOLUMES, "v1") == null);
         assertThat(driver.calls())
                 .containsExactly(
-                        "CreateVolume data",
-                        "ControllerPublishVolume data me-csi",
-                        "NodeStageVolume data",
-                        "NodePublishVolume data",
-                        "NodeUnpublishVolume data",
-                        "NodeUnstageVolume data",
-                        "ControllerUnpublishVolume data me-csi",
-                        "DeleteVolume data");
+                        "CreateVolume data-v1",
+                        "ControllerPublishVolume data-v1 me-csi",
+                        "NodeStageVolume data-v1",
+                        "NodePublishVolume data-v1",
+                        "NodeUnpublishVolume data-v1",
+                        "NodeUnstageVolume data-v1",
+                        "ControllerUnpublishVolume data-v1 me-csi",
+                        "DeleteVolume data-v1");
     }
 }

@@ -9,6 +9,7 @@ import io.osmia.api.executor.ExecutorTask;
 import io.osmia.api.executor.Mount;
 import io.osmia.engines.FolderDriver;
 import io.osmia.engines.FolderDriver.Ability;
+import io.osmia.engines.Wanted;
 import io.osmia.volumes.StorageDrivers;
 import io.osmia.wire.swarmkit.AssignmentChange;
 import io.osmia.wire.swarmkit.AssignmentChange.AssignmentAction;
@@ -19,7 +20,9 @@ import io.osmia.wire.swarmkit.VolumeAssignment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
@@ -46,6 +49,7 @@ class NodeVolumesTest {
     private FolderDriver driver;
     private StorageDrivers drivers;
     private NodeVolumes volumes;
+    private boolean mounts;
 
     @BeforeEach
     void begin() throws IOException {
@@ -70,8 +74,8 @@ class NodeVolumesTest {
             }
 
             @Override
-            public boolean runsWith(String volumeId) {
-                return running.contains(volumeId);
+            public List<String> runningWith(String volumeId) {
+                return List.copyOf(running);
             }
         });
         made.report(left::add);
@@ -79,10 +83,35 @@ class NodeVolumesTest {
     }
 
     @AfterEach
-    void end() {
+    void end() throws IOException {
         volumes.close();
         drivers.close();
         driver.close();
+        if (mounts) {
+            FolderDriver.unmount(published());
+            FolderDriver.unmount(staged());
+        }
+    }
+
+    private Path published() {
+        return folder.resolve("volumes/v1/published");
+    }
+
+    private Path staged() {
+        return folder.resolve("volumes/v1/staged");
+    }
+
+    /** Has the driver make real mounts, and publishes a volume with a file for the first task. */
+    private void mountForFirstTask() throws Exception {
+        Wanted.root();
+        mounts = true;
+        driver.close();
+        driver = new FolderDriver(
+                folder.resolve("csi/folders.sock"), folder.resolve("data"), "me-csi",
+                Set.of(Ability.STAGE, Ability.MOUNT));
+        Files.writeString(folder.resolve("data/data/file"), "content");
+        publish();
+        volumes.prepare(TASK);
     }
 
     private static Task task(String id) {
@@ -141,7 +170,7 @@ class NodeVolumesTest {
         publish();
         volumes.prepare(TASK);
         volumes.prepare(task("t2"));
-        running.add("v1");
+        running.add("t0");
         takeBack();
         volumes.release("t1");
         ended.add("t2");
@@ -150,8 +179,8 @@ class NodeVolumesTest {
         awaitFarewell();
         assertThat(driver.calls())
                 .containsExactly(
-                        "NodeStageVolume data", "NodePublishVolume data", "NodeUnpublishVolume data",
-                        "NodeUnstageVolume data");
+                        "NodeStageVolume data", "NodePublishVolume data", "NodeStageVolume data",
+                        "NodePublishVolume data", "NodeUnpublishVolume data", "NodeUnstageVolume data");
         assertThat(folder.resolve("volumes/v1")).doesNotExist();
         assertThat(folder.resolve("data/data")).isDirectory();
     }
@@ -208,5 +237,57 @@ class NodeVolumesTest {
         assertThat(described.poll(60, TimeUnit.SECONDS)).isNotNull();
         assertThat(volumes.describe())
                 .containsExactly(NodeCSIInfo.newBuilder().setPluginName("folders").setNodeId("me-csi").build());
+    }
+
+    @Test
+    void aLostLinkIsMadeAgainForTheNextTask() throws Exception {
+        publish();
+        volumes.prepare(TASK);
+        Files.delete(published());
+        volumes.prepare(task("t2"));
+        assertThat(published()).isSymbolicLink();
+    }
+
+    @Test
+    void aLostMountThatItsDriverConfirmsIsMadeAgainWithoutUnstagingUnderARunningTask() throws Exception {
+        mountForFirstTask();
+        running.add("t1");
+        FolderDriver.unmount(published());
+        volumes.prepare(task("t2"));
+        assertThat(published().resolve("file")).hasContent("content");
+        assertThat(driver.calls()).doesNotContain("NodeUnstageVolume data");
+    }
+
+    @Test
+    void aTaskDoesNotStartOnAMountThatWasLostAfterItsPreparation() throws Exception {
+        mountForFirstTask();
+        running.add("t1");
+        FolderDriver.unmount(published());
+        FolderDriver.unmount(staged());
+        assertThatThrownBy(() -> volumes.prepare(TASK))
+                .isInstanceOfSatisfying(ExecutorException.class, e -> assertThat(e.temporary()).isTrue())
+                .hasMessage("waits for volume data (v1): its mount was lost and is made again");
+        volumes.prepare(TASK);
+        assertThat(published().resolve("file")).hasContent("content");
+    }
+
+    @Test
+    void aBindMountOfTheEmptyStagingFolderDoesNotCountAsTheVolume() throws Exception {
+        mountForFirstTask();
+        FolderDriver.unmount(published());
+        FolderDriver.unmount(staged());
+        VolumeFolders folders = new VolumeFolders(folder.resolve("volumes"), drivers);
+        VolumeAssignment volume = change(AssignmentAction.UPDATE).getAssignment().getVolume();
+        assertThatThrownBy(() -> folders.publish(volume, Map.of(), true))
+                .hasMessageContainingAll("the volume is not mounted at", "stop the other tasks");
+        folders.publish(volume, Map.of(), false);
+        assertThat(published().resolve("file")).hasContent("content");
+    }
+
+    @Test
+    void aDriverHasMinutesToMountAVolume() throws Exception {
+        publish();
+        volumes.prepare(TASK);
+        assertThat(driver.timeLimits().get("NodeStageVolume data")).isGreaterThan(Duration.ofMinutes(2));
     }
 }

@@ -8,6 +8,7 @@ import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.text.Amount;
 import io.osmia.shell.internal.text.Pairs;
+import io.osmia.wire.VolumeKeys;
 import io.osmia.wire.swarmkit.CreateVolumeRequest;
 import io.osmia.wire.swarmkit.Topology;
 import io.osmia.wire.swarmkit.VolumeAccessMode;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -71,6 +73,15 @@ final class VolumeCreate extends SessionCommand {
     @Option(names = "--type", paramLabel = "mount|block", description = "Default and only choice: mount, a folder.")
     private Type type = Type.MOUNT;
 
+    @Option(names = "--fs-type", paramLabel = "TYPE", description = "File system, such as ext4 or xfs. Default: the driver's.")
+    private String fileSystem = "";
+
+    @Option(names = "--mount-flag", paramLabel = "OPTION", description = "Mount option, such as noatime. Repeatable.")
+    private List<String> mountFlags = new ArrayList<>();
+
+    @Option(names = "--adopt", paramLabel = "STORAGE", description = "Use the existing storage of this name instead of new storage. 'volume rm' then keeps the data.")
+    private @Nullable String adopted;
+
     @Option(names = "--required-bytes", paramLabel = "SIZE", description = "Smallest size, such as 10g.")
     private String required = "0";
 
@@ -112,6 +123,9 @@ final class VolumeCreate extends SessionCommand {
         Map<String, String> secretsByKey;
         try {
             spec.getAnnotationsBuilder().putAllLabels(Pairs.parse(labels, "label"));
+            if (adopted != null) {
+                spec.getAnnotationsBuilder().putLabels(VolumeKeys.ADOPT, adopted);
+            }
             spec.getDriverBuilder().putAllOptions(Pairs.parse(options, "option"));
             secretsByKey = new TreeMap<>(Pairs.parse(secrets, "secret"));
             long least = Amount.bytes(required);
@@ -149,9 +163,14 @@ final class VolumeCreate extends SessionCommand {
                     case ONEWRITER -> VolumeAccessMode.Sharing.ONE_WRITER;
                     case ALL -> VolumeAccessMode.Sharing.ALL;
                 });
+        if (type == Type.BLOCK && !(fileSystem.isEmpty() && mountFlags.isEmpty())) {
+            throw Failure.usage("--fs-type and --mount-flag need --type mount: a block volume has no file system");
+        }
         return type == Type.BLOCK
                 ? access.setBlock(VolumeAccessMode.BlockVolume.getDefaultInstance()).build()
-                : access.setMount(VolumeAccessMode.MountVolume.getDefaultInstance()).build();
+                : access.setMount(
+                        VolumeAccessMode.MountVolume.newBuilder().setFsType(fileSystem).addAllMountFlags(mountFlags))
+                        .build();
     }
 
     private static Topology topology(String place) {

@@ -67,6 +67,8 @@ final class VolumeInspect extends SessionCommand {
                 .line("Scope", access.getScope() == VolumeAccessMode.Scope.SINGLE_NODE ? "single" : "multi")
                 .line("Sharing", access.getSharing().name().replace("_", "").toLowerCase(Locale.ROOT))
                 .optional("Size", bytes == 0 ? "" : Amount.size(bytes))
+                .optional("File system", access.getMount().getFsType())
+                .optional("Mount flags", String.join(",", access.getMount().getMountFlagsList()))
                 .line("Driver", volume.getSpec().getDriver().getName())
                 .pairs("Options", volume.getSpec().getDriver().getOptionsMap())
                 .optional("Id of the driver", volume.getVolumeInfo().getVolumeId());

@@ -11,6 +11,7 @@ import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.NodeNames;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.command.Slots;
+import io.osmia.wire.VolumeKeys;
 import io.osmia.wire.swarmkit.GetVolumeRequest;
 import io.osmia.wire.swarmkit.ListTasksRequest;
 import io.osmia.wire.swarmkit.RemoveVolumeRequest;
@@ -28,7 +29,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "rm", description = "Delete volumes that no task uses, with all their data.")
+@Command(name = "rm", description = "Delete volumes that no task uses, with all their data. Adopted storage is kept.")
 final class VolumeRm extends SessionCommand {
 
     /** In which drivers delete a volume. */
@@ -66,8 +67,9 @@ final class VolumeRm extends SessionCommand {
                 throw inUse(found, Failure.of(e).getMessage());
             }
             boolean gone = force || !output.isForPeople(session) || isSoonGone(found.getId());
+            boolean adopted = found.getSpec().getAnnotations().containsLabels(VolumeKeys.ADOPT);
             output.print(session, found.getId(), given, "volume " + VolumeTexts.name(found) + (gone
-                    ? " removed"
+                    ? " removed" + (adopted ? "; the adopted storage keeps its data" : "")
                     : " is being removed; its driver has not confirmed it yet; --force forgets it, and leaves its data"));
         });
     }
