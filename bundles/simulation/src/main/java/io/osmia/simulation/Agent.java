@@ -12,12 +12,16 @@ import io.osmia.wire.swarmkit.EngineDescription;
 import io.osmia.wire.swarmkit.HeartbeatResponse;
 import io.osmia.wire.swarmkit.NodeDescription;
 import io.osmia.wire.swarmkit.PluginDescription;
+import io.osmia.wire.swarmkit.Resources;
 import io.osmia.wire.swarmkit.SessionMessage;
 import io.osmia.wire.swarmkit.SessionRequest;
 import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
 import io.osmia.wire.swarmkit.UpdateTaskStatusRequest.TaskStatusUpdate;
 import io.osmia.wire.swarmkit.UpdateTaskStatusResponse;
+import io.osmia.wire.swarmkit.UpdateVolumeStatusRequest.VolumeStatusUpdate;
+import io.osmia.wire.swarmkit.UpdateVolumeStatusResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -26,6 +30,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -46,6 +51,9 @@ final class Agent {
     private final Map<String, TaskStatus> journal = new TreeMap<>();
 
     private final Set<String> unreported = new HashSet<>();
+    /** The volumes that the manager has given to this node, and those that it has asked back. */
+    private final Set<String> volumes = new HashSet<>();
+    private final Set<String> leaving = new TreeSet<>();
     private boolean running;
     private boolean cutOff;
 
@@ -57,6 +65,7 @@ final class Agent {
 
     private String session = "";
     private String applied = "";
+    private boolean applying;
     private boolean reporting;
     private int failures;
 
@@ -94,6 +103,19 @@ final class Agent {
         return jobs.values().stream().filter(Job::runs).map(Job::task).toList();
     }
 
+    Resources resources() {
+        return description.getResources();
+    }
+
+    /** Whether the job may start: it has its volumes (rule 9.7.8), and its slot is free (rule 6.14.9). */
+    boolean admits(Job job) {
+        return !applying
+                && volumes.containsAll(MachineRules.volumes(job.task()))
+                && jobs.values().stream().noneMatch(other -> other.mayRun()
+                        && other.ending()
+                        && Rules.sameSlot(other.task(), job.task()));
+    }
+
     /** Tasks that it has not forgotten yet, also those that ended. */
     Set<String> tasks() {
         return jobs.keySet();
@@ -117,6 +139,8 @@ final class Agent {
         applied = "";
         reporting = false;
         jobs.values().forEach(Job::agentEnds);
+        volumes.clear();
+        leaving.clear();
     }
 
     void killMachine() {
@@ -294,10 +318,19 @@ final class Agent {
         }
         if (complete) {
             cluster.history().add("  %s has its tasks", id);
+            volumes.clear();
         }
         applied = message.getResultsIn();
         Set<String> named = new HashSet<>();
+        // The real agent decides on a start only after it has seen the whole message.
+        applying = true;
         for (AssignmentChange change : message.getChangesList()) {
+            if (change.getAssignment().hasVolume()) {
+                String volume = change.getAssignment().getVolume().getId();
+                boolean given = change.getAction() == AssignmentChange.AssignmentAction.UPDATE;
+                (given ? volumes : leaving).add(volume);
+                (given ? leaving : volumes).remove(volume);
+            }
             if (change.getAssignment().hasTask()) {
                 Task task = change.getAssignment().getTask();
                 named.add(task.getId());
@@ -307,7 +340,28 @@ final class Agent {
         if (complete) {
             jobs.keySet().stream().filter(task -> !named.contains(task)).toList().forEach(this::remove);
         }
+        applying = false;
+        proceed();
         report(mine);
+    }
+
+    /** Resumes the jobs that wait, and gives back the volumes that no job uses any more. */
+    private void proceed() {
+        if (!running) {
+            return;
+        }
+        jobs.values().forEach(Job::goOn);
+        long mine = connection;
+        for (String volume : List.copyOf(leaving)) {
+            if (!applied.isEmpty() && jobs.values().stream()
+                    .noneMatch(job -> job.isUsing() && MachineRules.volumes(job.task()).contains(volume))) {
+                leaving.remove(volume);
+                List<VolumeStatusUpdate> left =
+                        List.of(VolumeStatusUpdate.newBuilder().setId(volume).setUnpublished(true).build());
+                call(mine, dispatching -> dispatching.volumeStatus(
+                        caller(), session, left, answer(mine, (UpdateVolumeStatusResponse response) -> {})));
+            }
+        }
     }
 
     private void apply(Task task, boolean removed) {
@@ -320,7 +374,7 @@ final class Agent {
             }
             job.assign(task);
         } else {
-            Job fresh = new Job(cluster, task, () -> changed(task.getId()));
+            Job fresh = new Job(cluster, this, task, () -> changed(task.getId()));
             jobs.put(task.getId(), fresh);
             fresh.recover(task.getStatus());
         }
@@ -345,6 +399,10 @@ final class Agent {
 
     private void changed(String task) {
         Job job = jobs.get(task);
+        if (job != null && job.status().getStateValue() > TaskState.RUNNING_VALUE
+                && (!leaving.isEmpty() || jobs.values().stream().anyMatch(Job::waits))) {
+            cluster.after(Duration.ZERO, this::proceed);
+        }
         if (job == null || forgetIfGone(task, job)) {
             return;
         }

@@ -13,6 +13,7 @@ import java.time.Instant;
 final class Job {
 
     private final SimulatedCluster cluster;
+    private final Agent agent;
     private final Runnable told;
     private Task task;
     private TaskStatus status;
@@ -25,7 +26,8 @@ final class Job {
     private Step underWay = Step.REST;
 
     /** @param told after the status has changed */
-    Job(SimulatedCluster cluster, Task task, Runnable told) {
+    Job(SimulatedCluster cluster, Agent agent, Task task, Runnable told) {
+        this.agent = agent;
         this.cluster = cluster;
         this.task = task;
         this.told = told;
@@ -47,6 +49,25 @@ final class Job {
     /** Whether nothing is left of it. */
     boolean gone() {
         return removed && !runs() && underWay == Step.REST;
+    }
+
+    /** Whether its agent has to assume that the workload runs. */
+    boolean mayRun() {
+        return status.getState() == TaskState.STARTING || status.getState() == TaskState.RUNNING;
+    }
+
+    /** Whether the workload runs, or the executor is starting it. */
+    boolean isUsing() {
+        return runs() || underWay == Step.START;
+    }
+
+    /** Whether it is to start, and its agent has not admitted it yet. */
+    boolean waits() {
+        return underWay == Step.REST && TaskMachine.next(status.getState(), desired()) != Step.REST;
+    }
+
+    boolean ending() {
+        return desired().getNumber() >= TaskState.SHUTDOWN_VALUE;
     }
 
     private TaskState desired() {
@@ -80,7 +101,8 @@ final class Job {
             return;
         }
         Step next = TaskMachine.next(status.getState(), desired());
-        if (next == Step.REST) {
+        boolean starts = next == Step.BEGIN_START || next == Step.START;
+        if (next == Step.REST || (starts && !runs() && !agent.admits(this))) {
             return;
         }
         underWay = next;
@@ -98,13 +120,24 @@ final class Job {
         boolean worked = outcome instanceof StepOutcome.Done;
         switch (done) {
             case PREPARE -> workload = new Recovery.Prepared();
-            case START -> workload = worked ? new Recovery.Running() : new Recovery.Gone();
+            case START -> {
+                if (worked) {
+                    begin();
+                } else {
+                    workload = new Recovery.Gone();
+                }
+            }
             case AWAIT, SHUTDOWN -> workload = new Recovery.Gone();
             default -> {
                 // Nothing on the machine changes.
             }
         }
         become(TaskMachine.after(status, done, outcome, cluster.clock().now()));
+    }
+
+    private void begin() {
+        workload = new Recovery.Running();
+        MachineRules.started(cluster, agent, task);
     }
 
     private void become(TaskStatus next) {
@@ -126,7 +159,7 @@ final class Job {
     /** The agent ends; calls that are under way end with it, and may have done their work or not. */
     void agentEnds() {
         if (underWay == Step.START && cluster.chance().in(2)) {
-            workload = new Recovery.Running();
+            begin();
         }
         giveUp();
     }

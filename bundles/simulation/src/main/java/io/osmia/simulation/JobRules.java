@@ -1,7 +1,9 @@
 package io.osmia.simulation;
 
 import io.osmia.store.Change;
+import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.wire.Rejections;
 import io.osmia.wire.swarmkit.ReplicatedJob;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
@@ -34,13 +36,20 @@ final class JobRules {
             ReplicatedJob asked = job.getSpec().getReplicatedJob();
             require(task.getSlot() < asked.getTotalCompletions(), "a job has as many slots as completions", task);
             Set<String> busy = tasks.stream()
-                    .filter(other -> mayRun(other) || !Rules.hasStopped(other, view))
+                    .filter(other -> mayRun(other) || isStopping(other, view))
                     .map(other -> place(job, other))
                     .collect(Collectors.toSet());
             // A replacement takes the place of a task that was counted before a lost node came back with more.
             require(task.getDesiredState() == TaskState.READY || busy.size() <= asked.getMaxConcurrent(),
                     "no more tasks than may run at once", busy);
         }
+    }
+
+    /** A job does not wait for the tasks of a DOWN node. */
+    private static boolean isStopping(Task task, View view) {
+        return Rejections.isOnNode(task)
+                && view.get(Table.NODES, task.getNodeId()) != null
+                && !Rules.isOnDownNode(task, view);
     }
 
     private static boolean mayRun(Task task) {

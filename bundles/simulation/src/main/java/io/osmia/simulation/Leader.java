@@ -23,6 +23,7 @@ import io.osmia.store.Subscription;
 import io.osmia.store.loop.Reactor;
 import io.osmia.store.loop.Reconciler;
 import io.osmia.store.loop.Reconciliation;
+import io.osmia.volumes.internal.VolumePlan;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -82,6 +83,14 @@ final class Leader implements AutoCloseable {
         if (cluster.hasJobs()) {
             runJobs();
         }
+        if (cluster.hasVolumes()) {
+            runVolumes();
+        }
+    }
+
+    void runVolumes() {
+        add("volume-plan", mortal, new VolumePlan());
+        add("volume-work", mortal, cluster.storage().calls());
     }
 
     void runJobs() {

@@ -1,5 +1,6 @@
 package io.osmia.simulation;
 
+import io.osmia.wire.swarmkit.NodeRole;
 import io.osmia.wire.swarmkit.NodeSpec.Availability;
 import java.time.Duration;
 import java.util.List;
@@ -27,22 +28,38 @@ final class Mishaps {
                 chance.in(2) ? 0 : 20 + chance.below(1_000)));
     }
 
+    String anyNode() {
+        return chance.of(List.copyOf(cluster.agents())).id();
+    }
+
+    /** The node connects again with its new certificate. A demoted manager may have been the leader. */
+    void role() {
+        String node = anyNode();
+        NodeRole role = chance.of(List.of(NodeRole.MANAGER, NodeRole.WORKER));
+        cluster.history().add("node %s becomes a %s", node, role);
+        users.role(node, role);
+        cluster.agent(node).describe(same -> same);
+        if (role == NodeRole.WORKER && chance.in(2)) {
+            leader();
+        }
+    }
+
     void node() {
-        String node = chance.of(NODES);
+        String node = anyNode();
         Availability availability = chance.of(List.of(Availability.ACTIVE, Availability.PAUSE, Availability.DRAIN));
         cluster.history().add("node %s: %s", node, availability);
         users.change(node, spec -> spec.setAvailability(availability));
     }
 
     void label() {
-        String node = chance.of(NODES);
+        String node = anyNode();
         String colour = chance.of(List.of("red", "blue"));
         cluster.history().add("node %s is %s", node, colour);
         users.change(node, spec -> spec.getAnnotationsBuilder().putLabels("colour", colour));
     }
 
     void machine() {
-        Agent agent = cluster.agent(chance.of(NODES));
+        Agent agent = cluster.agent(anyNode());
         switch (chance.below(5)) {
             case 0 -> {
                 cluster.history().add("the agent of %s is killed", agent.id());
@@ -75,7 +92,7 @@ final class Mishaps {
 
     void workload() {
         cluster.history().add("a workload dies");
-        cluster.agent(chance.of(NODES)).killWorkload();
+        cluster.agent(anyNode()).killWorkload();
     }
 
     /** The trouble ends: machines and network work, and all nodes take tasks. */
@@ -88,13 +105,13 @@ final class Mishaps {
         });
         cluster.run(Duration.ofMinutes(1));
         Outcome.requireReasons(cluster);
-        NODES.forEach(node -> users.change(node, spec -> spec.setAvailability(Availability.ACTIVE)));
+        cluster.agents().forEach(agent -> users.change(agent.id(), spec -> spec.setAvailability(Availability.ACTIVE)));
         cluster.run(Duration.ofSeconds(30));
     }
 
     /** Something breaks once more, and the leader may die with it; nobody helps. */
     void once() {
-        Agent agent = cluster.agent(chance.of(NODES));
+        Agent agent = cluster.agent(anyNode());
         cluster.faults(new Faults(2, 0, 3 + chance.below(50)));
         switch (chance.below(4)) {
             case 0 -> {

@@ -5,6 +5,7 @@ import io.osmia.scheduler.PlacementRules.Match;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.wire.Rejections;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeSpec;
 import io.osmia.wire.swarmkit.NodeStatus;
@@ -50,10 +51,21 @@ final class Outcome {
                 require(!task.getStatus().getErr().isEmpty(), "what waits has a reason", Rules.slot(task));
                 require(nodes.stream()
                         .filter(node -> task.getNodeId().isEmpty() || node.getId().equals(task.getNodeId()))
-                        .noneMatch(node -> cluster.placement().check(task.getSpec().getPlacement(), node) == Match.YES),
+                        .noneMatch(node -> suits(cluster, node, task)),
                         "nothing waits for a node that is there", Rules.slot(task));
             }
         }
+    }
+
+    /** Says no for a task with volumes: those are judged when all tasks have to run. */
+    private static boolean suits(SimulatedCluster cluster, Node node, Task task) {
+        List<Task> there =
+                cluster.view().find(Table.TASKS, By.node(node.getId())).stream().filter(Rejections::isOnNode).toList();
+        return task.getSpec().getContainer().getMountsCount() == 0
+                && cluster.placement().check(task.getSpec().getPlacement(), node) == Match.YES
+                && MachineRules.fits(task, there, node.getDescription().getResources())
+                && MachineRules.hasFreePorts(task, there)
+                && MachineRules.isBelowLimit(task, there);
     }
 
     /** Soon each service has what it asks for, nothing else runs anywhere, and nobody writes any more. */

@@ -80,6 +80,9 @@ public final class RandomRun {
     }
 
     private void deploy(String service) {
+        if (users.hasRemains(service)) {
+            return;
+        }
         String image = chance.of(IMAGES);
         long replicas = chance.below(6);
         boolean global = service.equals("everywhere");

@@ -19,8 +19,8 @@ import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
-import io.osmia.wire.swarmkit.UpdateConfig.UpdateOrder;
 import io.osmia.wire.swarmkit.UpdateConfig;
+import io.osmia.wire.swarmkit.UpdateConfig.UpdateOrder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -53,7 +53,7 @@ final class Rules {
 
     private long seen;
 
-    private record Successor(List<String> former, Instant since) {}
+    private record Successor(List<Task> former, Instant since) {}
 
     Rules(SimulatedCluster cluster) {
         this.cluster = cluster;
@@ -88,6 +88,9 @@ final class Rules {
         for (Change<?> change : commit.changes()) {
             if (change.object() instanceof Node node) {
                 forms.computeIfAbsent(node.getId(), any -> new ArrayList<>()).add(node);
+                if (change.former() instanceof Node former && isDown(former) && !isDown(node)) {
+                    returned(node, commit.after());
+                }
             }
             if (change.object() instanceof Service service && change.kind() == Change.Kind.REMOVE) {
                 emptied.remove(service.getId()); // a new service may get the same id here
@@ -113,7 +116,7 @@ final class Rules {
         }
         List<Task> tasks = view.find(Table.TASKS, By.service(id));
         if (!startsFirst(service.getSpec())) {
-            changes.forEach(change -> succeeds(change, changes, view));
+            changes.forEach(change -> succeeds(change, changes, tasks, view));
         }
         if (JobIteration.isJob(service.getSpec())) {
             JobRules.look(service, changes, tasks, view);
@@ -209,7 +212,7 @@ final class Rules {
                 || !had.getLast().getGenericList().containsAll(former.getGenericList()));
     }
 
-    private static void require(boolean so, String rule, Object what) {
+    static void require(boolean so, String rule, Object what) {
         if (!so) {
             throw new BrokenRule(rule + ": " + what);
         }
@@ -229,35 +232,48 @@ final class Rules {
                 && one.getServiceId().equals(other.getServiceId());
     }
 
-    /** Rule 3.4.4: a task starts when those that it replaces have stopped. */
-    private void succeeds(Change<Task> change, List<Change<Task>> changes, View view) {
+    /** Rule 3.4.4: a task is told to start when those that it replaces have stopped on their machines. */
+    private void succeeds(Change<Task> change, List<Change<Task>> changes, List<Task> tasks, View view) {
         Task task = change.object();
-        if (change.kind() == Change.Kind.CREATE && task.getDesiredState() == TaskState.READY) {
-            List<String> former = changes.stream()
+        if (change.kind() == Change.Kind.CREATE) {
+            Stream<Task> retired = changes.stream()
                     .filter(other -> other.former() != null && wanted(other.former()) && !wanted(other.object()))
-                    .filter(other -> sameSlot(other.object(), task))
-                    .map(Change::id)
-                    .toList();
+                    .map(Change::object);
+            Stream<Task> lost = tasks.stream().filter(other -> !wanted(other) && isOnDownNode(other, view));
+            List<Task> former = Stream.concat(retired, lost).filter(other -> sameSlot(other, task)).toList();
             successors.put(task.getId(), new Successor(former, cluster.now()));
-        } else if (task.getDesiredState() != TaskState.READY
+        }
+        if (task.getDesiredState() != TaskState.READY
                 && successors.remove(task.getId()) instanceof Successor successor
-                && wanted(task)
-                && cluster.now().isBefore(successor.since().plus(RestartSupervisor.OLD_TASK_TIMEOUT))) {
-            successor.former().forEach(id -> require(
-                    hasStopped(view.get(Table.TASKS, id), view), "a task waits until the one before it has stopped",
-                    slot(task)));
+                && wanted(task)) {
+            boolean late = !cluster.now().isBefore(successor.since().plus(RestartSupervisor.OLD_TASK_TIMEOUT));
+            for (Task former : successor.former()) {
+                boolean excused = isOnDownNode(former, view) ? !task.getNodeId().isEmpty() : late;
+                require(excused || !runs(former), "a task waits until the one before it has stopped",
+                        slot(task) + " " + id(task) + " after " + id(former));
+            }
         }
     }
 
-    static boolean hasStopped(@Nullable Task task, View view) {
-        if (task == null || ended(task) || task.getNodeId().isEmpty()) {
-            return true;
-        }
-        if (!wanted(task) && task.getStatus().getStateValue() < TaskState.ASSIGNED_VALUE) {
-            return true; // no node has heard of it
-        }
-        Node node = view.get(Table.NODES, task.getNodeId());
-        return node == null || node.getStatus().getState() == NodeStatus.State.DOWN;
+    /** The time limit of a task without a node begins again when the node of a task before it returns. */
+    private void returned(Node node, View view) {
+        successors.replaceAll((id, successor) -> view.get(Table.TASKS, id) instanceof Task task
+                && task.getNodeId().isEmpty()
+                && successor.former().stream().anyMatch(former -> former.getNodeId().equals(node.getId()))
+                        ? new Successor(successor.former(), cluster.now())
+                        : successor);
+    }
+
+    private boolean runs(Task task) {
+        return cluster.workloads(task.getNodeId()).stream().anyMatch(real -> real.getId().equals(task.getId()));
+    }
+
+    static boolean isOnDownNode(Task task, View view) {
+        return view.get(Table.NODES, task.getNodeId()) instanceof Node node && isDown(node);
+    }
+
+    private static boolean isDown(Node node) {
+        return node.getStatus().getState() == NodeStatus.State.DOWN;
     }
 
     /** Nobody else has an address of a task that may still run. */
@@ -296,7 +312,7 @@ final class Rules {
         }
     }
 
-    private static boolean startsFirst(ServiceSpec spec) {
+    static boolean startsFirst(ServiceSpec spec) {
         return spec.getUpdate().getOrder() == UpdateOrder.START_FIRST
                 || spec.getRollback().getOrder() == UpdateOrder.START_FIRST;
     }

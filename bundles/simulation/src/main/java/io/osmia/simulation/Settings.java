@@ -3,9 +3,10 @@ package io.osmia.simulation;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.DiscreteGenericResource;
 import io.osmia.wire.swarmkit.GenericResource;
+import io.osmia.wire.swarmkit.Mount;
 import io.osmia.wire.swarmkit.NodeDescription;
-import io.osmia.wire.swarmkit.Platform;
 import io.osmia.wire.swarmkit.PlacementPreference;
+import io.osmia.wire.swarmkit.Platform;
 import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.Resources;
 import io.osmia.wire.swarmkit.RestartPolicy.RestartCondition;
@@ -82,7 +83,7 @@ final class Settings {
                 .clearPorts()
                 .addPorts(PortConfig.newBuilder()
                         .setPublishMode(mode)
-                        .setTargetPort(Integer.parseInt(number))
+                        .setTargetPort(number.equals("0") ? 80 : Integer.parseInt(number))
                         .setPublishedPort(Integer.parseInt(number)));
     }
 
@@ -90,6 +91,8 @@ final class Settings {
         switch (name) {
             case "image" -> task.getContainerBuilder().setImage(value);
             case "network" -> task.addNetworksBuilder().setTarget(value);
+            case "volume" -> task.getContainerBuilder()
+                    .addMounts(Mount.newBuilder().setType(Mount.Type.CLUSTER).setSource(value).setTarget("/data"));
             case "force" -> task.setForceUpdate(Long.parseLong(value));
             case "constraint" -> {
                 task.getPlacementBuilder().clearConstraints();

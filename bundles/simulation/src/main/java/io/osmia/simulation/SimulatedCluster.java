@@ -6,9 +6,11 @@ import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.CountingIds;
 import io.osmia.wire.swarmkit.Cluster;
+import io.osmia.wire.swarmkit.Task;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -34,12 +36,14 @@ final class SimulatedCluster {
     private final Placement placement = new Placement();
     private final SortedMap<String, Agent> agents = new TreeMap<>();
     private final History history = new History(timeline::now);
+    private final Storage storage = new Storage(this);
     private final Rules rules;
     private Duration ahead = Duration.ZERO;
     private @Nullable Leader leader;
     private long term;
     private Faults faults = Faults.NONE;
     private boolean jobs;
+    private boolean volumes;
 
     SimulatedCluster(long seed) {
         this.chance = new Chance(seed);
@@ -188,11 +192,38 @@ final class SimulatedCluster {
         return jobs;
     }
 
+    /** There are volumes from now on; see {@link #haveJobs}. */
+    void haveVolumes() {
+        if (!volumes && leader != null) {
+            leader.runVolumes();
+        }
+        volumes = true;
+    }
+
+    boolean hasVolumes() {
+        return volumes;
+    }
+
+    Storage storage() {
+        return storage;
+    }
+
     // nodes
 
     /** The node with that name; made when it is not there. */
     Agent agent(String id) {
         return agents.computeIfAbsent(id, name -> new Agent(this, name));
+    }
+
+    void removeMachine(String id) {
+        agent(id).killMachine();
+        agents.remove(id);
+    }
+
+    /** What really runs on the machine; nothing if there is no such machine. */
+    List<Task> workloads(String id) {
+        Agent agent = agents.get(id);
+        return agent == null ? List.of() : agent.workloads();
     }
 
     Collection<Agent> agents() {

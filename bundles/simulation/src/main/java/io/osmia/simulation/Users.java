@@ -5,6 +5,7 @@ import io.osmia.orchestrator.Revision;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
+import io.osmia.wire.Rejections;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.GlobalService;
 import io.osmia.wire.swarmkit.Network;
@@ -17,6 +18,8 @@ import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
+import io.osmia.wire.swarmkit.Volume;
+import io.osmia.wire.swarmkit.VolumeAccessMode.Sharing;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -82,6 +85,17 @@ final class Users {
         Network.Builder network = Network.newBuilder().setId(name);
         network.getSpecBuilder().setIngress(ingress).getAnnotationsBuilder().setName(name);
         write(tx -> tx.create(Table.NETWORKS, network.build()));
+    }
+
+    /** A volume for one node at a time, which its driver has made. */
+    void volume(String name, String group, Sharing sharing) {
+        cluster.haveVolumes();
+        Volume.Builder volume = Volume.newBuilder().setId(name);
+        volume.getVolumeInfoBuilder().setVolumeId(name);
+        volume.getSpecBuilder().setGroup(group).getAnnotationsBuilder().setName(name);
+        volume.getSpecBuilder().getDriverBuilder().setName(Storage.DRIVER);
+        volume.getSpecBuilder().getAccessModeBuilder().setSharing(sharing).getMountBuilder();
+        write(tx -> tx.create(Table.VOLUMES, volume.build()));
     }
 
     /** Rule 1.4.18. */
@@ -160,11 +174,11 @@ final class Users {
         cluster.agent(name).start();
     }
 
-    /** By force, as rule 1.5.4 has it. */
+    /** By force, as rule 1.5.4 has it, and after its machine was switched off. */
     void removeNode(String name) {
         write(tx -> {
             for (Task task : tx.find(Table.TASKS, By.node(name))) {
-                if (!Rules.ended(task)) {
+                if (!Rejections.isOver(task)) {
                     Task.Builder orphan = task.toBuilder();
                     orphan.getStatusBuilder().setState(TaskState.ORPHANED).setTimestamp(tx.now());
                     tx.update(Table.TASKS, orphan.build());
@@ -172,7 +186,16 @@ final class Users {
             }
             tx.delete(Table.NODES, name);
         });
-        cluster.agent(name).killMachine();
+        cluster.removeMachine(name);
+    }
+
+    /** Does what the role manager does in the end; the simulation has no raft group. */
+    void role(String node, NodeRole role) {
+        write(tx -> {
+            Node.Builder changed = there(tx.get(Table.NODES, node), node).toBuilder().setRole(role);
+            changed.getSpecBuilder().setDesiredRole(role);
+            tx.update(Table.NODES, changed.build());
+        });
     }
 
     void change(String node, Consumer<NodeSpec.Builder> change) {

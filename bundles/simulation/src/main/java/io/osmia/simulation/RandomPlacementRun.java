@@ -1,0 +1,135 @@
+package io.osmia.simulation;
+
+import io.osmia.store.By;
+import io.osmia.store.Table;
+import io.osmia.wire.swarmkit.NodeCSIInfo;
+import io.osmia.wire.swarmkit.VolumeAccessMode.Sharing;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The same as {@link RandomRun} for services that compete for memory, devices, host ports and volumes, while nodes are removed
+ * and change their role. The services ask for more than the machines have, so that {@link MachineRules} see every mistake in the
+ * accounting.
+ */
+public final class RandomPlacementRun {
+
+    private static final List<String> MACHINE = List.of("memory=4g", "cpus=2", "gpus=1");
+
+    /** The services in the words of {@link Settings}. Two replicas of each fit on three machines, however they are placed. */
+    private static final Map<String, String> SERVICES = new TreeMap<>(Map.of(
+            "big", "memory=2g network=back publish=8080",
+            "small", "memory=1g max-per-node=2 spread=node.labels.colour order=start-first network=back publish=0",
+            "edge", "port=80 cpus=1 network=back",
+            "train", "gpus=1 cpus=1",
+            "db", "memory=1g volume=group:shards",
+            "files", "volume=shared",
+            "probe", "global port=81"));
+
+    private static final List<String> IMAGES = List.of("steady-1", "steady-2", "slow-1", "slow-2", "crashing");
+    private static final List<String> CONSTRAINTS =
+            List.of("", "node.role==manager", "node.role==worker", "node.labels.colour==red", "node.hostname==a");
+
+    private final SimulatedCluster cluster;
+    private final Users users;
+    private final Mishaps mishaps;
+    private final Chance chance;
+    private int joined;
+
+    private RandomPlacementRun(long seed) {
+        this.cluster = new SimulatedCluster(seed);
+        this.users = new Users(cluster);
+        this.mishaps = new Mishaps(cluster, users);
+        this.chance = cluster.chance();
+    }
+
+    /** @throws BrokenRun with the history, when a rule was broken */
+    public static void of(long seed) {
+        RandomPlacementRun run = new RandomPlacementRun(seed);
+        try {
+            run.all();
+        } catch (RuntimeException e) {
+            throw new BrokenRun(seed, run.cluster.toString(), e);
+        }
+    }
+
+    private void all() {
+        Mishaps.NODES.forEach(this::join);
+        users.network("back", false);
+        users.network("ingress", true);
+        users.volume("shard-1", "shards", Sharing.NONE);
+        users.volume("shard-2", "shards", Sharing.NONE);
+        users.volume("shared", "", Sharing.ALL);
+        cluster.run(Duration.ofSeconds(3));
+        mishaps.begin();
+        for (int left = 15 + chance.below(30); left > 0; left--) {
+            something();
+            cluster.run(chance.in(4) ? chance.millis(5_000, 60_000) : chance.millis(0, 3_000));
+        }
+        mishaps.end();
+        cluster.view().find(Table.SERVICES, By.ALL).forEach(service -> set(service.getId(), 2, "steady-last", ""));
+        Outcome.await(cluster);
+        mishaps.once();
+        // A lost node keeps its volumes until it is removed.
+        cluster.agents().stream().filter(agent -> !agent.running()).map(Agent::id).toList().forEach(users::removeNode);
+        Outcome.await(cluster);
+    }
+
+    private void join(String node) {
+        cluster.agent(node).describe(machine -> Settings.set(machine, MACHINE)
+                .addCsiInfo(NodeCSIInfo.newBuilder().setPluginName(Storage.DRIVER).setNodeId(node)));
+        users.join(node);
+    }
+
+    private void something() {
+        String service = chance.of(List.copyOf(SERVICES.keySet()));
+        switch (chance.below(20)) {
+            case 0, 1, 2, 3, 4, 5, 6, 7 ->
+                set(service, chance.below(9), chance.of(IMAGES), chance.in(2) ? "" : chance.of(CONSTRAINTS));
+            case 8 -> remove(service);
+            case 9, 10 -> mishaps.node();
+            case 11, 12, 13 -> mishaps.machine();
+            case 14 -> mishaps.label();
+            case 15, 16 -> mishaps.leader();
+            case 17 -> mishaps.role();
+            case 18 -> replaceNode();
+            default -> mishaps.workload();
+        }
+    }
+
+    private void set(String service, int replicas, String image, String constraint) {
+        if (users.hasRemains(service)) {
+            return;
+        }
+        List<String> fixed = List.of(SERVICES.getOrDefault(service, "").split(" "));
+        boolean global = fixed.contains("global");
+        List<String> settings = new ArrayList<>(List.of("image=" + image, "constraint=" + constraint));
+        if (!global) {
+            settings.add("replicas=" + replicas);
+        }
+        cluster.history().add("%s: %s", service, settings);
+        if (users.hasService(service)) {
+            users.update(service, spec -> Settings.set(spec, settings));
+        } else {
+            users.create(service, global, spec -> Settings.set(Settings.set(Settings.usual(spec), fixed), settings));
+        }
+    }
+
+    private void remove(String service) {
+        if (users.hasService(service)) {
+            cluster.history().add("%s is removed", service);
+            users.removeService(service);
+        }
+    }
+
+    private void replaceNode() {
+        String node = mishaps.anyNode();
+        String next = "new-" + ++joined;
+        cluster.history().add("node %s is removed, and %s joins", node, next);
+        users.removeNode(node);
+        join(next);
+    }
+}
