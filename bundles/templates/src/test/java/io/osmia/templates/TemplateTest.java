@@ -80,6 +80,13 @@ class TemplateTest {
         "{{1.50}} {{1e7}} {{0x10}} {{'a'}} {{-3}} ~ 1.5 1e+07 16 97 -3",
         "{{`\\n`}}{{\"\\u00e4\\x41\\101\"}} ~ \\näAA",
         "{{printf `%q` \"a\\tb\\x01ä\\u200b\"}} ~ \"a\\tb\\x01ä\\u200b\"",
+        "{{with .Service.Empty}}a{{else with .Service.Name}}{{.}}{{else}}c{{end}} ~ web",
+        "{{with 0}}a{{else with ``}}b{{else}}c{{end}} ~ c",
+        "{{urlquery `a b&c=ä*/-` 1}} ~ a+b%26c%3D%C3%A4%2A%2F-1",
+        "{{html `<a href=\"x\">'&`}} ~ &lt;a href=&#34;x&#34;&gt;&#39;&amp;",
+        "{{js \"<a b='ä'>\\n\"}} ~ \\u003Ca b\\u003D\\'ä\\'\\u003E\\u000A",
+        "{{printf `%[2]s %[1]s %s %3[1]s` `a` `b` `c`}} ~ b a b   a",
+        "{{printf `%x|% X|%.1x|%.3d|%T|%g` `aä` `aä` `ab` -7 1 1.5}} ~ 61c3a4|61 C3 A4|61|-007|int|1.5",
         "{{secret `pw`}} ~ hunter2"
     })
     void expands(String text, String expected) throws Exception {
@@ -191,5 +198,18 @@ class TemplateTest {
     void aLongChainOfFieldsIsRead() throws Exception {
         Template template = Template.parse("{{" + ".Service".repeat(10_000) + "}}");
         assertThatThrownBy(() -> template.expand(data(), LOOKUPS)).hasMessageEndingWith("no such field: Service");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"`%[2]s` `a`", "`%[0]s` `a`", "`%*d` 3 1", "`%1000s` `a`", "`%#x` 255", "`%U` 65",
+        "`%.2g` 1.5"})
+    void whatPrintfCannotFormatIsAnError(String arguments) {
+        assertThatThrownBy(() -> expand("{{printf " + arguments + "}}")).hasMessageContaining("column 3: printf ");
+    }
+
+    @Test
+    void aValueThatPrintfReadsManyTimesCountsAsWork() {
+        assertThatThrownBy(() -> expand("{{printf `" + "%.0[1]s".repeat(5000) + "` `" + "a".repeat(50_000) + "`}}"))
+                .hasMessageContaining("too much work");
     }
 }

@@ -30,6 +30,9 @@ final class Functions {
             Map.entry("print", new Arity(0, ANY)),
             Map.entry("println", new Arity(0, ANY)),
             Map.entry("printf", new Arity(1, ANY)),
+            Map.entry("html", new Arity(0, ANY)),
+            Map.entry("js", new Arity(0, ANY)),
+            Map.entry("urlquery", new Arity(0, ANY)),
             Map.entry("join", new Arity(1, ANY)));
 
     private Functions() {}
@@ -90,6 +93,9 @@ final class Functions {
             case "print" -> print(at, arguments, budget);
             case "println" -> joined(at, " ", arguments, budget).append(at, "\n").toString();
             case "printf" -> Printf.format(at, text(at, first), arguments.subList(1, arguments.size()), budget);
+            case "html" -> Escapes.apply(at, print(at, arguments, budget), Escapes::html, budget);
+            case "js" -> Escapes.apply(at, print(at, arguments, budget), Escapes::js, budget);
+            case "urlquery" -> Escapes.apply(at, print(at, arguments, budget), Escapes::urlquery, budget);
             case "join" -> joined(at, text(at, first), arguments.subList(1, arguments.size()), budget).toString();
             default -> throw new IllegalStateException("check() knows more functions: " + call.function());
         };

@@ -129,9 +129,10 @@ public final class Parser {
         List<Statement> then = statements();
         List<Statement> otherwise = List.of();
         if (accept(Type.WORD, "else")) {
-            if (accept(Type.WORD, word(Kind.IF))) {
+            Kind chained = kind == Kind.WITH && peek().is(Type.WORD, word(Kind.WITH)) ? Kind.WITH : Kind.IF;
+            if (accept(Type.WORD, word(chained))) {
                 // It also ends this block.
-                otherwise = List.of(block(Kind.IF, opening));
+                otherwise = List.of(block(chained, opening));
                 depth--;
                 return new Block(kind, opening.at(), variables, value, then, otherwise);
             }
