@@ -10,17 +10,21 @@ import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.IndexEntry;
 import io.osmia.wire.swarmkit.NetworkAttachmentConfig;
 import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.ResourceReference;
+import io.osmia.wire.swarmkit.ResourceType;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskSpec;
 import io.osmia.wire.swarmkit.Volume;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The keys of an object in the indices of its table. */
 final class Keys {
@@ -95,12 +99,24 @@ final class Keys {
 
     private static Object[] secrets(TaskSpec spec) {
         ContainerSpec container = spec.getContainer();
-        return each(container.getSecretsList(), reference -> reference.getSecretId());
+        return withReferences(each(container.getSecretsList(), reference -> reference.getSecretId()), spec,
+                ResourceType.SECRET);
     }
 
     private static Object[] configs(TaskSpec spec) {
         ContainerSpec container = spec.getContainer();
-        return each(container.getConfigsList(), reference -> reference.getConfigId());
+        return withReferences(each(container.getConfigsList(), reference -> reference.getConfigId()), spec,
+                ResourceType.CONFIG);
+    }
+
+    private static Object[] withReferences(Object[] ids, TaskSpec spec, ResourceType type) {
+        if (spec.getResourceReferencesCount() == 0) {
+            return ids;
+        }
+        Stream<String> referenced = spec.getResourceReferencesList().stream()
+                .filter(reference -> reference.getResourceType() == type)
+                .map(ResourceReference::getResourceId);
+        return Stream.concat(Arrays.stream(ids), referenced).distinct().toArray();
     }
 
     private static Object[] runtime(TaskSpec spec) {

@@ -7,6 +7,7 @@ import io.osmia.store.View;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.ConfigReference;
 import io.osmia.wire.swarmkit.ContainerSpec;
+import io.osmia.wire.swarmkit.ResourceReference;
 import io.osmia.wire.swarmkit.SecretReference;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.List;
@@ -26,7 +27,19 @@ final class ServicePayloads {
                 container.getSecretsList(), SecretReference::getSecretId, SecretReference::getSecretName)
                 .or(() -> missing(
                         view, Table.CONFIGS, config -> config.getSpec().getAnnotations(),
-                        container.getConfigsList(), ConfigReference::getConfigId, ConfigReference::getConfigName));
+                        container.getConfigsList(), ConfigReference::getConfigId, ConfigReference::getConfigName))
+                .or(() -> spec.getTask().getResourceReferencesList().stream()
+                        .flatMap(reference -> missing(view, reference).stream())
+                        .findFirst());
+    }
+
+    private static Optional<Refusal> missing(View view, ResourceReference reference) {
+        String id = reference.getResourceId();
+        return switch (reference.getResourceType()) {
+            case SECRET -> missing(Table.SECRETS, view.get(Table.SECRETS, id) == null ? List.of(id) : List.of());
+            case CONFIG -> missing(Table.CONFIGS, view.get(Table.CONFIGS, id) == null ? List.of(id) : List.of());
+            default -> Optional.of(Refusal.invalid("resource reference '" + id + "' needs the type SECRET or CONFIG"));
+        };
     }
 
     private static <T extends Message, R> Optional<Refusal> missing(

@@ -34,6 +34,7 @@ public final class SupportedFields {
             .allow("task.placement")
             .allow("task.force_update")
             .allow("task.log_driver")
+            .allow("task.resource_references")
             .allow("task.networks.target")
             .allow("task.networks.aliases")
             .allow("task.networks.addresses")

@@ -14,6 +14,8 @@ import io.osmia.wire.swarmkit.CreateSecretRequest;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
 import io.osmia.wire.swarmkit.RemoveConfigRequest;
 import io.osmia.wire.swarmkit.RemoveSecretRequest;
+import io.osmia.wire.swarmkit.ResourceReference;
+import io.osmia.wire.swarmkit.ResourceType;
 import io.osmia.wire.swarmkit.Secret;
 import io.osmia.wire.swarmkit.SecretReference;
 import io.osmia.wire.swarmkit.SecretSpec;
@@ -331,6 +333,25 @@ class PayloadCallsTest {
                 .isEqualTo("INVALID_ARGUMENT: config 'c' is in use by the following services: web, zap");
         assertThat(cluster.store.view().count(Table.SECRETS)).isEqualTo(1);
         assertThat(cluster.store.view().count(Table.CONFIGS)).isEqualTo(1);
+    }
+
+    @Test
+    void aResourceReferenceNeedsItsObjectAndKeepsIt() {
+        Secret secret = create(secretSpec("s", "x"));
+        ServiceSpec.Builder spec = TestCluster.spec("web");
+        ResourceReference.Builder reference =
+                spec.getTaskBuilder().addResourceReferencesBuilder().setResourceId(secret.getId());
+        assertThat(refusalOf(() -> createService(spec))).endsWith("needs the type SECRET or CONFIG");
+        reference.setResourceType(ResourceType.CONFIG);
+        assertThat(refusalOf(() -> createService(spec)))
+                .isEqualTo("INVALID_ARGUMENT: config not found: " + secret.getId());
+        reference.setResourceType(ResourceType.SECRET);
+        createService(spec);
+        assertThat(refusalOf(() -> remove(secret))).endsWith("is in use by the following service: web");
+    }
+
+    private void createService(ServiceSpec.Builder spec) {
+        cluster.api.createService(CreateServiceRequest.newBuilder().setSpec(spec).build());
     }
 
     @Test

@@ -96,7 +96,6 @@ class ServiceCallsTest {
     void aBrokenRuleIsToldBeforeAMissingComponent() {
         ServiceSpec.Builder spec = spec("web");
         spec.getTaskBuilder().addNetworksBuilder().putDriverAttachmentOpts("a", "b");
-        spec.getTaskBuilder().addResourceReferencesBuilder();
         spec.getAnnotationsBuilder().setName("-");
         assertThat(refusalOf(() -> create(spec)))
                 .isEqualTo("INVALID_ARGUMENT: name must be valid as a DNS name component");
@@ -104,9 +103,6 @@ class ServiceCallsTest {
         assertThat(refusalOf(() -> create(spec)))
                 .isEqualTo("UNIMPLEMENTED: spec.task.networks.driver_attachment_opts is not supported yet");
         spec.getTaskBuilder().clearNetworks();
-        assertThat(refusalOf(() -> create(spec)))
-                .isEqualTo("UNIMPLEMENTED: spec.task.resource_references is not supported yet");
-        spec.getTaskBuilder().clearResourceReferences();
         create(spec);
     }
 
@@ -251,9 +247,9 @@ class ServiceCallsTest {
     void anUpdateToWhatNobodyHonoursIsRefused() {
         Service service = create(spec("web"));
         ServiceSpec.Builder spec = spec("web");
-        spec.getTaskBuilder().addResourceReferencesBuilder();
+        spec.getTaskBuilder().addNetworksBuilder().putDriverAttachmentOpts("a", "b");
         assertThat(refusalOf(() -> update(service, spec)))
-                .isEqualTo("UNIMPLEMENTED: spec.task.resource_references is not supported yet");
+                .isEqualTo("UNIMPLEMENTED: spec.task.networks.driver_attachment_opts is not supported yet");
         assertThat(cluster.get(Table.SERVICES, service.getId())).isEqualTo(service);
     }
 

@@ -40,9 +40,6 @@ class UnsupportedFieldsTest {
                         "spec.task.networks.driver_attachment_opts",
                         change(s -> s.getTaskBuilder().addNetworksBuilder().putDriverAttachmentOpts("a", "b"))),
                 arguments(
-                        "spec.task.resource_references",
-                        change(s -> s.getTaskBuilder().addResourceReferencesBuilder())),
-                arguments(
                         "spec.task.container.configs.runtime",
                         container(c -> c.addConfigsBuilder().getRuntimeBuilder())),
                 arguments("spec.task.container.mounts.type UNKNOWN_ENUM_VALUE_Type_9",
