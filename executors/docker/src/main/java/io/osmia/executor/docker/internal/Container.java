@@ -7,6 +7,7 @@ import io.osmia.api.executor.Recovery;
 import io.osmia.api.executor.TaskController.Status;
 import io.osmia.api.executor.TaskExit;
 import io.osmia.executor.shared.ContainerLabels;
+import io.osmia.executor.shared.HealthOutput;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -32,6 +33,7 @@ import java.util.OptionalLong;
  * @param error error message of the engine
  * @param outOfMemory whether it was killed because of its memory limit
  * @param health state of the health check; for a container that has ended or is paused, derived from the last results
+ * @param healthOutput output of the last health check that failed
  * @param tty whether it has a terminal
  * @param memoryLimit memory limit in bytes; 0 for no limit
  * @param labels its labels
@@ -48,6 +50,7 @@ record Container(
         String error,
         boolean outOfMemory,
         Health health,
+        String healthOutput,
         boolean tty,
         long memoryLimit,
         Map<String, String> labels,
@@ -77,6 +80,7 @@ record Container(
                 state.path("Error").asText(),
                 state.path("OOMKilled").asBoolean(),
                 health(state.path("Health"), inspected.path("Config").path("Healthcheck")),
+                lastFailure(state.path("Health").path("Log")),
                 inspected.path("Config").path("Tty").asBoolean(),
                 inspected.path("HostConfig").path("Memory").asLong(),
                 labels(inspected.path("Config").path("Labels")),
@@ -104,6 +108,16 @@ record Container(
             }
             default -> Health.NONE;
         };
+    }
+
+    private static String lastFailure(JsonNode log) {
+        String output = "";
+        for (JsonNode check : log) {
+            if (check.path("ExitCode").asInt() != 0) {
+                output = check.path("Output").asText();
+            }
+        }
+        return output;
     }
 
     private static Health succeeded(JsonNode log) {
@@ -186,7 +200,8 @@ record Container(
 
     Container withUnseenEnd() {
         return new Container(
-                id, name, state, pid, startedAt, finishedAt, -1, error, outOfMemory, health, tty, memoryLimit, labels,
+                id, name, state, pid, startedAt, finishedAt, -1, error, outOfMemory, health, healthOutput, tty,
+                memoryLimit, labels,
                 published);
     }
 
@@ -201,7 +216,8 @@ record Container(
     /** The exit of the task. It has no code if the container was stopped because of its health check. */
     TaskExit exit() {
         if (health == Health.UNHEALTHY) {
-            return new TaskExit(OptionalInt.empty(), TaskExit.UNHEALTHY, finishedAt);
+            return new TaskExit(OptionalInt.empty(), TaskExit.UNHEALTHY + HealthOutput.suffix(healthOutput),
+                    finishedAt);
         }
         if (exitCode < 0 || exitCode > 255) {
             return new TaskExit(OptionalInt.empty(), "exit status unknown", finishedAt);

@@ -9,6 +9,7 @@ import io.osmia.api.executor.TaskController;
 import io.osmia.api.executor.TaskExit;
 import io.osmia.executor.docker.internal.Claims.Claim;
 import io.osmia.executor.docker.internal.Settings.PullPolicy;
+import io.osmia.executor.shared.HealthOutput;
 import io.osmia.executor.shared.Pause;
 import java.time.Duration;
 import java.time.Instant;
@@ -230,7 +231,8 @@ final class DockerController implements TaskController, OwnNamespace {
             Container container = look();
             if (container.health() == Health.UNHEALTHY) {
                 host.containers().stop(name, task.workload().stopGracePeriod());
-                throw ExecutorException.permanent(UNHEALTHY + " " + name);
+                throw ExecutorException
+                        .permanent(UNHEALTHY + " " + name + HealthOutput.suffix(container.healthOutput()));
             }
             if (container.ended()
                     && container.exitCode() != 0

@@ -48,4 +48,11 @@ class ContainerTest {
                 + "\"Log\":[{\"ExitCode\":0}]}";
         assertThat(container(paused, "").health()).isEqualTo(Health.HEALTHY);
     }
+
+    @Test
+    void theExitOfAnUnhealthyContainerHasTheOutputOfItsLastCheck() throws Exception {
+        String log = "\"Log\":[{\"ExitCode\":1,\"Output\":\"old\"},{\"ExitCode\":1,\"Output\":\"no\\ndatabase\\n\"}]";
+        assertThat(container(exited(143, "\"FailingStreak\":3," + log), "").exit().message())
+                .isEqualTo("unhealthy container: no database");
+    }
 }

@@ -6,6 +6,7 @@ import io.osmia.api.executor.Health;
 import io.osmia.api.executor.Port;
 import io.osmia.api.executor.TaskExit;
 import io.osmia.executor.shared.ContainerLabels;
+import io.osmia.executor.shared.HealthOutput;
 import io.osmia.executor.shared.SignalNumbers;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ import java.util.TreeMap;
  * @param finishedAt time of the end
  * @param health settings of the health check
  * @param healthStatus {@code starting}, {@code healthy}, {@code unhealthy} or empty
+ * @param healthOutput output of the last health check that failed
  * @param memoryLimit in bytes; 0 for none
  * @param stopSignal number of the signal that asks it to stop
  * @param tty whether it has a terminal
@@ -51,6 +53,7 @@ record ContainerState(
         Instant finishedAt,
         HealthSettings health,
         String healthStatus,
+        String healthOutput,
         long memoryLimit,
         int stopSignal,
         boolean tty,
@@ -91,6 +94,7 @@ record ContainerState(
                 Json.time(state, "FinishedAt"),
                 HealthSettings.read(Json.object(config, "Healthcheck"), labels),
                 Json.text(health, "Status"),
+                lastFailure(health),
                 Json.number(Json.object(inspect, "HostConfig"), "Memory"),
                 stopSignal(config),
                 Json.flag(config, "Tty"),
@@ -100,8 +104,18 @@ record ContainerState(
     /** The state of a new container. */
     static ContainerState made(String id, String taskId, HealthSettings health) {
         return new ContainerState(
-                Phase.PREPARED, id, taskId, 0, 0, 0, false, "", Instant.EPOCH, Instant.EPOCH, health, "", 0,
+                Phase.PREPARED, id, taskId, 0, 0, 0, false, "", Instant.EPOCH, Instant.EPOCH, health, "", "", 0,
                 SignalNumbers.TERM, false, Map.of());
+    }
+
+    private static String lastFailure(JsonObject health) {
+        String output = "";
+        for (JsonElement check : Json.array(health, "Log")) {
+            if (check instanceof JsonObject result && Json.number(result, "ExitCode") != 0) {
+                output = Json.text(result, "Output");
+            }
+        }
+        return output;
     }
 
     private static Phase phase(String status, Instant startedAt) {
@@ -164,7 +178,7 @@ record ContainerState(
         }
         Instant at = finishedAt.equals(Instant.EPOCH) ? startedAt : finishedAt;
         if (unhealthy()) {
-            return new TaskExit(OptionalInt.empty(), TaskExit.UNHEALTHY, at);
+            return new TaskExit(OptionalInt.empty(), TaskExit.UNHEALTHY + HealthOutput.suffix(healthOutput), at);
         }
         if (exitCode < 0) { // conmon was gone and could not record the exit code
             return new TaskExit(OptionalInt.empty(), "exit status unknown", at);
@@ -196,6 +210,7 @@ record ContainerState(
                 at,
                 health,
                 healthStatus,
+                healthOutput,
                 memoryLimit,
                 stopSignal,
                 tty,

@@ -2,6 +2,7 @@ package io.osmia.executor.podman.internal;
 
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.TaskExit;
+import io.osmia.executor.shared.HealthOutput;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -123,7 +124,8 @@ final class HealthChecks {
      */
     TaskExit exit(String name, ContainerState state) {
         return unhealthy(name, state)
-                ? new TaskExit(OptionalInt.empty(), TaskExit.UNHEALTHY, state.exit().at())
+                ? new TaskExit(OptionalInt.empty(), TaskExit.UNHEALTHY + HealthOutput.suffix(state.healthOutput()),
+                        state.exit().at())
                 : state.exit();
     }
 

@@ -8,6 +8,7 @@ import io.osmia.api.executor.Mount;
 import io.osmia.api.executor.TaskController;
 import io.osmia.api.executor.TaskExit;
 import io.osmia.executor.podman.internal.ContainerState.Phase;
+import io.osmia.executor.shared.HealthOutput;
 import io.osmia.executor.shared.SignalNumbers;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -134,7 +135,8 @@ final class PodmanController implements TaskController {
             }
             if (host.health().unhealthy(name, state)) {
                 stop(stopSignal(), task.workload().stopGracePeriod());
-                throw Refusals.never("container " + name + ": " + TaskExit.UNHEALTHY);
+                throw Refusals.never(
+                        "container " + name + ": " + TaskExit.UNHEALTHY + HealthOutput.suffix(state.healthOutput()));
             }
             if (state.ended() || (state.runs() && state.healthy())) {
                 return;

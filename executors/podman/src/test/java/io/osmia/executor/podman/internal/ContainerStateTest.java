@@ -33,6 +33,12 @@ class ContainerStateTest {
     }
 
     @Test
+    void theOutputOfTheLastFailedCheckIsKept() {
+        assertThat(state("Status:'exited',Health:{Log:[{ExitCode:1,Output:'old'},{ExitCode:1,Output:'new'}]}", "")
+                .healthOutput()).isEqualTo("new");
+    }
+
+    @Test
     void anEndIsToldWithItsCodeAndTime() {
         TaskExit exit = state(
                 "Status:'exited',ExitCode:7,StartedAt:'" + STARTED + "',FinishedAt:'2026-01-01T10:00:09+00:00'", "")

@@ -5,6 +5,7 @@ import io.osmia.api.executor.TaskExec.ExecRequest;
 import io.osmia.api.executor.TaskExec.Session;
 import io.osmia.executor.process.internal.TaskFiles.Run;
 import io.osmia.executor.shared.SignalNumbers;
+import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
@@ -32,6 +33,11 @@ import org.slf4j.LoggerFactory;
 final class Execs implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Execs.class);
+
+    private static final int OUTPUT_POLL_MILLIS = 20;
+
+    /** In bytes. */
+    private static final int KEPT_OUTPUT = 1024;
 
     /** Enters the control groups and the directory, then executes the program. */
     private static final String ENTER = """
@@ -74,16 +80,29 @@ final class Execs implements AutoCloseable {
         return new Program(process);
     }
 
-    /** Runs a program without input and discards its output. Returns whether it ends with code 0 in time. */
-    boolean succeeds(String taskId, Run run, List<String> command, Duration timeout)
+    /**
+     * Runs a program without input. Returns whether it ends with code 0 in time.
+     *
+     * @param output gets the start of its standard output and standard error
+     */
+    boolean succeeds(String taskId, Run run, List<String> command, Duration timeout, ByteArrayOutputStream output)
             throws ExecutorException, IOException, InterruptedException {
         ExecRequest request = new ExecRequest(command, List.of(), "", "", false, false, 0, 0);
         Process process = start(program(taskId, run, request)
                 .redirectInput(new File("/dev/null"))
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .redirectError(ProcessBuilder.Redirect.DISCARD));
+                .redirectErrorStream(true));
+        long start = System.nanoTime();
         try {
-            return process.waitFor(timeout.toNanos(), TimeUnit.NANOSECONDS) && process.exitValue() == 0;
+            // A blocking read would outlast the program if a child of it keeps the pipe open.
+            boolean ended;
+            int unread = 0;
+            do {
+                ended = process.waitFor(unread > 0 ? 1 : OUTPUT_POLL_MILLIS, TimeUnit.MILLISECONDS);
+                unread = process.getInputStream().available();
+                byte[] more = process.getInputStream().readNBytes(unread);
+                output.write(more, 0, Math.clamp(KEPT_OUTPUT - (long) output.size(), 0, more.length));
+            } while (!ended && Duration.ofNanos(System.nanoTime() - start).compareTo(timeout) < 0);
+            return ended && process.exitValue() == 0;
         } finally {
             if (process.isAlive()) {
                 Isolation.end(process);

@@ -2,6 +2,7 @@ package io.osmia.executor.process.internal;
 
 import io.osmia.api.executor.Health;
 import io.osmia.api.executor.TaskExit;
+import io.osmia.executor.shared.HealthOutput;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -23,7 +24,8 @@ record Exits(TaskFiles files, Cgroups cgroups) {
             return Optional.of(new TaskExit(exit.get().code(), TaskExit.OUT_OF_MEMORY, exit.get().at()));
         }
         if (exit.isPresent() && files.health(taskId) == Health.UNHEALTHY) {
-            return Optional.of(new TaskExit(OptionalInt.empty(), TaskExit.UNHEALTHY, exit.get().at()));
+            return Optional.of(new TaskExit(OptionalInt.empty(),
+                    TaskExit.UNHEALTHY + HealthOutput.suffix(files.healthOutput(taskId)), exit.get().at()));
         }
         return exit;
     }

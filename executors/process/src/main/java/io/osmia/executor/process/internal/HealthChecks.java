@@ -3,8 +3,10 @@ package io.osmia.executor.process.internal;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.Health;
 import io.osmia.executor.process.internal.TaskFiles.Run;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -38,6 +40,9 @@ final class HealthChecks {
         /** Guarded by running. */
         private int failures;
 
+        /** Of the last check. Guarded by running. */
+        private String output = "";
+
         Round(Instant due) {
             this.due = due;
         }
@@ -65,7 +70,9 @@ final class HealthChecks {
             if (known == Health.UNHEALTHY) {
                 return known;
             }
-            boolean passed = passes(taskId, plan, run);
+            ByteArrayOutputStream output = new ByteArrayOutputStream();
+            boolean passed = passes(taskId, plan, run, output);
+            round.output = output.toString(StandardCharsets.UTF_8);
             // A check that failed because the task has ended in the meantime does not count.
             return passed || run.process().alive() ? judge(taskId, plan, round, known, passed, startedAt) : known;
         } finally {
@@ -74,13 +81,15 @@ final class HealthChecks {
         }
     }
 
-    private boolean passes(String taskId, HealthPlan plan, Run run) throws IOException, InterruptedException {
+    private boolean passes(String taskId, HealthPlan plan, Run run, ByteArrayOutputStream output)
+            throws IOException, InterruptedException {
         try {
-            return execs.succeeds(taskId, run, plan.command(), plan.timeout());
+            return execs.succeeds(taskId, run, plan.command(), plan.timeout(), output);
         } catch (ClosedByInterruptException e) {
             throw e;
         } catch (ExecutorException | IOException e) {
             LOG.debug("task {}: its health check cannot be run: {}", taskId, e.getMessage());
+            output.writeBytes(String.valueOf(e.getMessage()).getBytes(StandardCharsets.UTF_8));
             return false;
         }
     }
@@ -91,6 +100,9 @@ final class HealthChecks {
         boolean starting = known != Health.HEALTHY && Instant.now().isBefore(startedAt.plus(plan.startPeriod()));
         round.failures = passed || starting ? 0 : round.failures + 1;
         Health now = passed ? Health.HEALTHY : round.failures >= plan.retries() ? Health.UNHEALTHY : known;
+        if (now == Health.UNHEALTHY) {
+            files.setHealthOutput(taskId, round.output);
+        }
         if (now != known) {
             files.setHealth(taskId, now);
         }

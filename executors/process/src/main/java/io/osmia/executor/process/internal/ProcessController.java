@@ -154,8 +154,8 @@ final class ProcessController implements TaskController {
     private void awaitHealth() throws ExecutorException, IOException, InterruptedException {
         while (host.files().health(id) != Health.HEALTHY) {
             Optional<TaskExit> exit = endOrCheck();
-            if (exit.isPresent() && exit.get().message().equals(TaskExit.UNHEALTHY)) {
-                throw ProcessSpec.refused("task " + id + ": " + TaskExit.UNHEALTHY);
+            if (exit.isPresent() && exit.get().message().startsWith(TaskExit.UNHEALTHY)) {
+                throw ProcessSpec.refused("task " + id + ": " + exit.get().message());
             }
             if (exit.isPresent()) {
                 if (exit.get().code().equals(OptionalInt.of(0))) {

@@ -3,6 +3,7 @@ package io.osmia.executor.process.internal;
 import io.osmia.api.executor.Health;
 import io.osmia.api.executor.TaskExit;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -36,6 +37,7 @@ import org.slf4j.LoggerFactory;
  * tasks/ID/bundle, layer    configuration of an isolated task, and its changes to the file system
  * tasks/ID/start            see StartLock; not empty once a start was attempted
  * tasks/ID/health           last result of the health check, if there is one
+ * tasks/ID/health.output    output of the check that made the task unhealthy
  * tasks/ID/ended            exists when no process of the task is left
  * run/ID                    ids of supervisor and process, written by the supervisor after the start
  * exit/ID                   exit status, written by the supervisor after the end
@@ -220,6 +222,19 @@ record TaskFiles(Path root) {
         Path temporary = folder.resolve("health.new");
         Files.writeString(temporary, health.name());
         Files.move(temporary, folder.resolve("health"), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    String healthOutput(String taskId) throws IOException {
+        try {
+            return read(folder(taskId).resolve("health.output")).orElse("");
+        } catch (CharacterCodingException e) {
+            return ""; // a power cut has damaged the file
+        }
+    }
+
+    void setHealthOutput(String taskId, String output) throws IOException {
+        Path folder = Files.createDirectories(folder(taskId), PosixFilePermissions.asFileAttribute(OWNER));
+        Files.writeString(folder.resolve("health.output"), output);
     }
 
     /** Records that all processes of the task have ended, because their ids may be reused from now on. */

@@ -6,6 +6,7 @@ import io.osmia.api.ResourceAmounts;
 import io.osmia.api.executor.Driver;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExecutorTask;
+import io.osmia.api.executor.HealthCheck;
 import io.osmia.api.executor.Recovery;
 import io.osmia.api.executor.TaskController;
 import io.osmia.api.executor.TaskExit;
@@ -61,6 +62,16 @@ class ProcessExecutorTest {
             controller.remove();
         }
         executor.detach();
+    }
+
+    @Test
+    void anUnhealthyTaskShowsTheOutputOfItsCheck() {
+        ExecutorTask task = task("sleep", "600");
+        HealthCheck check = new HealthCheck(List.of("CMD-SHELL", "echo no database >&2; seq 100000; false"),
+                Duration.ofMillis(100), Duration.ofSeconds(30), 1, Duration.ZERO, Duration.ZERO);
+        assertThatThrownBy(() -> started(task.with(task.workload().toBuilder().healthCheck(check).build())))
+                .hasMessageContaining("unhealthy container: no database 1 2 3")
+                .hasMessageEndingWith("...");
     }
 
     @Test
