@@ -25,6 +25,9 @@ record NodeCommandLine(boolean help, Map<NodeFlag, String> values) {
             "--election-tick",
             "--external-ca");
 
+    /** The short flags of {@code swarmd}. */
+    private static final Map<String, String> SHORT = Map.of("-d", "--state-dir", "-l", "--log-level");
+
     /**
      * @param env environment variables, which may contain secrets
      * @throws UsageException when an argument, a value or their combination is invalid
@@ -92,7 +95,7 @@ record NodeCommandLine(boolean help, Map<NodeFlag, String> values) {
     }
 
     private static NodeFlag known(String name) throws UsageException {
-        Optional<NodeFlag> flag = NodeFlag.of(name);
+        Optional<NodeFlag> flag = NodeFlag.of(SHORT.getOrDefault(name, name));
         if (flag.isPresent()) {
             return flag.get();
         }

@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /** The flags of {@code osmia node}. Each one sets the corresponding configuration key. */
 enum NodeFlag {
-    STATE_DIR("--state-dir", "DIR", "osmia.state.dir", "directory of this node's state"),
+    STATE_DIR("--state-dir", "DIR", "osmia.state.dir", "directory of this node's state; short: -d"),
     LISTEN_REMOTE_API(
             "--listen-remote-api",
             "HOST:PORT",
@@ -69,7 +69,8 @@ enum NodeFlag {
     STOP_TASKS_ON_EXIT(
             "--stop-tasks-on-exit", "", "osmia.stop.tasks",
             "end the tasks when the node stops, instead of leaving them"),
-    LOG_LEVEL("--log-level", "error|warn|info|debug", "osmia.log.level", "least level that is logged (info)");
+    LOG_LEVEL("--log-level", "error|warn|info|debug", "osmia.log.level",
+            "least level that is logged (info); short: -l");
 
     private final String flag;
     private final String argument;

@@ -1,7 +1,7 @@
 package io.osmia.launcher;
 
+import io.osmia.roles.TextFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -45,7 +45,7 @@ final class SecretFlags {
 
     private static String read(NodeFlag flag, Path file) throws UsageException {
         try (var in = Files.newInputStream(file)) {
-            return new String(in.readNBytes(LONGEST), StandardCharsets.UTF_8).strip();
+            return TextFile.text(in.readNBytes(LONGEST)).strip();
         } catch (IOException e) {
             throw new UsageException(flag.flag() + ": cannot read " + file + ": " + e.getClass().getSimpleName());
         }

@@ -170,4 +170,9 @@ class NodeCommandLineTest {
         assertThat(parse("--state-dir", "a/../b").stateDir(Map.of("XDG_STATE_HOME", "/x"), "root", "/root"))
                 .isEqualTo(Path.of("b").toAbsolutePath());
     }
+
+    @Test
+    void theShortFlagsOfSwarmdAreTaken() throws UsageException {
+        assertThat(parse("-d", "/s", "-l", "debug")).isEqualTo(parse("--state-dir", "/s", "--log-level", "debug"));
+    }
 }

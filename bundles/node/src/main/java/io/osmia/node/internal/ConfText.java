@@ -1,25 +1,27 @@
 package io.osmia.node.internal;
 
 import io.osmia.raft.StateException;
+import io.osmia.roles.TextFile;
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * The settings of one file, with their line numbers. {@link Properties} interprets the lines. The file may have a byte
- * order mark or be encoded in UTF-16, as some editors save it.
+ * The settings of one file, with their line numbers. {@link Properties} interprets the lines. A backslash before a
+ * letter or a digit is kept, as in the name of a Windows account.
  */
 final class ConfText {
 
-    private static final char MARK = '\uFEFF';
+    private static final Logger LOG = LoggerFactory.getLogger(ConfText.class);
+
+    /** A backslash, and in the group what it escapes: punctuation, white space, the line end, or a character's number. */
+    private static final Pattern BACKSLASH = Pattern.compile("\\\\([\\p{Punct}\\s]|u\\d|u\\p{XDigit}{4}|\\z)?");
 
     private ConfText() {}
 
@@ -28,23 +30,18 @@ final class ConfText {
      */
     static List<Setting> read(Path file) {
         try {
-            return settings(file, decoded(Files.readAllBytes(file)).lines().toList());
-        } catch (CharacterCodingException e) {
-            throw new StateException(file, "is not a text in UTF-8", e);
+            List<TextFile.Line> lines = TextFile.lines(file);
+            lines.stream().filter(line -> line.guessed() && !isComment(line.text()))
+                    .forEach(line -> LOG.warn("settings: {}, line {}: {}", file, line.number(), TextFile.GUESSED));
+            return settings(file, lines.stream().map(TextFile.Line::text).toList());
         } catch (IOException e) {
             throw new StateException(file, "cannot be read: " + e, e);
         }
     }
 
-    private static String decoded(byte[] bytes) throws CharacterCodingException {
-        int mark = bytes.length < 2 ? 0 : ((bytes[0] & 0xFF) << 8) | (bytes[1] & 0xFF);
-        boolean wide = mark == 0xFEFF || mark == 0xFFFE;
-        Charset charset = wide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
-        String text = charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-        if (text.indexOf('\0') >= 0) {
-            throw new CharacterCodingException();
-        }
-        return text;
+    /** Doubles the backslashes that are no escapes, because {@link Properties} would drop them. */
+    private static String withLiteralBackslashes(CharSequence text) {
+        return BACKSLASH.matcher(text).replaceAll(found -> found.group(1) == null ? "$0$0" : "$0");
     }
 
     private static List<Setting> settings(Path file, List<String> lines) throws IOException {
@@ -55,13 +52,13 @@ final class ConfText {
             if (isComment(line)) {
                 continue;
             }
-            StringBuilder whole = new StringBuilder(line.charAt(0) == MARK ? line.substring(1) : line);
+            StringBuilder whole = new StringBuilder(line);
             while (goesOn(lines.get(at)) && at + 1 < lines.size()) {
                 whole.append('\n').append(lines.get(++at));
             }
             Properties one = new Properties();
             try {
-                one.load(new StringReader(whole.toString()));
+                one.load(new StringReader(withLiteralBackslashes(whole)));
             } catch (IllegalArgumentException e) {
                 throw new StateException(file, "is not understood: " + e.getMessage() + " (line " + number + ")", e);
             }

@@ -15,4 +15,10 @@ record Setting(Path file, int line, String key, String text) {
     String wrong(String rule) {
         return file + ": " + key + " " + rule + ", not '" + text + "' (line " + line + ")";
     }
+
+    /** A warning that quotes or a comment have become part of the value. */
+    String doubt() {
+        return file + ": " + key + " is all of '" + text + "' (line " + line
+                + "); leave quotes out, and give a comment a line of its own";
+    }
 }

@@ -121,6 +121,9 @@ public final class Settings implements NodeSettings {
     /** Unknown settings only cause a warning: earlier releases ignored them, and the node must still start. */
     private static void requireKnown(Setting setting) {
         String key = setting.key().toLowerCase(Locale.ROOT);
+        if (TEXTS.contains(key) && !Written.word(setting.text()).equals(setting.text())) {
+            LOG.warn("settings: {}", setting.doubt());
+        }
         if (!TEXTS.contains(key) && !SWITCHES.contains(key) && !WORDS.contains(key)) {
             LOG.warn("settings: {}: there is no setting '{}' (line {}), but {}", setting.file(), setting.key(),
                     setting.line(), Stream.of(TEXTS, SWITCHES, WORDS).flatMap(Set::stream).sorted().toList());

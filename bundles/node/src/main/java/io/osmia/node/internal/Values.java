@@ -74,8 +74,7 @@ record Values(Dictionary<String, Object> properties, List<String> faults, List<S
             }
         }
         if (attribute.isDoubtful(setting.text())) {
-            hints.add(setting.file() + ": " + setting.key() + " is all of '" + setting.text() + "' (line "
-                    + setting.line() + "); leave quotes out, and give a comment a line of its own");
+            hints.add(setting.doubt());
         }
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.osmia.raft.StateException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -57,11 +58,11 @@ class ConfFilesTest {
 
     @Test
     void aFileThatIsNoTextIsNamed() throws IOException {
-        Path file = Files.write(own.resolve("a.b.cfg"), new byte[] {'k', '=', (byte) 0xC3, '('});
+        Path file = Files.write(own.resolve("a.b.cfg"), new byte[] {'k', '=', 0, 0, 0});
 
         assertThatThrownBy(() -> ConfFiles.read(shipped, own))
                 .isInstanceOf(StateException.class)
-                .hasMessage(file + ": is not a text in UTF-8");
+                .hasMessageContainingAll(file.toString(), "is not a text");
     }
 
     @Test
@@ -71,5 +72,15 @@ class ConfFilesTest {
         assertThatThrownBy(() -> ConfFiles.read(shipped, own))
                 .isInstanceOf(StateException.class)
                 .hasMessageStartingWith(file + ": is not understood");
+    }
+
+    @Test
+    void aBackslashBeforeALetterStays() throws IOException {
+        Files.writeString(own.resolve("a.cfg"),
+                "# für\rone = CORP\\anna,CORP\\tom,CORP\\ulla\rtwo = a\\\\b\\u00e4\\:\\\r  c\r",
+                StandardCharsets.ISO_8859_1);
+        ConfFiles conf = ConfFiles.read(shipped, own);
+        assertThat(conf.value("a", "one", "-")).isEqualTo("CORP\\anna,CORP\\tom,CORP\\ulla");
+        assertThat(conf.value("a", "two", "-")).isEqualTo("a\\bä:c");
     }
 }
