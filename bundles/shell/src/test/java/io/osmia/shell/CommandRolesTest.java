@@ -53,12 +53,12 @@ class CommandRolesTest {
                 "executor inspect", "executor ls",
                 "get", "grep", "head",
                 "network inspect", "network ls",
-                "node inspect", "node ls",
+                "node inspect", "node ls", "node ps",
                 "plugin inspect", "plugin ls",
                 "registry ls",
                 "secret inspect", "secret ls",
                 "service inspect", "service logs", "service ls", "service ps",
-                "sort",
+                "sort", "status",
                 "strategy diff", "strategy inspect", "strategy ls",
                 "task inspect", "task logs", "task ls", "task why",
                 "version",
@@ -69,7 +69,8 @@ class CommandRolesTest {
     @Test
     void theseAreForNobody() {
         assertThat(of("nobody"))
-                .containsExactly("cluster certificate", "cluster recover", "cluster restore", "node leave",
+                .containsExactly("cluster certificate", "cluster recover", "cluster restore", "node doctor",
+                        "node leave",
                         "quickstart", "shell");
     }
 

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Errors are one line and an exit code that tells their kind. */
 class ErrorsTest {
@@ -217,16 +216,12 @@ class ErrorsTest {
     /** Each with what somebody types who knows docker, and what is said about it. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            --name web nginx | 'nginx' needs a flag here: --image nginx
-            --name web nginx sleep 5 | 'nginx' needs a flag here: --image nginx --args sleep --args 5
-            --name a --image i --command sleep 100 | '100' needs a flag here: --args 100
             --name web --memory 512m nginx | Unknown option: '--memory'; did you mean '--memory-limit'?
             --name web --memory=512m | Unknown option: '--memory'; did you mean '--memory-limit'?
             --name web --restart always | Unknown option: '--restart'; did you mean '--restart-condition'?
-            -e A=1 -p 8080:80 --cpus 2 i | Unknown options: '-e', '--cpus'; did you mean '--env', '--cpu-limit'?
+            -e A=1 -p 8080:80 --cpus 2 i | Unknown option: '--cpus'; did you mean '--cpu-limit'?
             --command sh -c date | Unknown option: '-c'; did you mean '--args -c'?
-            nginx --name web --memory 512m | 'nginx' needs a flag here: --image nginx
-            --frob x -e A=1 | Unknown options: '--frob', '-e'; did you mean '--env'?
+            --frob --cpus=1 | Unknown options: '--frob', '--cpus'; did you mean '--cpu-limit'?
             """)
     void whoKnowsDockerIsToldTheFlagsOfHere(String typed, String said) {
         assertThat(fails(2, ("service create " + typed).split(" ")))
@@ -236,7 +231,7 @@ class ErrorsTest {
     @Test
     void aWordWithBlanksIsQuotedWhereItIsToBeTypedAgain() {
         assertThat(fails(2, "service", "create", "--name", "a", "--image", "i", "echo it's"))
-                .startsWith("'echo it's' needs a flag here: --args 'echo it'\\''s' (see");
+                .startsWith("'echo it's' needs a flag beside --image: --args 'echo it'\\''s'");
     }
 
     @ParameterizedTest
@@ -245,7 +240,7 @@ class ErrorsTest {
         assertThat(fails(2, typed, "-p", "80:80", "nginx"))
                 .isEqualTo("'osmia' has no command '" + typed + "'; did you mean '" + here + "'? (see 'osmia --help')");
         assertThat(cli.run(("help " + here).split(" ")).code()).isZero();
-        assertThat(fails(2, "node", typed)).doesNotContain(here);
+        assertThat(fails(2, "network", typed)).doesNotContain(here);
     }
 
     @Test

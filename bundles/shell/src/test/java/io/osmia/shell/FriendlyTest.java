@@ -115,4 +115,38 @@ class FriendlyTest {
         assertThat(refusal("service", "inspect", "wbe")).contains("service wbe not found; did you mean 'web'?");
         assertThat(refusal("node", "inspect", "node-3")).contains("did you mean 'node-1'?");
     }
+
+    @Test
+    void tasksOfTheLastActiveNodeDoNotMove() {
+        cli.control.nodes.set(1, Samples.node("node2id", "node-2", NodeStatus.State.DOWN));
+        says("node-1 drained, 2 tasks stop: no other node is ready and active", "node", "drain", "node1");
+    }
+
+    @Test
+    void statusShowsWhatNeedsAttention() {
+        says("""
+                Managers: 1 of 1 reachable, leader node-1
+                Nodes:    2 of 2 ready
+                Services: 1, with 2 running tasks
+
+                Nothing needs attention.""", "status");
+        cli.control.nodes.set(1, Samples.node("node2id", "node-2", NodeStatus.State.DOWN));
+        cli.control.tasks.set(1, Samples.failing(
+                Samples.task("task2id", cli.control.services.getFirst(), 2, TaskState.PENDING), "no suitable node"));
+        says("""
+                Managers: 1 of 1 reachable, leader node-1
+                Nodes:    1 of 2 ready
+                Services: 1, with 1 running task
+
+                Needs attention:
+                - node node-2 is DOWN
+                - service web: 1 of 2 tasks run; web.2 (PENDING: no suitable node)""", "status");
+    }
+
+    @Test
+    void nodePsListsTheTasksOfTheNode() {
+        says("task1id\ntask2id", "node", "ps", "-q", "node-1");
+        assertThat(cli.run("node", "ps", "-qa", "node-1").out()).contains("task0id");
+        cli.prints("", "node", "ps", "-q", "node-2");
+    }
 }

@@ -5,6 +5,7 @@ import static io.osmia.shell.internal.command.Role.VIEWER;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.shell.internal.gogo.Consoles;
 import io.osmia.wire.swarmkit.Annotations;
+import io.osmia.wire.swarmkit.CreateSecretRequest;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.io.IOException;
@@ -197,7 +198,7 @@ class NodeShellTest {
         assertThat(consoles.complete(VIEWER, "ser")).containsExactly("service");
         assertThat(consoles.complete(VIEWER, "osmia:ser")).containsExactly("osmia:service");
         assertThat(consoles.complete(VIEWER, "service", "l")).containsExactlyInAnyOrder("ls", "logs");
-        assertThat(consoles.complete(OPERATOR, "osmia:service", "r")).containsExactly("rollback", "rm");
+        assertThat(consoles.complete(OPERATOR, "osmia:service", "r")).containsExactly("restart", "rollback", "rm");
         assertThat(consoles.complete(VIEWER, "service", "r")).isEmpty();
         assertThat(consoles.complete(OPERATOR, "node", "le")).isEmpty();
         assertThat(consoles.complete(OPERATOR, "quick")).isEmpty();
@@ -259,5 +260,12 @@ class NodeShellTest {
                 .doesNotContain("osmia io.osmia");
         assertThat(cli.folder().resolve("shell/history-operator")).isRegularFile().content().contains("version");
         assertThat(Files.getPosixFilePermissions(cli.folder().resolve("shell/history-operator"))).hasSize(2);
+    }
+
+    @Test
+    void aSecretIsTypedAtAPromptAndEndsWithCtrlD() throws Exception {
+        consoles.answered("secret create pw", "Ctrl-D", "one\rtwä\u007fo\u0004\u0004");
+        assertThat(cli.control.onlyChange(CreateSecretRequest.class).getSpec().getData().toStringUtf8())
+                .isEqualTo("one\ntwo");
     }
 }

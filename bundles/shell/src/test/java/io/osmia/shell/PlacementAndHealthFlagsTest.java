@@ -9,7 +9,6 @@ import io.osmia.wire.swarmkit.UpdateStatus;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -78,6 +77,17 @@ class PlacementAndHealthFlagsTest {
     }
 
     @Test
+    void quotesAndGuessedLettersInAValueGetAWarning() throws IOException {
+        String file = file("# für\rA=\"s3cret\"\rB=für\r".getBytes(StandardCharsets.ISO_8859_1));
+        Cli.Result result = cli.run("service", "create", "--name", "a", "--env-file", file, "i");
+        assertThat(container(cli.control.onlyChange(CreateServiceRequest.class).getSpec()).getEnvList())
+                .containsExactly("A=\"s3cret\"", "B=für");
+        assertThat(result.err()).hasLineCount(2)
+                .contains("line 2: the quotes are part of the value of A", "line 3: this is not UTF-8")
+                .doesNotContain("s3cret");
+    }
+
+    @Test
     void aFlagGoesBeforeAFile() throws IOException {
         String file = file("A=1\nB=2\nA=3\n");
         assertThat(container(created("--env", "B=4", "--env-file", file, "--env", "C=5")).getEnvList())
@@ -91,9 +101,6 @@ class PlacementAndHealthFlagsTest {
                 .startsWith("osmia: " + file + ", line 3: the name 'export B' has a blank in it");
         assertThat(refused("service", "update", "web", "--env-file", file("=x")))
                 .contains(", line 1: there is no name");
-        assertThat(
-                refused("service", "update", "web", "--env-file", file(new byte[] {'A', '=', '1', '\n', (byte) 0xe4})))
-                .contains(", line 2: this is not UTF-8");
         assertThat(refused("service", "update", "web", "--env-file", "/nowhere/env"))
                 .isEqualTo("osmia: there is no file /nowhere/env\n");
     }

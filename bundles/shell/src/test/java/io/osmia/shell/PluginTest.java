@@ -114,6 +114,9 @@ class PluginTest {
                 .build());
         assertThat(cli.run("plugin", "inspect", "io.osmia.executor.process").out())
                 .contains("active").contains("1, 2").contains("1.0.0").doesNotContain("torn");
+        cli.plugins.remove(refused);
+        assertThat(cli.run("executor", "inspect", "process").out()).contains("active");
+        assertThat(cli.refusal(1, "strategy", "inspect", "process")).startsWith("strategy process not found");
         assertThat(cli.run("plugin", "inspect", "nobody").err()).contains("plugin nobody not found");
     }
 }

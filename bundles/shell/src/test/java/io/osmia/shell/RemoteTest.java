@@ -10,7 +10,9 @@ import io.netty.handler.ssl.SslProvider;
 import io.osmia.wire.swarmkit.NodeStatus;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -147,6 +149,16 @@ class RemoteTest {
             local.run("node", "ls", "--linearizable", "-q");
             local.run("node", "ls", "-q");
             assertThat(local.reads).containsExactly("linearizable", "");
+        }
+    }
+
+    @Test
+    void aHandshakeThatTimesOutDoesNotBlameTheCertificate() throws IOException {
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            address = "127.0.0.1:" + silent.getLocalPort();
+            Cli.Result result = nodes();
+            assertThat(result.code()).isEqualTo(3);
+            assertThat(result.err()).contains("no answer from " + address).doesNotContain("certificate");
         }
     }
 }

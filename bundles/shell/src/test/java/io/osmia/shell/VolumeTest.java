@@ -215,10 +215,6 @@ class VolumeTest {
                                 .setReadonly(true)
                                 .build(),
                         Mount.newBuilder().setType(Mount.Type.CLUSTER).setSource("v").setTarget("/v").build());
-        assertThat(
-                cli.refusal(2, "service", "create", "--name", "db", "--image", "x", "--mount",
-                        "type=bind,src=/a,dst=/b"))
-                .contains("its type is cluster; --bind, --volume and --tmpfs take the others");
         assertThat(cli.refusal(2, "service", "create", "--name", "db", "--image", "x", "--mount", "type=cluster,src=a"))
                 .contains("write it as type=cluster,src=VOLUME,dst=/target");
     }

@@ -3,6 +3,7 @@ package io.osmia.shell.internal.command;
 import io.osmia.shell.Surroundings;
 import io.osmia.shell.internal.attach.ShellCommand;
 import io.osmia.shell.internal.cluster.ClusterCommands;
+import io.osmia.shell.internal.cluster.StatusCommand;
 import io.osmia.shell.internal.events.EventsCommand;
 import io.osmia.shell.internal.network.NetworkCommands;
 import io.osmia.shell.internal.node.NodeCommands;
@@ -68,6 +69,7 @@ public final class CommandTree {
     /** All commands of a place, built or not. */
     public static List<Entry> entries(Standing standing) {
         List<Entry> entries = new ArrayList<>(List.of(
+                StatusCommand.ENTRY,
                 ServiceCommands.GROUP,
                 NodeCommands.GROUP,
                 TaskCommands.GROUP.with(TaskWhy.ENTRY),

@@ -50,7 +50,7 @@ public final class GlobalOptions implements Runnable {
         this.tls |= tls;
     }
 
-    @Option(names = "--host", paramLabel = "HOST:PORT", scope = ScopeType.INHERIT, order = 103, description = "A manager's remote API, instead of a socket. Needs --certificates.")
+    @Option(names = "--host", paramLabel = "HOST:PORT", scope = ScopeType.INHERIT, order = 103, preprocessor = HostEntry.class, description = "A manager's remote API, instead of a socket. Needs --certificates.")
     void setHost(@Nullable String host) {
         if (host != null) {
             this.host = host;

@@ -1,5 +1,6 @@
 package io.osmia.shell.internal.command;
 
+import java.lang.reflect.Member;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,8 +23,7 @@ final class HelpLayout {
 
     static void applyTo(CommandLine root) {
         Map<String, IHelpSectionRenderer> renderers = new LinkedHashMap<>(root.getHelpSectionMap());
-        renderers.put(UsageMessageSpec.SECTION_KEY_OPTION_LIST,
-                help -> help.optionListExcludingGroups(of(help, false)));
+        renderers.put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, HelpLayout::ownFlags);
         renderers.put(SECTION, HelpLayout::connection);
         root.setHelpSectionMap(renderers);
         List<String> keys = new ArrayList<>(root.getHelpSectionKeys());
@@ -35,6 +35,26 @@ final class HelpLayout {
     private static void abbreviate(CommandLine line) {
         line.getCommandSpec().usageMessage().abbreviateSynopsis(true);
         line.getSubcommands().values().forEach(HelpLayout::abbreviate);
+    }
+
+    /** The flags without a heading come first, then the headings in the order of their first flags. */
+    private static String ownFlags(Help help) {
+        Map<String, List<OptionSpec>> sections = new LinkedHashMap<>();
+        sections.put("", new ArrayList<>());
+        for (OptionSpec option : of(help, false)) {
+            sections.computeIfAbsent(heading(option), _ -> new ArrayList<>()).add(option);
+        }
+        StringBuilder text = new StringBuilder();
+        sections.forEach((heading, flags) -> text.append(heading.isEmpty() ? "" : String.format("%n%s:%n", heading))
+                .append(help.optionListExcludingGroups(flags)));
+        return text.toString();
+    }
+
+    private static String heading(OptionSpec option) {
+        return option.userObject() instanceof Member member
+                && member.getDeclaringClass().getAnnotation(Heading.class) instanceof Heading heading
+                        ? heading.value()
+                        : "";
     }
 
     private static String connection(Help help) {

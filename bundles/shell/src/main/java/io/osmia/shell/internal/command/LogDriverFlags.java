@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Where the output of containers goes. */
+@Heading("Logging")
 public final class LogDriverFlags {
 
     @Option(names = "--log-driver", paramLabel = "NAME", description = "Driver of the engine for the output of containers, such as syslog. An empty NAME: the default.")

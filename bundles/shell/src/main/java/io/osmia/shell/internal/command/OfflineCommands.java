@@ -53,7 +53,8 @@ public abstract class OfflineCommands implements Callable<Integer> {
         }
     }
 
-    @Option(names = "--state-dir", paramLabel = "DIR", description = "The node's state directory. Default: the usual one.")
+    @Option(names = {"-d",
+        "--state-dir"}, paramLabel = "DIR", description = "The node's state directory. Default: the usual one.")
     void setStateDir(Path stateDir) {
         // the launcher acts on it
     }

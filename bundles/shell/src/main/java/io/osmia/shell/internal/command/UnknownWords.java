@@ -20,10 +20,7 @@ final class UnknownWords {
             return "'" + command.qualifiedName() + "' has no command '" + first + "'"
                     + DockerWords.question(first, command.subcommands().keySet());
         }
-        return command.userObject() instanceof BareWords bare
-                ? "'" + first + "' needs a flag here: "
-                        + bare.withFlags(words.stream().takeWhile(word -> !isFlag(word)).toList())
-                : "'" + command.qualifiedName() + "' takes no '" + first + "'";
+        return "'" + command.qualifiedName() + "' takes no '" + first + "'";
     }
 
     private static boolean isFlag(String word) {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Opens channels and waits until they stand. Its one thread is made when the first is wanted. */
 final class Dialer implements AutoCloseable {
 
-    private static final Duration CONNECT_BOUND = Duration.ofSeconds(10);
+    static final Duration CONNECT_BOUND = Duration.ofSeconds(10);
     private static final int LARGEST_ANSWER = 256 * 1024 * 1024;
     /** Of a list; a manager has this many bytes at once for whoever asks. */
     private static final int LARGEST_PART = 16 * 1024 * 1024;

@@ -1,6 +1,7 @@
 package io.osmia.shell.internal.connect;
 
 import io.grpc.Channel;
+import io.grpc.ManagedChannel;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.socket.nio.NioSocketChannel;
@@ -10,6 +11,7 @@ import io.osmia.roles.OptionalAlpn;
 import io.osmia.shell.NotReachable;
 import io.osmia.shell.Place;
 import java.net.InetSocketAddress;
+import java.util.Optional;
 import javax.net.ssl.SSLException;
 
 /** Channels to a manager's remote API, as another manager would open them (rule 7.8). */
@@ -29,7 +31,13 @@ final class RemoteConnector {
                 .channelType(NioSocketChannel.class)
                 .overrideAuthority(MANAGER)
                 .sslContext(context(NodeIdentity.read(place.certificates())));
-        return dialer.dial(builder).orElseThrow(() -> new NotReachable("no manager at " + place.address()
+        long start = System.nanoTime();
+        Optional<ManagedChannel> channel = dialer.dial(builder);
+        if (channel.isEmpty() && System.nanoTime() - start >= Dialer.CONNECT_BOUND.toNanos()) {
+            throw new NotReachable("no answer from " + place.address() + " within " + Dialer.CONNECT_BOUND.toSeconds()
+                    + " s; see whether a firewall drops the packets or the manager is overloaded, then try again");
+        }
+        return channel.orElseThrow(() -> new NotReachable("no manager at " + place.address()
                 + " that takes the certificate in " + place.certificates()
                 + "; see whether it runs, is a manager of the same cluster, and whether the certificate has ended"
                 + " or is older than a rotation of the root"));

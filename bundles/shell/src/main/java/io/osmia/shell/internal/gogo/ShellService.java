@@ -35,7 +35,7 @@ public final class ShellService extends ShellsGrpc.ShellsImplBase {
     static final List<String> NAMES = List.of(
             "service", "svc", "node", "task", "cluster", "network", "volume", "secret", "config", "plugin", "executor",
             "strategy", "events", "registry",
-            "version", "where", "get", "sort", "count", "grep", "head");
+            "status", "version", "where", "get", "sort", "count", "grep", "head");
 
     /** Those that mean nothing inside a node: they are there, and for nobody. */
     static final List<String> FOR_NOBODY = List.of("quickstart", "shell");

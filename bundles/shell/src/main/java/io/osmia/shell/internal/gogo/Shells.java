@@ -71,7 +71,7 @@ public final class Shells {
      */
     public int atTerminal(Role role, LineDisciplineTerminal terminal, InputStream keys) {
         OutputStream screen = new SessionOutput(terminal.output(), terminal::getWidth);
-        try (Open open = open(role, terminal.input(), screen, screen)) {
+        try (Open open = open(role, new TypedLines(terminal.input()), screen, screen)) {
             Console console = open.console();
             Thread typing = Thread.ofVirtual().name("shell-keys").start(() -> type(keys, terminal, console));
             try {

@@ -10,11 +10,13 @@ import io.osmia.shell.internal.command.NodeNames;
 import io.osmia.shell.internal.command.ReadAndWrite;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.command.Slots;
+import io.osmia.wire.swarmkit.ListNodesRequest;
 import io.osmia.wire.swarmkit.ListTasksRequest;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeRole;
 import io.osmia.wire.swarmkit.NodeSpec;
 import io.osmia.wire.swarmkit.NodeSpec.Availability;
+import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.UpdateNodeRequest;
@@ -103,16 +105,31 @@ abstract class NodeChange extends SessionCommand {
                 .build();
         Slots slots = new Slots(session);
         int moved = 0;
+        boolean constrained = false;
         for (Task task : session.control().listTasks(onNode).getTasksList()) {
             if (task.getStatus().getState().getNumber() <= TaskState.RUNNING_VALUE && slots.has(task)) {
                 moved++;
+                constrained |= task.getSpec().getPlacement().getConstraintsCount() > 0;
             }
+        }
+        if (moved > 0 && !hasOtherActiveNode(drained)) {
+            return (moved == 1 ? ", 1 task stops" : ", " + moved + " tasks stop")
+                    + ": no other node is ready and active";
         }
         return switch (moved) {
             case 0 -> ", no task has to move";
             case 1 -> ", 1 task moves to another node";
             default -> ", " + moved + " tasks move to other nodes";
-        };
+        } + (constrained ? " if the constraints allow it" : "");
+    }
+
+    /** Nodes that this command is still to drain do not count. */
+    private boolean hasOtherActiveNode(Node drained) throws NotReachable {
+        return session.control().listNodes(ListNodesRequest.getDefaultInstance()).getNodesList().stream()
+                .filter(node -> !node.getId().equals(drained.getId()))
+                .filter(node -> !nodes.contains(node.getId()) && !nodes.contains(NodeNames.name(node)))
+                .anyMatch(node -> node.getStatus().getState() == NodeStatus.State.READY
+                        && node.getSpec().getAvailability() == Availability.ACTIVE);
     }
 
     /** Changes one node and returns it as it was; fails with {@code already} when nothing is to be changed. */

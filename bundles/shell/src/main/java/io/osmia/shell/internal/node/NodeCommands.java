@@ -13,6 +13,7 @@ public final class NodeCommands {
             List.of(
                     Entry.command("ls", NodeLs::new).forViewers(),
                     Entry.command("inspect", NodeInspect::new).forViewers(),
+                    Entry.command("ps", NodePs::new).forViewers(),
                     Entry.command("update", NodeUpdate::new).forOperators(),
                     Entry.command("activate", NodeChange.Activate::new).forOperators(),
                     Entry.command("pause", NodeChange.Pause::new).forOperators(),

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
+import io.osmia.shell.internal.command.Prompt;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.connect.FileTrouble;
 import io.osmia.shell.internal.text.Pairs;
@@ -81,6 +82,9 @@ class PayloadCreate extends SessionCommand {
     }
 
     private ByteString data(String from) {
+        if (from.equals("-")) {
+            Prompt.forInput(session, "content");
+        }
         try (InputStream in = from.equals("-") ? session.surroundings().in() : Files.newInputStream(Path.of(from))) {
             return ByteString.copyFrom(in.readNBytes(MORE_THAN_ENOUGH));
         } catch (IOException e) {

@@ -11,7 +11,8 @@ public final class ExecutorCommands {
             "Look at what runs tasks.",
             List.of(
                     Entry.command("ls", ExecutorLs::new).forViewers(),
-                    Entry.described("inspect", "Show all about an executor of the node.", PluginInspect::new)
+                    Entry.described("inspect", "Show all about an executor of the node.",
+                            session -> new PluginInspect(session, "executor"))
                             .forViewers()));
 
     private ExecutorCommands() {}

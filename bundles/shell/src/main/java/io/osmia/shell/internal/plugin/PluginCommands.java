@@ -11,11 +11,11 @@ public final class PluginCommands {
             "Look at the plugins of a node, and change them while it runs.",
             List.of(
                     Entry.command("ls", PluginLs::new).forViewers(),
-                    Entry.command("inspect", PluginInspect::new).forViewers(),
+                    Entry.command("inspect", session -> new PluginInspect(session, "plugin")).forViewers(),
                     Entry.command("install", PluginInstall::new).forOperators(),
                     Entry.command("update", PluginUpdate::new).forOperators(),
                     Entry.command("rollback", PluginRollback::new).forOperators(),
-                    Entry.command("remove", PluginRemove::new).forOperators()));
+                    Entry.command("remove", PluginRemove::new, "rm").forOperators()));
 
     private PluginCommands() {}
 }

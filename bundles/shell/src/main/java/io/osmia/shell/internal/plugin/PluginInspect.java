@@ -23,20 +23,27 @@ final class PluginInspect extends InspectCommand<Plugin> {
     @Option(names = "--node", paramLabel = "NODE", description = "The node that has it, instead of the one that is asked.")
     private String node = "";
 
-    PluginInspect(NodeConnection session) {
+    private final String kind;
+
+    /** @param kind {@code executor} or {@code strategy} for plugins of that kind alone; {@code plugin} for all */
+    PluginInspect(NodeConnection session, String kind) {
         super(session);
+        this.kind = kind;
     }
 
     @Override
     protected Plugin find() throws NotReachable {
         List<Plugin> named = all().stream()
                 .filter(one -> one.getName().equals(plugin) || one.getSymbolicName().equals(plugin))
+                // A refused file may have no kind.
+                .filter(one -> kind.equals("plugin") || one.getKind().equals(kind) || one.getKind().isEmpty())
                 .toList();
         return named.stream()
                 .filter(one -> one.getState().equals("active"))
                 .findFirst()
                 .or(() -> named.stream().findFirst())
-                .orElseThrow(() -> Failure.refused("plugin " + plugin + " not found; 'osmia plugin ls' lists them"));
+                .orElseThrow(
+                        () -> Failure.refused(kind + " " + plugin + " not found; 'osmia " + kind + " ls' lists them"));
     }
 
     private List<Plugin> all() throws NotReachable {

@@ -12,7 +12,8 @@ public final class StrategyCommands {
             List.of(
                     Entry.command("ls", StrategyLs::new).forViewers(),
                     Entry.command("diff", StrategyDiff::new).forViewers(),
-                    Entry.described("inspect", "Show all about a strategy of the node.", PluginInspect::new)
+                    Entry.described("inspect", "Show all about a strategy of the node.",
+                            session -> new PluginInspect(session, "strategy"))
                             .forViewers()));
 
     private StrategyCommands() {}

@@ -4,6 +4,7 @@ import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.ChangeOutput;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
+import io.osmia.shell.internal.command.Prompt;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.wire.ImageReference;
 import io.osmia.wire.RegistryAuth;
@@ -59,6 +60,7 @@ final class RegistryLogin extends SessionCommand {
     }
 
     private String password() throws IOException {
+        Prompt.forInput(session, "password");
         String password = new String(session.surroundings().in().readNBytes(LONGEST_PASSWORD), StandardCharsets.UTF_8)
                 .replaceFirst("\\R\\z", "");
         if (password.isEmpty()) {

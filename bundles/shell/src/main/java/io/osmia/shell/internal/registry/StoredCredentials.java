@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
+import io.osmia.roles.TextFile;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.connect.FileTrouble;
 import io.osmia.wire.ImageReference;
@@ -64,7 +65,7 @@ public record StoredCredentials(Map<String, String> environment) {
 
     private Optional<RegistryAuth> in(Path file, String registry, String path) {
         try {
-            String text = Files.readString(file);
+            String text = TextFile.text(file);
             JsonObject config = text.isBlank() ? new JsonObject() : JsonParser.parseString(text).getAsJsonObject();
             return helper(config, registry)
                     .flatMap(helper -> new CredentialHelper(helper, environment).get(registry))

@@ -1,5 +1,6 @@
 package io.osmia.shell.internal.service;
 
+import io.osmia.shell.internal.command.Heading;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.List;
@@ -10,14 +11,17 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Capabilities that a task has besides, or instead of, those that its executor gives to every task. */
+@Heading("Privileges and kernel")
 final class CapabilityFlags {
 
     private static final String PREFIX = "CAP_";
 
-    @Option(names = "--add-capability", paramLabel = "NAME", description = "Capability of the kernel to give to it, such as NET_ADMIN. Repeatable.")
+    @Option(names = {"--add-capability",
+        "--cap-add"}, paramLabel = "NAME", description = "Capability of the kernel to give to it, such as NET_ADMIN. Repeatable.")
     private @Nullable List<String> added;
 
-    @Option(names = "--rm-capability", paramLabel = "NAME", description = "Capability to take from it. Repeatable.")
+    @Option(names = {"--rm-capability",
+        "--cap-drop"}, paramLabel = "NAME", description = "Capability to take from it. Repeatable.")
     private @Nullable List<String> removed;
 
     void mergeInto(ServiceSpec.Builder service) {

@@ -9,6 +9,7 @@ import io.osmia.wire.swarmkit.ListTasksRequest;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
+import java.io.PrintStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -29,10 +30,10 @@ final class Completion {
     private final String serviceId;
     private final ServiceProgress progress;
 
-    Completion(NodeConnection session, String serviceId) {
+    Completion(NodeConnection session, String serviceId, PrintStream err) {
         this.session = session;
         this.serviceId = serviceId;
-        this.progress = new ServiceProgress(session.err(), ServiceProgress.MAY_LEAVE);
+        this.progress = new ServiceProgress(err, ServiceProgress.MAY_LEAVE);
     }
 
     /** Fails when the bound is over, or when tasks have failed and will not be tried again, and nothing else is left to do. */

@@ -1,6 +1,10 @@
 package io.osmia.shell.internal.service;
 
 import com.google.protobuf.BoolValue;
+import io.osmia.shell.internal.command.Failure;
+import io.osmia.shell.internal.command.Heading;
+import io.osmia.shell.internal.command.NodeConnection;
+import io.osmia.shell.internal.command.Warning;
 import io.osmia.shell.internal.text.GoDuration;
 import io.osmia.shell.internal.text.Numbers;
 import io.osmia.wire.swarmkit.ContainerSpec;
@@ -12,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** What a task runs. Words are taken as they are; commas do not divide them. */
+@Heading("Program")
 final class ContainerFlags {
 
     private static final int MOST_OOM_SCORE = 1000;
@@ -22,10 +27,14 @@ final class ContainerFlags {
     @Option(names = "--command", paramLabel = "WORD", description = "The program, one word each time. Repeatable.")
     private @Nullable List<String> command;
 
+    @Option(names = "--entrypoint", paramLabel = "LINE", description = "The same as one line, which is divided into words as a shell does.")
+    private @Nullable String entrypoint;
+
     @Option(names = "--args", paramLabel = "WORD", description = "Its arguments, one each time. Repeatable.")
     private @Nullable List<String> args;
 
-    @Option(names = "--env", paramLabel = "KEY[=VALUE]", description = "Environment; replaces all. Without a value: the one it has here. Repeatable.")
+    @Option(names = {"-e",
+        "--env"}, paramLabel = "KEY[=VALUE]", description = "Environment; replaces all. Without a value: the one it has here. Repeatable.")
     private @Nullable List<String> env;
 
     @Option(names = "--env-file", paramLabel = "FILE", description = "Environment from a file with KEY=VALUE in each line; --env goes before it. Repeatable.")
@@ -34,10 +43,10 @@ final class ContainerFlags {
     @Option(names = "--hostname", paramLabel = "NAME", description = "Host name inside the container.")
     private @Nullable String hostname;
 
-    @Option(names = "--dir", paramLabel = "PATH", description = "Working directory.")
+    @Option(names = {"-w", "--dir", "--workdir"}, paramLabel = "PATH", description = "Working directory.")
     private @Nullable String dir;
 
-    @Option(names = "--user", paramLabel = "USER", description = "User to run as.")
+    @Option(names = {"-u", "--user"}, paramLabel = "USER", description = "User to run as.")
     private @Nullable String user;
 
     @Option(names = "--stop-signal", paramLabel = "SIGNAL", description = "Signal that asks it to end.")
@@ -46,7 +55,8 @@ final class ContainerFlags {
     @Option(names = "--stop-grace-period", paramLabel = "TIME", description = "From that signal to SIGKILL.")
     private @Nullable String stopGracePeriod;
 
-    @Option(names = "--tty", arity = "0..1", paramLabel = "true|false", fallbackValue = "true", description = "Give it a terminal.")
+    @Option(names = {"-t",
+        "--tty"}, arity = "0..1", paramLabel = "true|false", fallbackValue = "true", description = "Give it a terminal.")
     private @Nullable Boolean tty;
 
     @Option(names = "--open-stdin", arity = "0..1", paramLabel = "true|false", fallbackValue = "true", description = "Keep its input open.")
@@ -61,24 +71,36 @@ final class ContainerFlags {
     @Option(names = "--ulimit", paramLabel = "NAME=SOFT[:HARD]", description = "Process limit; replaces all. Repeatable.")
     private @Nullable List<String> ulimits;
 
+    /** Takes the words behind the flags as Docker does: the image, then the arguments of its entry point. */
+    void take(List<String> words) {
+        if (args != null && words.size() > 1) {
+            throw Failure.usage("give the arguments either with --args or behind the image");
+        }
+        image = words.getFirst();
+        if (words.size() > 1) {
+            args = words.subList(1, words.size());
+        }
+    }
+
     boolean namesImage() {
         return image != null && !image.isEmpty();
     }
 
-    /** @param own the environment of whoever types: a variable without a value is taken from it */
-    void mergeInto(ServiceSpec.Builder service, Map<String, String> own) {
+    /** @param session its environment has the values of variables that are given without one */
+    void mergeInto(ServiceSpec.Builder service, NodeConnection session) {
         if (!isGiven()) {
             return;
         }
         ContainerSpec.Builder spec = service.getTaskBuilder().getContainerBuilder();
-        mergeProgram(spec, own);
+        mergeProgram(spec, session);
         mergeSurroundings(spec);
         mergeRest(spec);
     }
 
     private boolean isGiven() {
         Object[] flags = {
-            image, command, args, env, envFiles, hostname, dir, user, stopSignal, stopGracePeriod, tty, openStdin, init,
+            image, command, entrypoint, args, env, envFiles, hostname, dir, user, stopSignal, stopGracePeriod, tty,
+            openStdin, init,
             oomScoreAdj, ulimits
         };
         for (Object flag : flags) {
@@ -89,29 +111,37 @@ final class ContainerFlags {
         return false;
     }
 
-    private void mergeProgram(ContainerSpec.Builder spec, Map<String, String> own) {
+    private void mergeProgram(ContainerSpec.Builder spec, NodeConnection session) {
         if (image != null) {
             spec.setImage(image);
         }
         if (command != null) {
             spec.clearCommand().addAllCommand(command);
         }
+        if (entrypoint != null) {
+            if (command != null) {
+                throw Failure.usage("give either --command or --entrypoint");
+            }
+            spec.clearCommand().addAllCommand(ShellWords.of("--entrypoint", entrypoint));
+        }
         if (args != null) {
             spec.clearArgs().addAllArgs(args);
         }
         if (env != null || envFiles != null) {
-            spec.clearEnv().addAllEnv(environment(own));
+            spec.clearEnv().addAllEnv(environment(session));
         }
     }
 
     /** With files, a variable that is given several times has its last value; those of files come first. */
-    private List<String> environment(Map<String, String> own) {
+    private List<String> environment(NodeConnection session) {
+        Map<String, String> own = session.surroundings().environment();
         if (envFiles == null) {
             return EntryText.environment(EntryFlags.given(env), own);
         }
         List<String> variables = List.of();
         for (Path file : envFiles) {
-            variables = EntryFlags.variables(variables, EnvFile.read(file, own), null);
+            variables = EntryFlags.variables(variables, EnvFile.read(file, own, text -> Warning.print(session, text)),
+                    null);
         }
         return EntryFlags.variables(variables, EntryText.environment(EntryFlags.given(env), own), null);
     }

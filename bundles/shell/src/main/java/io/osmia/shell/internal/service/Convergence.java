@@ -49,19 +49,15 @@ public final class Convergence {
 
     /** For a command that does more than wait. */
     public Convergence(NodeConnection session, String serviceId) {
-        this(session, serviceId, false, "");
+        this(session, serviceId, false, new ServiceProgress(session.err(), ""));
     }
 
     /** @param rollback whether somebody asked for one, so that it is no failure */
-    Convergence(NodeConnection session, String serviceId, boolean rollback) {
-        this(session, serviceId, rollback, ServiceProgress.MAY_LEAVE);
-    }
-
-    private Convergence(NodeConnection session, String serviceId, boolean rollback, String advice) {
+    Convergence(NodeConnection session, String serviceId, boolean rollback, ServiceProgress progress) {
         this.session = session;
         this.serviceId = serviceId;
         this.rollback = rollback;
-        this.progress = new ServiceProgress(session.err(), advice);
+        this.progress = progress;
     }
 
     /** As long as an update of the service watches its tasks for failing. */

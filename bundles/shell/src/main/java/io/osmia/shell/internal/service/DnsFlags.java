@@ -1,5 +1,7 @@
 package io.osmia.shell.internal.service;
 
+import io.osmia.shell.internal.command.Heading;
+import io.osmia.shell.internal.command.HostEntry;
 import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.ContainerSpec.DNSConfig;
@@ -9,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** How tasks resolve names, and how others resolve theirs. An empty value clears a list. */
+@Heading("Name resolution")
 final class DnsFlags {
 
     @Option(names = "--dns", paramLabel = "ADDRESS", description = "Name server for names outside the cluster; replaces all. Repeatable. Default: those of the node.")
@@ -20,6 +23,9 @@ final class DnsFlags {
     @Option(names = "--dns-option", paramLabel = "OPTION", description = "Option of resolv.conf, such as ndots:2; replaces all. Repeatable.")
     private @Nullable List<String> options;
 
+    @Option(names = HostEntry.FLAG, paramLabel = "NAME:ADDRESS", description = "Entry of /etc/hosts; replaces all. Repeatable. --host with such a value is the same.")
+    private @Nullable List<String> hosts;
+
     @Option(names = "--list-starting-tasks", arity = "0..1", fallbackValue = "true", paramLabel = "true|false", description = "Whether the name tasks.NAME includes tasks that are not healthy yet. Default: false.")
     private @Nullable Boolean listStarting;
 
@@ -28,6 +34,10 @@ final class DnsFlags {
             spec.getAnnotationsBuilder().putLabels(NetworkLabels.LIST_STARTING, "true");
         } else if (listStarting != null) {
             spec.getAnnotationsBuilder().removeLabels(NetworkLabels.LIST_STARTING);
+        }
+        if (hosts != null) {
+            spec.getTaskBuilder().getContainerBuilder().clearHosts()
+                    .addAllHosts(EntryText.nonEmpty(hosts).stream().map(HostEntry::line).toList());
         }
         if (servers == null && search == null && options == null) {
             return;
@@ -39,6 +49,11 @@ final class DnsFlags {
                 .addAllSearch(chosen(search, former.getSearchList()))
                 .addAllOptions(chosen(options, former.getOptionsList()))
                 .build();
+        set(container, dns);
+    }
+
+    /** An empty configuration is left out, because it would count as a change of a service that has none. */
+    static void set(ContainerSpec.Builder container, DNSConfig dns) {
         container.clearDnsConfig();
         if (!dns.equals(DNSConfig.getDefaultInstance())) {
             container.setDnsConfig(dns);
@@ -46,6 +61,6 @@ final class DnsFlags {
     }
 
     private static List<String> chosen(@Nullable List<String> given, List<String> former) {
-        return given == null ? former : given.stream().filter(word -> !word.isEmpty()).toList();
+        return given == null ? former : EntryText.nonEmpty(given);
     }
 }

@@ -2,6 +2,7 @@ package io.osmia.shell.internal.service;
 
 import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.Failure;
+import io.osmia.shell.internal.command.Heading;
 import io.osmia.shell.internal.command.Lookup;
 import io.osmia.wire.swarmkit.NetworkAttachmentConfig;
 import io.osmia.wire.swarmkit.PortConfig;
@@ -18,6 +19,7 @@ import picocli.CommandLine.Option;
  * Flags of an update that change some networks or ports and leave the others. What is taken away goes first, so that a
  * port of the tasks can be published as another one in one update.
  */
+@Heading("Networks and ports")
 final class EndpointEntryFlags {
 
     @Option(names = "--network-add", paramLabel = "NETWORK", description = "Add or change a network. Repeatable.")

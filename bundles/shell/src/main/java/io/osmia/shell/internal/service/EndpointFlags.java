@@ -1,6 +1,7 @@
 package io.osmia.shell.internal.service;
 
 import io.osmia.shell.NotReachable;
+import io.osmia.shell.internal.command.Heading;
 import io.osmia.shell.internal.command.Lookup;
 import io.osmia.wire.swarmkit.EndpointSpec;
 import io.osmia.wire.swarmkit.EndpointSpec.ResolutionMode;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** How tasks reach each other, and how others reach them. */
+@Heading("Networks and ports")
 final class EndpointFlags {
 
     /** What the name of a service stands for. */

@@ -1,6 +1,7 @@
 package io.osmia.shell.internal.service;
 
 import io.osmia.shell.internal.command.Failure;
+import io.osmia.shell.internal.command.Heading;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.ContainerSpec.Ulimit;
 import io.osmia.wire.swarmkit.GenericResource;
@@ -14,7 +15,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -22,6 +22,7 @@ import picocli.CommandLine.Option;
  * Flags of an update that change some entries of a list and leave the others. What is added takes the place of the
  * entry with the same key.
  */
+@Heading("Single entries of lists")
 final class EntryFlags {
 
     @Option(names = "--env-add", paramLabel = "KEY[=VALUE]", description = "Add or change a variable. Repeatable.")
@@ -51,8 +52,8 @@ final class EntryFlags {
     @Option(names = "--tmpfs-add", paramLabel = "DST[:OPTIONS]", description = "Add or change a mount. Repeatable.")
     private @Nullable List<String> tmpfs;
 
-    @Option(names = "--mount-add", paramLabel = "type=cluster,src=VOLUME,dst=DST[,readonly]", description = "Add or change a mount. Repeatable.")
-    private @Nullable List<String> clusterMounts;
+    @Option(names = "--mount-add", paramLabel = "type=TYPE,src=SRC,dst=DST", description = "Add or change a mount. Repeatable.")
+    private @Nullable List<String> anyMounts;
 
     @Option(names = "--mount-rm", paramLabel = "DST", description = "Take a mount of any kind away. Repeatable.")
     private @Nullable List<String> mountsRemoved;
@@ -63,10 +64,12 @@ final class EntryFlags {
     @Option(names = "--ulimit-rm", paramLabel = "NAME", description = "Take a limit away. Repeatable.")
     private @Nullable List<String> ulimitsRemoved;
 
-    @Option(names = "--generic-resources-add", paramLabel = "KIND=N,...", description = "Add or change other resources.")
-    private @Nullable String generic;
+    @Option(names = {"--generic-resources-add",
+        "--generic-resource-add"}, paramLabel = "KIND=N,...", description = "Add or change other resources. Repeatable.")
+    private @Nullable List<String> generic;
 
-    @Option(names = "--generic-resources-rm", paramLabel = "KIND", description = "Take such a resource away. Repeatable.")
+    @Option(names = {"--generic-resources-rm",
+        "--generic-resource-rm"}, paramLabel = "KIND", description = "Take such a resource away. Repeatable.")
     private @Nullable List<String> genericRemoved;
 
     /** @param own the environment of whoever types: a variable without a value is taken from it */
@@ -91,7 +94,7 @@ final class EntryFlags {
                 Resources.Builder reservations = spec.getTaskBuilder().getResourcesBuilder().getReservationsBuilder();
                 List<GenericResource> changed = changed("generic resource", EntryFlags::kind,
                         reservations.getGenericList(),
-                        generic == null ? List.of() : EntryText.genericResources(generic), genericRemoved);
+                        EntryText.genericResources(given(generic)), genericRemoved);
                 reservations.clearGeneric().addAllGeneric(changed);
             }
         } catch (IllegalArgumentException e) {
@@ -106,10 +109,7 @@ final class EntryFlags {
                     variables(container.getEnvList(), EntryText.environment(given(env), own), envRemoved);
             container.clearEnv().addAllEnv(changed);
         }
-        List<Mount> mounts = Stream.of(given(binds).stream().map(MountText::bind),
-                given(volumes).stream().map(MountText::volume), given(tmpfs).stream().map(MountText::tmpfs),
-                given(clusterMounts).stream().map(MountText::cluster))
-                .flatMap(Function.identity()).toList();
+        List<Mount> mounts = MountText.all(binds, volumes, tmpfs, anyMounts);
         if (!mounts.isEmpty() || mountsRemoved != null) {
             ContainerSpec.Builder container = spec.getTaskBuilder().getContainerBuilder();
             List<Mount> changed =
@@ -151,6 +151,12 @@ final class EntryFlags {
     /** The same for environment variables: each has one value, the last that is added. */
     static List<String> variables(List<String> before, List<String> added, @Nullable List<String> removed) {
         return changed("environment variable", variable -> variable.split("=", 2)[0], before, added, removed);
+    }
+
+    /** The same for words that are their own keys. */
+    static List<String> words(
+            String what, List<String> before, @Nullable List<String> added, @Nullable List<String> removed) {
+        return changed(what, Function.identity(), before, given(added), removed);
     }
 
     static List<String> given(@Nullable List<String> words) {

@@ -8,6 +8,7 @@ import io.osmia.wire.swarmkit.GenericResource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Entries of lists, as the flags that replace a list and those that change it write them. */
 final class EntryText {
@@ -50,9 +51,9 @@ final class EntryText {
     }
 
     /** {@code gpu=3,fpga=1}. */
-    static List<GenericResource> genericResources(String text) {
+    static List<GenericResource> genericResources(List<String> words) {
         List<GenericResource> resources = new ArrayList<>();
-        for (String part : text.split(",", -1)) {
+        for (String part : words.stream().flatMap(word -> Stream.of(word.split(",", -1))).toList()) {
             Pair pair = Pairs.parse(part.strip(), "generic resource", "gpu=3");
             GenericResource.Builder resource = GenericResource.newBuilder();
             resource.getDiscreteResourceSpecBuilder()
@@ -61,5 +62,10 @@ final class EntryText {
             resources.add(resource.build());
         }
         return resources;
+    }
+
+    /** An empty word stands for no entry, so that a flag can clear a list. */
+    static List<String> nonEmpty(List<String> words) {
+        return words.stream().filter(word -> !word.isEmpty()).toList();
     }
 }

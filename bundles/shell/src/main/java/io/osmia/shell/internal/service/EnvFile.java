@@ -1,25 +1,23 @@
 package io.osmia.shell.internal.service;
 
+import io.osmia.roles.TextFile;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.connect.FileTrouble;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
  * Files with a variable in each line, read as docker does: quotes belong to the value, as does what follows it; blank lines and those
- * that begin with {@code #} are skipped. Files of other systems may begin with a byte order mark and end their lines with CR LF.
+ * that begin with {@code #} are skipped.
  */
 final class EnvFile {
 
-    private static final String BYTE_ORDER_MARK = "\ufeff";
+    private static final Pattern QUOTED = Pattern.compile("[^=]*=([\"']).*\\1\\s*");
 
     private EnvFile() {}
 
@@ -27,14 +25,13 @@ final class EnvFile {
      * The variables as {@code KEY=VALUE}.
      *
      * @param own the environment of whoever types: a variable without a value is taken from it, or left out
+     * @param warnings gets what may not be meant as it is read, without the values
      */
-    static List<String> read(Path file, Map<String, String> own) {
-        String text = text(file);
+    static List<String> read(Path file, Map<String, String> own, Consumer<String> warnings) {
         List<String> variables = new ArrayList<>();
-        int number = 0;
-        for (String line : text.substring(text.startsWith(BYTE_ORDER_MARK) ? 1 : 0).split("\r?\n", -1)) {
-            number++;
-            String variable = line.stripLeading();
+        for (TextFile.Line line : lines(file)) {
+            String where = file + ", line " + line.number() + ": ";
+            String variable = line.text().stripLeading();
             if (variable.isEmpty() || variable.startsWith("#")) {
                 continue;
             }
@@ -42,7 +39,14 @@ final class EnvFile {
             String key = equals < 0 ? variable : variable.substring(0, equals);
             String objection = objection(key);
             if (!objection.isEmpty()) {
-                throw Failure.usage(file + ", line " + number + ": " + objection);
+                throw Failure.usage(where + objection);
+            }
+            if (line.guessed()) {
+                warnings.accept(where + TextFile.GUESSED);
+            }
+            if (QUOTED.matcher(variable).matches()) {
+                warnings.accept(
+                        where + "the quotes are part of the value of " + key + "; leave them out unless that is meant");
             }
             if (equals >= 0) {
                 variables.add(variable);
@@ -63,23 +67,11 @@ final class EnvFile {
                 : "";
     }
 
-    private static String text(Path file) {
-        byte[] bytes;
+    private static List<TextFile.Line> lines(Path file) {
         try {
-            bytes = Files.readAllBytes(file);
+            return TextFile.lines(file);
         } catch (IOException e) {
             throw Failure.usage(FileTrouble.text(file, e));
         }
-        ByteBuffer unread = ByteBuffer.wrap(bytes);
-        try {
-            return StandardCharsets.UTF_8.newDecoder().decode(unread).toString();
-        } catch (CharacterCodingException e) { // at the position of the buffer
-            throw Failure.usage(file + ", line " + line(bytes, unread.position())
-                    + ": this is not UTF-8; save the file as UTF-8");
-        }
-    }
-
-    private static long line(byte[] bytes, int place) {
-        return 1 + IntStream.range(0, place).filter(i -> bytes[i] == '\n').count();
     }
 }

@@ -2,6 +2,7 @@ package io.osmia.shell.internal.service;
 
 import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.Failure;
+import io.osmia.shell.internal.command.Heading;
 import io.osmia.shell.internal.command.Lookup;
 import io.osmia.wire.swarmkit.ConfigReference;
 import io.osmia.wire.swarmkit.ContainerSpec;
@@ -17,6 +18,7 @@ import picocli.CommandLine.Option;
  * Flags of an update that change some secrets or configs and leave the others. What is taken away goes first, so that one
  * update can put a new secret into the file of an old one.
  */
+@Heading("Mounts, secrets and configs")
 final class FileEntryFlags {
 
     @Option(names = {"--secret-add",

@@ -1,6 +1,7 @@
 package io.osmia.shell.internal.service;
 
 import io.osmia.shell.NotReachable;
+import io.osmia.shell.internal.command.Heading;
 import io.osmia.shell.internal.command.Lookup;
 import io.osmia.wire.swarmkit.ConfigReference;
 import io.osmia.wire.swarmkit.SecretReference;
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Secrets and configs that a task sees as files; given ones replace all. */
+@Heading("Mounts, secrets and configs")
 final class FileFlags {
 
     @Option(names = "--secret", paramLabel = "SECRET", description = {

@@ -1,6 +1,7 @@
 package io.osmia.shell.internal.service;
 
 import com.google.protobuf.Duration;
+import io.osmia.shell.internal.command.Heading;
 import io.osmia.shell.internal.text.GoDuration;
 import io.osmia.shell.internal.text.Numbers;
 import io.osmia.wire.swarmkit.HealthConfig;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** How it is found out whether a task works. */
+@Heading("Health check")
 final class HealthFlags {
 
     @Option(names = "--health-cmd", paramLabel = "COMMAND", description = "Command line that succeeds while the task works.")

@@ -2,12 +2,12 @@ package io.osmia.shell.internal.service;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.osmia.roles.VisibleText;
 import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.Failure;
+import io.osmia.shell.internal.command.Heading;
 import io.osmia.shell.internal.command.NodeConnection;
+import io.osmia.shell.internal.command.Warning;
 import io.osmia.shell.internal.registry.StoredCredentials;
-import io.osmia.shell.internal.text.Words;
 import io.osmia.wire.ImageReference;
 import io.osmia.wire.RegistryAuth;
 import io.osmia.wire.osmia.ResolveImageRequest;
@@ -19,6 +19,7 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** The credentials for the image of a service, and its digest (rule 10.3.5). */
+@Heading("Image")
 final class ImageFlags {
 
     @Option(names = "--with-registry-auth", description = "Store the credentials of 'docker login' or 'podman login' in the service, in place of those of 'osmia registry login'.")
@@ -75,15 +76,16 @@ final class ImageFlags {
     private static void addCredentials(ContainerSpec.Builder container, ImageReference image, NodeConnection session) {
         new StoredCredentials(session.surroundings().environment()).find(image.domain(), image.path()).ifPresentOrElse(
                 auth -> container.getPullOptionsBuilder().setRegistryAuth(auth.encode(image.domain())),
-                () -> warn(session, "--with-registry-auth: Docker and Podman have no credentials for " + image.domain()
-                        + " here; use 'docker login', 'podman login' or 'osmia registry login'"));
+                () -> Warning.print(session,
+                        "--with-registry-auth: Docker and Podman have no credentials for " + image.domain()
+                                + " here; use 'docker login', 'podman login' or 'osmia registry login'"));
     }
 
     private static void pin(TaskSpec.Builder task, ImageReference image, NodeConnection session) throws NotReachable {
         String written = task.getContainer().getImage();
         ResolveImageResponse resolved = resolve(task.getContainer(), session);
         if (!resolved.getProblem().isEmpty()) {
-            warn(session, "image " + written + " could not be resolved: " + resolved.getProblem()
+            Warning.print(session, "image " + written + " could not be resolved: " + resolved.getProblem()
                     + (image.digest().isEmpty()
                             ? "; each node pulls it by its tag or uses a local image, so nodes may run different versions"
                             : ""));
@@ -114,10 +116,5 @@ final class ImageFlags {
             // SwarmKit and older versions take the image as it is written.
             return ResolveImageResponse.getDefaultInstance();
         }
-    }
-
-    private static void warn(NodeConnection session, String text) {
-        Words.print(session.err(), "osmia: ", VisibleText.line("warning: " + text));
-        session.err().flush();
     }
 }

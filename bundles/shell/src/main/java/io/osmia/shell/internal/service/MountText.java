@@ -4,6 +4,9 @@ import io.osmia.shell.internal.text.Amount;
 import io.osmia.wire.swarmkit.Mount;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Mounts as flags write them. Colons divide, so a path that contains one cannot be said this way. */
 final class MountText {
@@ -11,10 +14,19 @@ final class MountText {
     private static final int OCTAL = 8;
     private static final int ALL_MODES = 07777;
 
-    private static final String CLUSTER_FORM =
-            "type=cluster,src=VOLUME,dst=/target, with ,readonly behind it if need be";
-
     private MountText() {}
+
+    /** The mounts of the four flags; a flag that is not given is null. */
+    static List<Mount> all(@Nullable List<String> binds, @Nullable List<String> volumes, @Nullable List<String> tmpfs,
+            @Nullable List<String> mounts) {
+        return Stream.of(
+                EntryFlags.given(binds).stream().map(MountText::bind),
+                EntryFlags.given(volumes).stream().map(MountText::volume),
+                EntryFlags.given(tmpfs).stream().map(MountText::tmpfs),
+                EntryFlags.given(mounts).stream().map(MountFields::parse))
+                .flatMap(Function.identity())
+                .toList();
+    }
 
     /** {@code /source:/target}, with {@code :ro} or {@code :rw} behind it. */
     static Mount bind(String text) {
@@ -57,40 +69,7 @@ final class MountText {
         return mount.build();
     }
 
-    /** {@code type=cluster,src=name,dst=/target,readonly}, in the words of Docker. */
-    static Mount cluster(String text) {
-        Mount.Builder mount = Mount.newBuilder().setType(Mount.Type.CLUSTER);
-        String type = "";
-        for (String field : text.split(",", -1)) {
-            String[] pair = field.split("=", 2);
-            String value = pair.length == 1 ? "" : pair[1];
-            switch (pair[0]) {
-                case "type" -> type = value;
-                case "src", "source" -> mount.setSource(value);
-                case "dst", "destination", "target" -> mount.setTarget(target(value, text));
-                case "readonly", "ro" -> mount.setReadonly(isYes(pair.length == 1 ? "true" : value, text));
-                default -> throw malformed("mount", text, CLUSTER_FORM);
-            }
-        }
-        if (!type.equals("cluster")) {
-            throw new IllegalArgumentException("malformed mount '" + text
-                    + "': its type is cluster; --bind, --volume and --tmpfs take the others");
-        }
-        if (mount.getSource().isEmpty() || mount.getTarget().isEmpty()) {
-            throw malformed("mount", text, CLUSTER_FORM);
-        }
-        return mount.build();
-    }
-
-    private static boolean isYes(String value, String text) {
-        return switch (value) {
-            case "true", "1" -> true;
-            case "false", "0" -> false;
-            default -> throw malformed("mount", text, CLUSTER_FORM);
-        };
-    }
-
-    private static String target(String path, String text) {
+    static String target(String path, String text) {
         if (!path.startsWith("/")) {
             throw new IllegalArgumentException(
                     "malformed mount '" + text + "': the path inside the container begins with /, not '" + path + "'");
@@ -131,7 +110,7 @@ final class MountText {
         }
     }
 
-    private static int mode(String text) {
+    static int mode(String text) {
         try {
             int mode = Integer.parseUnsignedInt(text, OCTAL);
             if (mode >= 0 && mode <= ALL_MODES) {

@@ -1,8 +1,9 @@
 package io.osmia.shell.internal.service;
 
+import io.osmia.shell.internal.command.Heading;
 import io.osmia.shell.internal.text.Numbers;
-import io.osmia.shell.internal.text.Pairs.Pair;
 import io.osmia.shell.internal.text.Pairs;
+import io.osmia.shell.internal.text.Pairs.Pair;
 import io.osmia.wire.swarmkit.PlacementPreference;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.List;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Where tasks may run. */
+@Heading("Placement")
 final class PlacementFlags {
 
     private static final String EXAMPLE = "spread=node.labels.zone";

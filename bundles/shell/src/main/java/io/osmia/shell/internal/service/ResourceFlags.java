@@ -1,29 +1,41 @@
 package io.osmia.shell.internal.service;
 
+import io.osmia.shell.internal.command.Heading;
 import io.osmia.shell.internal.text.Amount;
+import io.osmia.shell.internal.text.Numbers;
 import io.osmia.wire.swarmkit.ResourceRequirements;
 import io.osmia.wire.swarmkit.Resources;
 import io.osmia.wire.swarmkit.ServiceSpec;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** What a task may use at most, and what is kept free for it. */
+@Heading("Resources")
 final class ResourceFlags {
 
-    @Option(names = "--memory-limit", paramLabel = "SIZE", description = "Memory it may use, such as 512m.")
+    @Option(names = {"--memory-limit",
+        "--limit-memory"}, paramLabel = "SIZE", description = "Memory it may use, such as 512m.")
     private @Nullable String memoryLimit;
 
-    @Option(names = "--memory-reservation", paramLabel = "SIZE", description = "Memory kept free for it.")
+    @Option(names = {"--memory-reservation",
+        "--reserve-memory"}, paramLabel = "SIZE", description = "Memory kept free for it.")
     private @Nullable String memoryReservation;
 
-    @Option(names = "--cpu-limit", paramLabel = "CORES", description = "Cores it may use, such as 0.5.")
+    @Option(names = {"--cpu-limit",
+        "--limit-cpu"}, paramLabel = "CORES", description = "Cores it may use, such as 0.5.")
     private @Nullable String cpuLimit;
 
-    @Option(names = "--cpu-reservation", paramLabel = "CORES", description = "Cores kept free for it.")
+    @Option(names = {"--cpu-reservation",
+        "--reserve-cpu"}, paramLabel = "CORES", description = "Cores kept free for it.")
     private @Nullable String cpuReservation;
 
-    @Option(names = "--generic-resources", paramLabel = "KIND=N,...", description = "Other resources, such as gpu=1.")
-    private @Nullable String generic;
+    @Option(names = {"--generic-resources",
+        "--generic-resource"}, paramLabel = "KIND=N,...", description = "Other resources, such as gpu=1. Repeatable.")
+    private @Nullable List<String> generic;
+
+    @Option(names = "--limit-pids", paramLabel = "N", description = "Processes it may have. 0: no limit.")
+    private @Nullable String pidsLimit;
 
     void mergeInto(ServiceSpec.Builder spec) {
         if (memoryLimit != null) {
@@ -40,6 +52,10 @@ final class ResourceFlags {
         }
         if (generic != null) {
             reservations(spec).clearGeneric().addAllGeneric(EntryText.genericResources(generic));
+        }
+        if (pidsLimit != null) {
+            spec.getTaskBuilder().getContainerBuilder()
+                    .setPidsLimit(Numbers.between(0, Long.MAX_VALUE, "--limit-pids", pidsLimit));
         }
     }
 

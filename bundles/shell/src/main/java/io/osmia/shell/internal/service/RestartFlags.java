@@ -1,5 +1,6 @@
 package io.osmia.shell.internal.service;
 
+import io.osmia.shell.internal.command.Heading;
 import io.osmia.shell.internal.text.GoDuration;
 import io.osmia.shell.internal.text.Numbers;
 import io.osmia.wire.swarmkit.RestartPolicy;
@@ -8,9 +9,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** What happens when a task ends. */
+@Heading("Restarts")
 final class RestartFlags {
 
-    @Option(names = "--restart-condition", paramLabel = "any|failure|none", description = "When to restart. Default: any.")
+    @Option(names = "--restart-condition", paramLabel = "any|failure|none", description = "When to restart; on-failure is the same as failure. Default: any.")
     private @Nullable String condition;
 
     @Option(names = "--restart-delay", paramLabel = "TIME", description = "Wait before that. Default: 5s.")
@@ -51,7 +53,7 @@ final class RestartFlags {
     private static RestartPolicy.RestartCondition condition(String text) {
         return switch (text) {
             case "any" -> RestartPolicy.RestartCondition.ANY;
-            case "failure" -> RestartPolicy.RestartCondition.ON_FAILURE;
+            case "failure", "on-failure" -> RestartPolicy.RestartCondition.ON_FAILURE;
             case "none" -> RestartPolicy.RestartCondition.NONE;
             default -> throw new IllegalArgumentException(
                     "--restart-condition takes any, failure or none, not '" + text + "'");

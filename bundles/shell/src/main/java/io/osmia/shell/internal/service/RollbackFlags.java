@@ -1,11 +1,13 @@
 package io.osmia.shell.internal.service;
 
+import io.osmia.shell.internal.command.Heading;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** How tasks are replaced when an update is taken back. */
+@Heading("Rollbacks")
 final class RollbackFlags {
 
     @Option(names = "--rollback-parallelism", paramLabel = "N", description = "How many at once. 0: all. Default: 1.")
@@ -14,7 +16,8 @@ final class RollbackFlags {
     @Option(names = "--rollback-delay", paramLabel = "TIME", description = "Wait between them. Default: 0s.")
     private @Nullable String delay;
 
-    @Option(names = "--rollback-on-failure", paramLabel = "pause|continue", description = "What to do when tasks fail again. Default: pause.")
+    @Option(names = {"--rollback-on-failure",
+        "--rollback-failure-action"}, paramLabel = "pause|continue", description = "What to do when tasks fail again. Default: pause.")
     private @Nullable String onFailure;
 
     @Option(names = "--rollback-order", paramLabel = "stop-first|start-first", description = "Which comes first. Default: stop-first.")

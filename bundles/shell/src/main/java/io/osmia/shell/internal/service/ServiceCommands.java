@@ -14,6 +14,7 @@ public final class ServiceCommands {
                     Entry.command("ls", ServiceLs::new).forViewers(),
                     Entry.command("inspect", ServiceInspect::new).forViewers(),
                     Entry.command("update", ServiceUpdate::new).forOperators(),
+                    Entry.command("restart", ServiceRestart::new).forOperators(),
                     Entry.command("rollback", ServiceRollback::new).forOperators(),
                     Entry.command("scale", ServiceScale::new).forOperators(),
                     Entry.command("ps", ServicePs::new).forViewers(),

@@ -2,30 +2,38 @@ package io.osmia.shell.internal.service;
 
 import io.grpc.StatusRuntimeException;
 import io.osmia.shell.NotReachable;
-import io.osmia.shell.internal.command.BareWords;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.command.UnsupportedFlags;
+import io.osmia.shell.internal.command.Warning;
 import io.osmia.shell.internal.text.Pairs;
 import io.osmia.shell.internal.text.Words;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
 import io.osmia.wire.swarmkit.RestartPolicy;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.StringJoiner;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 @Command(name = "create", description = "Create a service and print its id.", sortOptions = false, footer = {"",
+    "Flags come before the image; what follows it belongs to the program.",
+    "  osmia service create --name web -p 80:80 nginx",
     "A process of this machine:",
-    "  osmia service create --name clock --image osmia/host --command sleep --args 60"})
-final class ServiceCreate extends SessionCommand implements UnsupportedFlags, BareWords {
+    "  osmia service create --name clock osmia/host sleep 60"})
+final class ServiceCreate extends SessionCommand implements UnsupportedFlags {
 
     /** How many tasks there are, and whether they are done when they end. */
     enum Mode {
@@ -41,10 +49,16 @@ final class ServiceCreate extends SessionCommand implements UnsupportedFlags, Ba
         }
     }
 
+    @Parameters(paramLabel = "IMAGE [COMMAND...]", arity = "0..*", hideParamSyntax = true, description = "The same as --image, and --args for each further word.")
+    private List<String> words = new ArrayList<>();
+
+    @Option(names = {"-q", "--quiet"}, description = "No progress of --wait.")
+    private boolean quiet;
+
     @Option(names = "--mode", paramLabel = "MODE", defaultValue = "replicated", description = "replicated: a number of replicas (default); global: one task on each node; replicated-job, global-job: the same with tasks that run until they have completed.")
     private Mode mode = Mode.REPLICATED;
 
-    @Option(names = "--label", paramLabel = "KEY=VALUE", description = "Label of the service. Repeatable.")
+    @Option(names = {"-l", "--label"}, paramLabel = "KEY=VALUE", description = "Label of the service. Repeatable.")
     private List<String> labels = new ArrayList<>();
 
     @Mixin
@@ -56,13 +70,24 @@ final class ServiceCreate extends SessionCommand implements UnsupportedFlags, Ba
     @Mixin
     private final WaitOptions wait = new WaitOptions();
 
+    private Predicate<String> isOwnFlag = _ -> false;
+
     ServiceCreate(NodeConnection session) {
         super(session);
+    }
+
+    @Spec
+    void stopAtTheImage(CommandSpec spec) {
+        spec.parser().stopAtPositional(true);
+        isOwnFlag = word -> word.startsWith("--") && spec.optionsMap().containsKey(word.split("=", 2)[0]);
     }
 
     @Override
     protected void run() throws Exception {
         wait.check();
+        if (!words.isEmpty()) {
+            takeWords();
+        }
         if (!flags.namesServiceAndImage()) {
             throw Failure.usage("--name and --image are mandatory");
         }
@@ -83,7 +108,19 @@ final class ServiceCreate extends SessionCommand implements UnsupportedFlags, Ba
         Service created = create(spec.build());
         session.out().println(created.getId());
         session.out().flush();
-        wait.await(session, created);
+        wait.await(session, created, false, quiet ? new PrintStream(OutputStream.nullOutputStream()) : session.err());
+    }
+
+    private void takeWords() {
+        if (flags.namesImage()) {
+            throw Failure.usage("'" + words.getFirst() + "' needs a flag beside --image: "
+                    + words.stream().takeWhile(isOwnFlag.negate()).map(word -> "--args " + Words.typed(word))
+                            .collect(Collectors.joining(" ")));
+        }
+        flags.take(words);
+        words.stream().filter(isOwnFlag).findFirst().ifPresent(flag -> Warning.print(session,
+                flag.split("=", 2)[0]
+                        + " stands behind the image, so it is an argument of the program; flags come before the image"));
     }
 
     private Service create(ServiceSpec spec) throws NotReachable {
@@ -107,16 +144,5 @@ final class ServiceCreate extends SessionCommand implements UnsupportedFlags, Ba
     @Override
     public List<String> unsupportedFlags() {
         return ServiceFlags.UNSUPPORTED;
-    }
-
-    /** As docker takes them: the image, then the arguments of its program. */
-    @Override
-    public String withFlags(List<String> words) {
-        StringJoiner typed = new StringJoiner(" ");
-        for (String word : words) {
-            boolean isImage = typed.length() == 0 && !flags.namesImage();
-            typed.add((isImage ? "--image " : "--args ") + Words.typed(word));
-        }
-        return typed.toString();
     }
 }

@@ -17,8 +17,8 @@ import picocli.CommandLine.Option;
 /** The flags that create and update share (rule 10.3.3). One that is not given leaves the specification as it is. */
 final class ServiceFlags {
 
-    /** What SwarmKit's command has and nothing here can do yet. */
-    static final List<String> UNSUPPORTED = List.of("--npipe");
+    /** What the command of SwarmKit or Docker has and nothing here can do yet. */
+    static final List<String> UNSUPPORTED = List.of("--npipe", "--credential-spec");
 
     /** Names the strategy that places the tasks. */
     private static final String STRATEGY_LABEL = "osmia.strategy";
@@ -39,6 +39,9 @@ final class ServiceFlags {
 
     @Mixin
     private final CapabilityFlags capabilities = new CapabilityFlags();
+
+    @Mixin
+    private final KernelFlags kernel = new KernelFlags();
 
     @Mixin
     private final HealthFlags health = new HealthFlags();
@@ -76,6 +79,11 @@ final class ServiceFlags {
     @Option(names = "--strategy", paramLabel = "NAME", description = "Strategy that places the tasks, such as spread or binpack (see osmia strategy ls). An empty NAME: the default of the cluster.")
     private @Nullable String strategy;
 
+    /** @param words the image and its arguments */
+    void take(List<String> words) {
+        container.take(words);
+    }
+
     boolean namesServiceAndImage() {
         return name != null && !name.isEmpty() && namesImage();
     }
@@ -96,7 +104,8 @@ final class ServiceFlags {
             mergeReplicas(spec);
             mergeMaxConcurrent(spec);
             requireNoUpdatesOfJobs(spec);
-            container.mergeInto(spec, session.surroundings().environment());
+            container.mergeInto(spec, session);
+            kernel.mergeInto(spec);
             capabilities.mergeInto(spec);
             health.mergeInto(spec);
             mounts.mergeInto(spec);

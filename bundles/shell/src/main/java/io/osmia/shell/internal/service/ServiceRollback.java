@@ -32,15 +32,14 @@ final class ServiceRollback extends SessionCommand {
     @Override
     protected void run() throws Exception {
         wait.check();
-        Service rolledBack = ReadAndWrite.of(this::rollBack);
+        Service rolledBack = ReadAndWrite.of(() -> rollBack(session, new Lookup(session).service(service)));
         output.print(session, rolledBack.getId(), rolledBack.getId(), "service "
                 + rolledBack.getSpec().getAnnotations().getName() + " is as it was before its last update");
         session.out().flush();
-        wait.await(session, rolledBack, true);
+        wait.await(session, rolledBack, true, session.err());
     }
 
-    private Service rollBack() throws NotReachable {
-        Service found = new Lookup(session).service(service);
+    static Service rollBack(NodeConnection session, Service found) throws NotReachable {
         if (!found.hasPreviousSpec()) {
             throw Failure.refused("service " + found.getSpec().getAnnotations().getName()
                     + " was never updated, so there is nothing to take back");

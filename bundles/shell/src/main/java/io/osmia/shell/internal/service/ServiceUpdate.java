@@ -27,6 +27,9 @@ final class ServiceUpdate extends SessionCommand implements UnsupportedFlags {
     @Option(names = "--force", description = "Replace all tasks even if nothing else changed.")
     private boolean force;
 
+    @Option(names = "--rollback", description = "Take back the last update, as 'service rollback' does.")
+    private boolean rollback;
+
     @Mixin
     private final LabelFlags labels = new LabelFlags();
 
@@ -41,6 +44,12 @@ final class ServiceUpdate extends SessionCommand implements UnsupportedFlags {
 
     @Mixin
     private final EndpointEntryFlags endpoint = new EndpointEntryFlags();
+
+    @Mixin
+    private final DnsEntryFlags dns = new DnsEntryFlags();
+
+    @Mixin
+    private final KernelEntryFlags kernel = new KernelEntryFlags();
 
     @Mixin
     private final ImageFlags imageFlags = new ImageFlags();
@@ -62,7 +71,7 @@ final class ServiceUpdate extends SessionCommand implements UnsupportedFlags {
         output.print(session, updated.getId(), updated.getId(),
                 "service " + updated.getSpec().getAnnotations().getName() + " updated");
         session.out().flush();
-        wait.await(session, updated);
+        wait.await(session, updated, rollback, session.err());
     }
 
     private Service update() throws NotReachable {
@@ -73,13 +82,30 @@ final class ServiceUpdate extends SessionCommand implements UnsupportedFlags {
         entries.mergeInto(spec, session.surroundings().environment());
         files.mergeInto(spec, new Lookup(session));
         endpoint.mergeInto(spec, new Lookup(session));
+        try {
+            dns.mergeInto(spec);
+            kernel.mergeInto(spec);
+        } catch (IllegalArgumentException e) {
+            throw Failure.usage(String.valueOf(e.getMessage()));
+        }
         imageFlags.mergeInto(spec, found.getSpec().getTask().getContainer().getImage(), flags.namesImage(), session);
         if (force) {
             spec.getTaskBuilder().setForceUpdate(spec.getTask().getForceUpdate() + 1);
         }
-        if (spec.build().equals(found.getSpec())) {
+        boolean unchanged = spec.build().equals(found.getSpec());
+        if (rollback) {
+            if (!unchanged) {
+                throw Failure.usage("--rollback cannot be combined with flags that change the service");
+            }
+            return ServiceRollback.rollBack(session, found);
+        }
+        if (unchanged) {
             throw Failure.refused("no changes detected");
         }
+        return submit(session, found, spec);
+    }
+
+    static Service submit(NodeConnection session, Service found, ServiceSpec.Builder spec) throws NotReachable {
         return session.control()
                 .updateService(UpdateServiceRequest.newBuilder()
                         .setServiceId(found.getId())

@@ -1,11 +1,13 @@
 package io.osmia.shell.internal.service;
 
+import io.osmia.shell.internal.command.Heading;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** How tasks are replaced when the specification changes. */
+@Heading("Updates")
 final class UpdateFlags {
 
     @Option(names = "--update-parallelism", paramLabel = "N", description = "How many at once. 0: all. Default: 1.")
@@ -14,7 +16,8 @@ final class UpdateFlags {
     @Option(names = "--update-delay", paramLabel = "TIME", description = "Wait between them. Default: 0s.")
     private @Nullable String delay;
 
-    @Option(names = "--update-on-failure", paramLabel = "pause|continue|rollback", description = "What to do when new tasks fail. Default: pause.")
+    @Option(names = {"--update-on-failure",
+        "--update-failure-action"}, paramLabel = "pause|continue|rollback", description = "What to do when new tasks fail. Default: pause.")
     private @Nullable String onFailure;
 
     @Option(names = "--update-order", paramLabel = "stop-first|start-first", description = "Which comes first: the old one stops, or the new one runs. Default: stop-first.")

@@ -6,6 +6,7 @@ import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.text.GoDuration;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.Service;
+import java.io.PrintStream;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
@@ -19,6 +20,10 @@ final class WaitOptions {
 
     @Option(names = "--wait", description = "Wait until all tasks of the newest specification run, and have done so for the time of --update-monitor; for a job, until it is complete. Tells on the way why they do not.")
     private boolean wait;
+
+    @Option(names = {"-d",
+        "--detach"}, arity = "0..1", paramLabel = "true|false", fallbackValue = "true", description = "Do not wait (default). --detach=false is --wait.")
+    private @Nullable Boolean detach;
 
     @Option(names = "--timeout", paramLabel = "TIME", converter = Time.class, description = "How long --wait waits. Default: 5m.")
     private @Nullable Duration timeout;
@@ -37,6 +42,10 @@ final class WaitOptions {
 
     /** To be called before anything is changed. */
     void check() {
+        if (wait && Boolean.TRUE.equals(detach)) {
+            throw Failure.usage("give either --wait or --detach");
+        }
+        wait |= Boolean.FALSE.equals(detach);
         if (timeout != null && !wait) {
             throw Failure.usage("--timeout says how long --wait waits; give --wait as well");
         }
@@ -44,16 +53,19 @@ final class WaitOptions {
 
     /** Does nothing unless it was asked for. */
     void await(NodeConnection session, Service service) throws NotReachable {
-        await(session, service, false);
+        await(session, service, false, session.err());
     }
 
-    /** @param rollback whether the service is rolled back on purpose */
-    void await(NodeConnection session, Service service, boolean rollback) throws NotReachable {
+    /**
+     * @param rollback whether the service is rolled back on purpose
+     * @param err gets the progress
+     */
+    void await(NodeConnection session, Service service, boolean rollback, PrintStream err) throws NotReachable {
         if (wait && (service.getSpec().hasReplicatedJob() || service.getSpec().hasGlobalJob())) {
-            new Completion(session, service.getId()).await(timeout == null ? USUAL_TIMEOUT : timeout);
+            new Completion(session, service.getId(), err).await(timeout == null ? USUAL_TIMEOUT : timeout);
         } else if (wait) {
             Duration monitor = Convergence.monitor(service);
-            new Convergence(session, service.getId(), rollback)
+            new Convergence(session, service.getId(), rollback, new ServiceProgress(err, ServiceProgress.MAY_LEAVE))
                     .await(timeout == null ? USUAL_TIMEOUT.plus(monitor) : timeout, monitor);
         }
     }

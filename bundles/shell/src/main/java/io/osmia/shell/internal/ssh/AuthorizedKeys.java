@@ -1,5 +1,6 @@
 package io.osmia.shell.internal.ssh;
 
+import io.osmia.roles.TextFile;
 import io.osmia.shell.internal.command.Role;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,11 +48,10 @@ record AuthorizedKeys(List<Key> keys) {
                     + "), who could let themselves in; say 'chmod go-w' to it");
         }
         List<Key> keys = new ArrayList<>();
-        List<String> lines = Files.readAllLines(file);
-        for (int i = 0; i < lines.size(); i++) {
-            String line = lines.get(i).strip();
+        for (TextFile.Line typed : TextFile.lines(file)) {
+            String line = typed.text().strip();
             if (!line.isEmpty() && !line.startsWith("#")) {
-                keys.add(key(file + ", line " + (i + 1), line));
+                keys.add(key(file + ", line " + typed.number(), line));
             }
         }
         return new AuthorizedKeys(keys);

@@ -15,20 +15,12 @@ public final class DockerWords {
             Map.entry("logs", "service logs"),
             Map.entry("exec", "task exec"),
             Map.entry("swarm", "cluster"),
-            Map.entry("-e", "--env"),
             Map.entry("-v", "--volume"),
-            Map.entry("-w", "--dir"),
-            Map.entry("--workdir", "--dir"),
-            Map.entry("-u", "--user"),
             Map.entry("-m", "--memory-limit"),
             Map.entry("--memory", "--memory-limit"),
-            Map.entry("--limit-memory", "--memory-limit"),
-            Map.entry("--reserve-memory", "--memory-reservation"),
             Map.entry("--cpus", "--cpu-limit"),
-            Map.entry("--limit-cpu", "--cpu-limit"),
-            Map.entry("--reserve-cpu", "--cpu-reservation"),
             Map.entry("--restart", "--restart-condition"),
-            Map.entry("--entrypoint", "--command"),
+            Map.entry("--host", "--add-host"),
             Map.entry("-c", "--args -c")); // as in: sh -c
 
     private DockerWords() {}

@@ -139,6 +139,24 @@ public final class Consoles {
         return screen.toString(StandardCharsets.UTF_8);
     }
 
+    /** All that a terminal shows when an operator types the line, then the input once this is shown, and exit at the next prompt. */
+    public String answered(String line, String shown, String input) throws Exception {
+        Screen screen = new Screen();
+        try (PipedOutputStream keys = new PipedOutputStream();
+                InputStream typed = new PipedInputStream(keys);
+                LineDisciplineTerminal terminal = Terminals.open("dumb", 200, 24, screen)) {
+            Thread session = Thread.startVirtualThread(() -> shells().atTerminal(Role.OPERATOR, terminal, typed));
+            screen.awaitPrompt();
+            type(keys, line + "\r");
+            screen.await(shown);
+            type(keys, input);
+            screen.awaitPrompt();
+            type(keys, "exit\r");
+            assertThat(session.join(Duration.ofSeconds(60))).isTrue();
+        }
+        return screen.toString(StandardCharsets.UTF_8);
+    }
+
     /** A session at a terminal in which somebody types these lines, each at a prompt. Returns all that was on the screen. */
     public String typed(Role role, String... lines) throws IOException {
         Screen screen = new Screen();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.osmia.shell.internal.command.Role;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -86,5 +87,12 @@ class AuthorizedKeysTest {
     private void refused(String text, String why) throws IOException {
         Path file = file(text);
         assertThatThrownBy(() -> AuthorizedKeys.read(file)).isInstanceOf(IOException.class).hasMessageContaining(why);
+    }
+
+    @Test
+    void aCommentMayHaveLatin1Letters() throws Exception {
+        String text = "# für\rosmia-role=\"viewer\" " + PublicKeyEntry.toString(pair().getPublic()) + " jürgen\r";
+        Path file = Files.writeString(file(""), text, StandardCharsets.ISO_8859_1);
+        assertThat(AuthorizedKeys.read(file).keys()).extracting(AuthorizedKeys.Key::comment).containsExactly("jürgen");
     }
 }

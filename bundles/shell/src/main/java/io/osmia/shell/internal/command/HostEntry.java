@@ -1,0 +1,41 @@
+package io.osmia.shell.internal.command;
+
+import java.util.Map;
+import java.util.Stack;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+
+/**
+ * Docker's {@code --host NAME:ADDRESS}, an entry of {@code /etc/hosts}. Here {@code --host HOST:PORT} names a manager; an
+ * address is never a port, so the value tells which one is meant.
+ */
+public final class HostEntry implements IParameterPreprocessor {
+
+    /** The flag that always means an entry. */
+    public static final String FLAG = "--add-host";
+
+    private static final Pattern FORM = Pattern.compile(
+            "([\\w.-]+)[:=]\\[?(host-gateway|\\d+(?:\\.\\d+){3}|\\p{XDigit}*:\\p{XDigit}*:[\\p{XDigit}:.]*)]?");
+
+    /** The entry as a spec has it: the address, then the name. */
+    public static String line(String text) {
+        Matcher entry = FORM.matcher(text);
+        if (!entry.matches()) {
+            throw new IllegalArgumentException("malformed host '" + text + "', write it as db:10.0.0.5");
+        }
+        return entry.group(2) + " " + entry.group(1);
+    }
+
+    @Override
+    @SuppressWarnings("JdkObsolete") // picocli's interface has the Stack
+    public boolean preprocess(Stack<String> words, CommandSpec command, ArgSpec flag, Map<String, Object> info) {
+        if (command.findOption(FLAG) == null || words.isEmpty() || !FORM.matcher(words.peek()).matches()) {
+            return false;
+        }
+        words.push(FLAG);
+        return true;
+    }
+}

@@ -1,0 +1,15 @@
+package io.osmia.shell.internal.command;
+
+import io.osmia.roles.VisibleText;
+import io.osmia.shell.internal.text.Words;
+
+/** A message on standard error about something that does not make the command fail. */
+public final class Warning {
+
+    private Warning() {}
+
+    public static void print(NodeConnection session, String text) {
+        Words.print(session.err(), "osmia: ", VisibleText.line("warning: " + text));
+        session.err().flush();
+    }
+}

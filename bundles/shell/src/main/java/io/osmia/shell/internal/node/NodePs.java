@@ -1,0 +1,64 @@
+package io.osmia.shell.internal.node;
+
+import io.osmia.shell.NotReachable;
+import io.osmia.shell.internal.command.Answering;
+import io.osmia.shell.internal.command.Failure;
+import io.osmia.shell.internal.command.ListCommand;
+import io.osmia.shell.internal.command.Lookup;
+import io.osmia.shell.internal.command.NodeConnection;
+import io.osmia.shell.internal.command.TaskTable;
+import io.osmia.shell.internal.command.TaskTexts;
+import io.osmia.wire.swarmkit.ListTasksRequest;
+import io.osmia.wire.swarmkit.Task;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "ps", description = "List the tasks of nodes.")
+final class NodePs extends ListCommand<Task> {
+
+    @Parameters(paramLabel = "NODE", arity = "0..*", description = "Names, ids or starts of ids. Default: the node that answers.")
+    private List<String> nodes = new ArrayList<>();
+
+    @Option(names = {"-a", "--all"}, description = "Also tasks that are not meant to run any more.")
+    private boolean all;
+
+    NodePs(NodeConnection session) {
+        super(session);
+    }
+
+    @Override
+    protected List<Task> ask() throws NotReachable {
+        ListTasksRequest.Builder request = ListTasksRequest.newBuilder();
+        for (String node : nodes) {
+            request.getFiltersBuilder().addNodeIds(new Lookup(session).node(node).getId());
+        }
+        if (nodes.isEmpty()) {
+            request.getFiltersBuilder().addNodeIds(answeringNode());
+        }
+        return session.control().listTasks(request.build()).getTasksList().stream()
+                .filter(task -> all || TaskTexts.isWanted(task))
+                .sorted(TaskTexts.BY_SLOT)
+                .toList();
+    }
+
+    private String answeringNode() throws NotReachable {
+        String id = Answering.nodeId(session);
+        if (id.isEmpty()) {
+            throw Failure.refused("the node that answers does not tell its id; name a node");
+        }
+        return id;
+    }
+
+    @Override
+    protected String id(Task task) {
+        return task.getId();
+    }
+
+    @Override
+    protected void print(List<Task> tasks) throws NotReachable {
+        new TaskTable(session).print(tasks);
+    }
+}

@@ -1,0 +1,57 @@
+package io.osmia.shell.internal.service;
+
+import io.osmia.shell.internal.command.Heading;
+import io.osmia.shell.internal.text.Pairs;
+import io.osmia.wire.swarmkit.ContainerSpec;
+import io.osmia.wire.swarmkit.ServiceSpec;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** How the kernel and the engine set a container up. An empty value clears a list. */
+@Heading("Privileges and kernel")
+final class KernelFlags {
+
+    @Option(names = "--read-only", arity = "0..1", paramLabel = "true|false", fallbackValue = "true", description = "Mount its root file system read-only.")
+    private @Nullable Boolean readOnly;
+
+    @Option(names = "--group", paramLabel = "GROUP", description = "Supplementary group; replaces all. Repeatable.")
+    private @Nullable List<String> groups;
+
+    @Option(names = "--sysctl", paramLabel = "KEY=VALUE", description = "Kernel parameter; replaces all. Repeatable.")
+    private @Nullable List<String> sysctls;
+
+    @Option(names = "--container-label", paramLabel = "KEY=VALUE", description = "Label of the containers; replaces all. Repeatable.")
+    private @Nullable List<String> labels;
+
+    @Option(names = "--isolation", paramLabel = "default|process|hyperv", description = "Isolation on Windows nodes.")
+    private @Nullable String isolation;
+
+    void mergeInto(ServiceSpec.Builder spec) {
+        if (readOnly != null) {
+            container(spec).setReadOnly(readOnly);
+        }
+        if (groups != null) {
+            container(spec).clearGroups().addAllGroups(EntryText.nonEmpty(groups));
+        }
+        if (sysctls != null) {
+            container(spec).clearSysctls().putAllSysctls(Pairs.parse(EntryText.nonEmpty(sysctls), "sysctl"));
+        }
+        if (labels != null) {
+            container(spec).clearLabels().putAllLabels(Pairs.parse(EntryText.nonEmpty(labels), "container label"));
+        }
+        if (isolation != null) {
+            container(spec).setIsolation(switch (isolation) {
+                case "default" -> ContainerSpec.Isolation.ISOLATION_DEFAULT;
+                case "process" -> ContainerSpec.Isolation.ISOLATION_PROCESS;
+                case "hyperv" -> ContainerSpec.Isolation.ISOLATION_HYPERV;
+                default -> throw new IllegalArgumentException(
+                        "--isolation takes default, process or hyperv, not '" + isolation + "'");
+            });
+        }
+    }
+
+    private static ContainerSpec.Builder container(ServiceSpec.Builder spec) {
+        return spec.getTaskBuilder().getContainerBuilder();
+    }
+}

@@ -1,0 +1,51 @@
+package io.osmia.shell.internal.service;
+
+import io.osmia.shell.internal.command.TaskTexts;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
+import io.osmia.wire.swarmkit.UpdateStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** What needs attention in a service. */
+public final class ServiceTroubles {
+
+    private ServiceTroubles() {}
+
+    /**
+     * One line for the update if it failed, and one for the tasks that do not run.
+     *
+     * @param tasks all tasks of the service, by slot and the newest first
+     * @param downNodes ids of nodes whose tasks do not count as running
+     */
+    public static List<String> of(Service service, List<Task> tasks, Set<String> downNodes) {
+        List<String> troubles = new ArrayList<>();
+        String name = "service " + service.getSpec().getAnnotations().getName() + ": ";
+        UpdateStatus update = service.getUpdateStatus();
+        if (update.getState() == UpdateStatus.UpdateState.PAUSED
+                || update.getState() == UpdateStatus.UpdateState.ROLLBACK_PAUSED) {
+            troubles.add(name + (update.getMessage().isEmpty() ? "update paused" : update.getMessage()));
+        }
+        List<Task> wanted = tasks.stream().filter(TaskTexts::isWanted).toList();
+        boolean job = service.getSpec().hasReplicatedJob() || service.getSpec().hasGlobalJob();
+        List<Task> missing = wanted.stream()
+                .filter(task -> !(job && task.getStatus().getState() == TaskState.COMPLETE))
+                .filter(task -> task.getStatus().getState() != TaskState.RUNNING
+                        || downNodes.contains(task.getNodeId()))
+                .toList();
+        long expected = Math.max(wanted.size(), service.getSpec().getReplicated().getReplicas());
+        int running = wanted.size() - missing.size();
+        if (running < expected) {
+            TaskReasons reasons = new TaskReasons(service, tasks);
+            troubles.add(name + running + " of " + expected + " tasks run" + missing.stream().findFirst()
+                    .or(() -> tasks.stream().filter(task -> !TaskTexts.why(task).isEmpty()).findFirst())
+                    .map(task -> "; " + (downNodes.contains(task.getNodeId())
+                            ? reasons.name(task) + " (its node is DOWN)"
+                            : reasons.named(task)))
+                    .orElse(""));
+        }
+        return troubles;
+    }
+}
