@@ -9,6 +9,7 @@ import io.osmia.roles.MemberChanges.QuorumLoss;
 import io.osmia.roles.Membership.Member;
 import io.osmia.roles.MembershipException;
 import io.osmia.store.StoreException;
+import io.osmia.store.Table;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -16,6 +17,8 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.apache.ratis.protocol.exceptions.ReconfigurationTimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -77,6 +80,37 @@ class MembersTest {
         cluster.awaitEverywhere("while-away");
         awaitAddress(follower.name, TestCluster.api(follower.name));
         TestCluster.soon().until(again.raft::joined);
+    }
+
+    @Test
+    @DisplayName("rule 8.4.9")
+    void noWriteFailsWhileTheOnlyManagerOpensItsPort() throws Exception {
+        cluster.form("n1");
+        Node first = cluster.leader();
+        long term = first.term.get();
+        Member second = TestCluster.member(cluster.open("n2", Start.JOIN));
+        AtomicInteger written = new AtomicInteger();
+        CompletableFuture<Void> added = new CompletableFuture<>();
+        Runnable writer = () -> {
+            // With two members a loaded machine may cost the leadership, so the writers end when the port is open.
+            while (first.raft.raftAddress().isEmpty() && !added.isDone()) {
+                first.raft.update(term, Fixture.creating("w" + written.incrementAndGet()));
+            }
+        };
+        List<CompletableFuture<Void>> writers = Stream
+                .generate(() -> CompletableFuture.runAsync(writer, Thread::startVirtualThread))
+                .limit(4)
+                .toList();
+        try {
+            TestCluster.soon().until(() -> written.get() > 20);
+            cluster.asLeader(leader -> leader.raft.add(second));
+        } finally {
+            added.complete(null);
+        }
+        assertThat(writers).allSatisfy(one -> assertThat(one).succeedsWithin(TestCluster.PATIENT));
+        cluster.create("last");
+        cluster.awaitEverywhere("last");
+        assertThat(cluster.node("n2").raft.view().count(Table.NODES)).isEqualTo(written.get() + 1);
     }
 
     private void awaitAddress(String name, String address) {

@@ -6,6 +6,6 @@ package io.osmia.roles;
  */
 public interface Leadership {
 
-    /** The raft term of this leadership, higher than all earlier ones. */
+    /** The raft term in which this leadership began, higher than all earlier ones. */
     long term();
 }

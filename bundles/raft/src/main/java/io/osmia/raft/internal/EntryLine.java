@@ -5,12 +5,13 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The entries between validation and commit, in order. The first ones are in flight, which means in the log; the others still
- * take transactions. Thread-safe; only {@link #awaitRoom} waits.
+ * take transactions. Thread-safe; only {@link #awaitRoom} and {@link #awaitEmpty} wait.
  */
 final class EntryLine {
 
@@ -41,8 +42,17 @@ final class EntryLine {
 
     /** Waits until {@link #hasRoom}, for at most this time; returns whether there is room. */
     synchronized boolean awaitRoom(long nanos) throws InterruptedException {
+        return await(this::hasRoom, nanos);
+    }
+
+    /** Waits until all entries are settled, for at most this time; returns whether they are. */
+    synchronized boolean awaitEmpty(long nanos) throws InterruptedException {
+        return await(() -> last() == null, nanos);
+    }
+
+    private synchronized boolean await(BooleanSupplier condition, long nanos) throws InterruptedException {
         long end = System.nanoTime() + nanos;
-        while (!hasRoom()) {
+        while (!condition.getAsBoolean()) {
             long left = end - System.nanoTime();
             if (left <= 0) {
                 return false;

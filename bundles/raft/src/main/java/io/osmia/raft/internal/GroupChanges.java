@@ -181,7 +181,7 @@ public final class GroupChanges implements MemberChanges {
                         Reason.UNKNOWN_MEMBER, "membership: member not found in cluster list"));
     }
 
-    /** A manager without others has no raft port yet. Opening it costs leadership for a moment. */
+    /** A manager without others has no raft port yet. If it loses its leadership while it opens one, it is elected again. */
     private void connect() {
         RatisServer now = server();
         if (!now.alone()) {

@@ -162,7 +162,7 @@ public final class Keeper {
         }
     }
 
-    private void handle(KeeperEvent event) throws IOException {
+    private void handle(KeeperEvent event) throws IOException, InterruptedException {
         switch (event) {
             case KeeperEvent.LeaderReady(int number) when openings.isNewest(number) -> lead();
             case KeeperEvent.LeaderLost(int number) when openings.isNewest(number) -> leadership.lost();
@@ -225,7 +225,7 @@ public final class Keeper {
         notifier.membership();
     }
 
-    private void connect(CompletableFuture<Void> done) {
+    private void connect(CompletableFuture<Void> done) throws InterruptedException {
         RatisServer now = openings.current();
         if (now != null && !now.alone()) {
             done.complete(null);
@@ -236,9 +236,16 @@ public final class Keeper {
             return;
         }
         LOG.info("raft: opening the port for other managers");
-        leaveFor(openings.members().size() == 1 ? RaftPort.Use.SOLE_MEMBER : RaftPort.Use.WITH_OTHERS);
         try {
-            open();
+            if (openings.members().size() == 1) {
+                leadership.keepDuring(() -> {
+                    closeFor(RaftPort.Use.SOLE_MEMBER);
+                    open();
+                });
+            } else {
+                leaveFor(RaftPort.Use.WITH_OTHERS);
+                open();
+            }
             done.complete(null);
         } catch (IOException | RuntimeException e) {
             port.use(RaftPort.Use.NONE);
@@ -258,15 +265,24 @@ public final class Keeper {
         leave();
     }
 
-    /** Closes a log that works, so that it can be opened with another port or with another group. */
     private void leaveFor(RaftPort.Use next) {
+        leadership.end(Reason.LOST_LEADERSHIP);
+        closeFor(next);
+    }
+
+    /** Closes a log that works, so that it can be opened with another port or with another group. */
+    private void closeFor(RaftPort.Use next) {
         port.use(next);
         state = state.to(Phase.OPENING);
-        leave();
+        closeLog();
     }
 
     private void leave() {
         leadership.end(Reason.LOST_LEADERSHIP);
+        closeLog();
+    }
+
+    private void closeLog() {
         snapshots.close(config.limits().closeTimeout().toMillis());
         openings.detach();
         openings.close();

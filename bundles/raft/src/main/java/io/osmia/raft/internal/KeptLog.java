@@ -92,7 +92,7 @@ public final class KeptLog {
         return port.address().isEmpty();
     }
 
-    /** Opens the port for others; done when that is so. Leadership, if there is any, is lost and won again. */
+    /** Opens the port for others; done when that is so. Writes wait meanwhile. */
     CompletableFuture<Void> connect() {
         CompletableFuture<Void> done = new CompletableFuture<>();
         events.add(new KeeperEvent.Connect(done));

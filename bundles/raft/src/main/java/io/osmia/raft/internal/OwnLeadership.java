@@ -23,6 +23,17 @@ final class OwnLeadership {
 
     private static final Logger LOG = LoggerFactory.getLogger(OwnLeadership.class);
 
+    /** The election of a sole member takes milliseconds on an idle machine. */
+    private static final Duration ELECTION = Duration.ofSeconds(10);
+
+    private static final Duration ELECTION_POLL = Duration.ofMillis(5);
+
+    /** Closes Ratis and opens it again. */
+    @FunctionalInterface
+    interface Reopening {
+        void run() throws IOException;
+    }
+
     private final StoreMachine machine;
     private final Sealer sealer;
     private final Openings openings;
@@ -104,6 +115,44 @@ final class OwnLeadership {
         notifier.leadership(OptionalLong.of(leading));
         notifier.membership();
         return true;
+    }
+
+    /**
+     * Keeps the leadership of the only member while Ratis is opened again (rule 8.4.9). Nobody else can lead meanwhile, so
+     * writers only wait, and listeners are not told of the new raft term. If a step fails, the leadership ends.
+     */
+    void keepDuring(Reopening reopening) throws IOException, InterruptedException {
+        boolean kept = false;
+        proposer.pause();
+        try {
+            if (!proposer.drain()) {
+                end(Reason.LOST_LEADERSHIP);
+            }
+            reopening.run();
+            kept = leads() && continueAfterElection();
+        } finally {
+            if (!kept) {
+                end(Reason.LOST_LEADERSHIP);
+            }
+            proposer.resume();
+        }
+    }
+
+    /** Polls, because this is the thread that would get the event of the election. */
+    private boolean continueAfterElection() throws IOException, InterruptedException {
+        RatisServer now = openings.current();
+        long until = System.nanoTime() + ELECTION.toNanos();
+        while (now != null && !openings.ended() && System.nanoTime() - until < 0) {
+            long elected = now.term();
+            if (now.leadsIn(elected) && term.begin(elected)) {
+                proposer.continueIn(elected);
+                LOG.info("raft: still leading, now in term {}", elected);
+                notifier.membership();
+                return true;
+            }
+            Thread.sleep(ELECTION_POLL);
+        }
+        return false;
     }
 
     /** Ratis has lost a term, and does not say which: when it is a former one, this manager already leads in a newer one. */

@@ -65,6 +65,8 @@ public final class Proposer {
 
     /* Guarded by writer. */
     private long leading = NOBODY;
+    /** The term that writers name: the one in which the leadership began. {@link #continueIn} makes the two differ. */
+    private long began = NOBODY;
     private Reason refusal = Reason.LOST_LEADERSHIP;
 
     /** @param senders runs what appends. Not the threads of the callers: an interrupt there would end Ratis's log */
@@ -104,7 +106,7 @@ public final class Proposer {
                     Reason.LOST_LEADERSHIP, Reason.LOST_LEADERSHIP.text() + " (interrupted while waiting)"));
         }
         try {
-            if (leading == NOBODY || leading != term || broken.get() == term) {
+            if (leading == NOBODY || began != term || broken.get() == leading) {
                 return answer.refused(new StoreException(refusal));
             }
             propose(body, low, answer);
@@ -210,10 +212,30 @@ public final class Proposer {
         try {
             machine.abort();
             leading = term;
+            began = term;
             refusal = Reason.LOST_LEADERSHIP;
         } finally {
             writer.unlock();
         }
+    }
+
+    /** Makes new transactions wait until this thread calls {@link #resume}. */
+    void pause() {
+        writer.lock();
+    }
+
+    /** Waits until the transactions from before the pause are committed; returns false when that takes too long. */
+    boolean drain() throws InterruptedException {
+        return line.awaitEmpty(TimeUnit.MILLISECONDS.toNanos(waitMillis));
+    }
+
+    /** During a pause, after {@link #drain}: the same leadership writes its next entries in this raft term. */
+    void continueIn(long term) {
+        leading = term;
+    }
+
+    void resume() {
+        writer.unlock();
     }
 
     /**
