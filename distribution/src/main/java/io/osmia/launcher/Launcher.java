@@ -59,6 +59,7 @@ public final class Launcher {
             UnlockPrompt.complete(properties, state.path(), System.console());
             Logging.configure(properties.getOrDefault(NodeFlag.LOG_LEVEL.key(), "info"));
             Logger log = Logger.getLogger(Launcher.class.getName());
+            state.raiseFormat();
             FelixRuntime runtime = new FelixRuntime(home, state.path(), properties);
             System.setOut(LastWords.untilThen(System.out, runtime::isToldToStop));
             Carriers.watch(LOOK, log::warning);

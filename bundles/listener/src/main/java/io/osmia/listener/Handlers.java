@@ -60,8 +60,11 @@ final class Handlers extends HandlerRegistry {
         return switch (known.route().apply(String.valueOf(method.getBareMethodName()))) {
             case HERE -> own.orElse(absent);
             case READ -> services.knowsCluster() ? own.map(this::read).orElse(absent) : absent;
-            case LEADER -> own.map(forwarding::told).orElse(
-                    forwarding.leaders().canForward() ? forwarding.handler(method) : absent);
+            case LEADER -> {
+                ServerMethodDefinition<?, ?> handler = own.map(forwarding::told).orElse(
+                        forwarding.leaders().canForward() ? forwarding.handler(method) : absent);
+                yield handler == absent ? absent : FeatureGate.of(handler, method, services);
+            }
         };
     }
 

@@ -1,8 +1,10 @@
 package io.osmia.raft;
 
+import io.osmia.store.Feature;
 import io.osmia.store.StoreMachine;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.wire.FeatureLevel;
 import io.osmia.wire.swarmkit.Cluster;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
@@ -21,7 +23,8 @@ import java.util.Arrays;
 
 /**
  * The state of a cluster in a file, in clear text: {@code OSMB}, format number (4 bytes), cluster id (length, 2 bytes; UTF-8),
- * store version (8 bytes), a snapshot of the store, and the SHA-256 of all before it. Numbers are big-endian.
+ * store version (8 bytes), a snapshot of the store, and the SHA-256 of all before it. Numbers are big-endian. The format
+ * number is the feature level that the objects need.
  *
  * @param file where it is
  * @param clusterId whose state it is
@@ -30,7 +33,6 @@ import java.util.Arrays;
 public record Backup(Path file, String clusterId, long version) {
 
     private static final int MAGIC = 0x4F534D42;
-    private static final int FORMAT = 1;
     private static final int SUM_BYTES = 32;
 
     /** Writes one; the stream is flushed and left open. */
@@ -38,7 +40,7 @@ public record Backup(Path file, String clusterId, long version) {
         MessageDigest sum = sha256();
         DataOutputStream out = new DataOutputStream(new DigestOutputStream(target, sum));
         out.writeInt(MAGIC);
-        out.writeInt(FORMAT);
+        out.writeInt(Feature.highestInUse(view).map(Feature::level).orElse(FeatureLevel.FIRST));
         out.writeUTF(clusterId);
         out.writeLong(view.version());
         try (StoreMachine writer = new StoreMachine()) {
@@ -60,10 +62,10 @@ public record Backup(Path file, String clusterId, long version) {
                 throw new StateException(file, "is no backup of a cluster");
             }
             int format = in.readInt();
-            if (format != FORMAT) {
+            if (format < FeatureLevel.FIRST || format > FeatureLevel.CURRENT) {
                 throw new StateException(file,
-                        "is a backup of format " + format + ", this version of osmia reads format "
-                                + FORMAT + "; restore it with the version that wrote it, or a newer one");
+                        "is a backup of format " + format + ", this version of osmia reads formats up to "
+                                + FeatureLevel.CURRENT + "; restore it with the version that wrote it, or a newer one");
             }
             Backup backup = new Backup(file, in.readUTF(), in.readLong());
             requireWhole(file);

@@ -140,6 +140,19 @@ public final class StateDirectory implements AutoCloseable {
         }
     }
 
+    /**
+     * Makes builds of a lower feature level refuse the directory from now on. To be called before a node runs in it: the node
+     * reports its level, and the managers rely on it.
+     *
+     * @throws StateException when the directory cannot be written
+     */
+    public void raiseFormat() {
+        FormatFile format = new FormatFile(path);
+        if (format.check().orElse(0) < FormatFile.CURRENT) {
+            format.write();
+        }
+    }
+
     /** Absolute and normalized. */
     public Path path() {
         return path;

@@ -2,8 +2,11 @@ package io.osmia.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import io.osmia.store.LocalStore;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.wire.RegistryAuth;
+import io.osmia.wire.swarmkit.Secret;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -49,6 +52,19 @@ class OfflineStateTest {
         assertThat(state.storeVersion()).isEqualTo(40);
         assertThat(state.objects().values().stream().mapToInt(Integer::intValue).sum()).isEqualTo(40);
         assertThat(state.consequences()).anyMatch(line -> line.contains("40 objects"));
+    }
+
+    @Test
+    void theFormatOfABackupIsTheLevelThatItsObjectsNeed() throws Exception {
+        try (LocalStore store = new LocalStore(() -> Instant.EPOCH)) {
+            assertThat(Files.readAllBytes(backup(store.view()))[7]).isEqualTo((byte) 1);
+            Secret.Builder login = Secret.newBuilder().setId("s");
+            login.getSpecBuilder().getAnnotationsBuilder().setName(RegistryAuth.secretName("registry.example"));
+            store.update(1, tx -> tx.create(Table.SECRETS, login.build()));
+            Path file = backup(store.view());
+            assertThat(Files.readAllBytes(file)[7]).isEqualTo((byte) 2);
+            assertThat(Backup.open(file).version()).isEqualTo(1);
+        }
     }
 
     @Test

@@ -20,7 +20,7 @@ class StateDirectoryTest {
         try (StateDirectory held = StateDirectory.open(state)) {
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(held.path())))
                     .isEqualTo("rwx------");
-            assertThat(state.resolve("format")).hasContent("1");
+            assertThat(state.resolve("format")).hasContent("2");
         }
     }
 
@@ -37,13 +37,23 @@ class StateDirectoryTest {
 
     @Test
     void aNewerFormatIsRefusedWithBothNumbersAndChangesNothing() throws IOException {
-        Files.writeString(parent.resolve("format"), "2\n");
+        Files.writeString(parent.resolve("format"), "3\n");
         assertThatThrownBy(() -> StateDirectory.open(parent))
                 .isInstanceOf(StateException.class)
-                .hasMessageContaining("format 2")
-                .hasMessageContaining("up to 1");
+                .hasMessageContaining("format 3")
+                .hasMessageContaining("up to 2");
         assertThat(parent).isDirectoryNotContaining("glob:**node.lock");
-        assertThat(parent.resolve("format")).hasContent("2");
+        assertThat(parent.resolve("format")).hasContent("3");
+    }
+
+    @Test
+    void anOlderFormatStaysUntilANodeIsToRun() throws IOException {
+        Files.writeString(parent.resolve("format"), "1\n");
+        try (StateDirectory held = StateDirectory.open(parent)) {
+            assertThat(parent.resolve("format")).hasContent("1");
+            held.raiseFormat();
+            assertThat(parent.resolve("format")).hasContent("2");
+        }
     }
 
     @Test

@@ -91,8 +91,8 @@ class FriendlyTest {
     @Test
     void theLeaderIsCalledSo() {
         assertThat(cli.run("node", "ls").out()).isEqualTo("""
-                ID       Name    Membership  Status  Availability  Manager Status
-                --       ----    ----------  ------  ------------  --------------
+                ID       Name    Membership  Status  Availability  Manager Status  Version
+                --       ----    ----------  ------  ------------  --------------  -------
                 node1id  node-1  ACCEPTED    READY   ACTIVE        Leader
                 node2id  node-2  ACCEPTED    READY   ACTIVE
                 """);

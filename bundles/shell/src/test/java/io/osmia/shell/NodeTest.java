@@ -12,6 +12,7 @@ import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.RemoveNodeRequest;
 import io.osmia.wire.swarmkit.UpdateNodeRequest;
 import java.io.IOException;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -61,12 +62,26 @@ class NodeTest {
         cli.manager.statuses.add(own.build());
         assertThat(cli.run("node", "ls").out()).isEqualTo(
                 """
-                ID         Name  Membership  Status  Availability  Manager Status
-                --         ----  ----------  ------  ------------  --------------
+                ID         Name  Membership  Status  Availability  Manager Status  Version
+                --         ----  ----------  ------  ------------  --------------  -------
                 node1id    one   ACCEPTED    READY   ACTIVE        REACHABLE *
                 node2id *  two   ACCEPTED    READY   ACTIVE
                 """);
         assertThat(cli.run("node", "ls", "-q").out()).isEqualTo("node1id\nnode2id\n");
+    }
+
+    @Test
+    void theVersionHasALevelOnNodesOfOsmia() {
+        assertThat(listedWith(Map.of("osmia.feature-level", "2"))).endsWith("  0.1.0 (level 2)\n");
+        assertThat(listedWith(Map.of("osmia.executor.none", "true"))).endsWith("  0.1.0 (level 1)\n");
+        assertThat(listedWith(Map.of())).endsWith("  0.1.0\n");
+    }
+
+    private String listedWith(Map<String, String> engineLabels) {
+        Node.Builder node = two().toBuilder();
+        node.getDescriptionBuilder().getEngineBuilder().clear().setEngineVersion("0.1.0").putAllLabels(engineLabels);
+        cli.control.nodes.set(1, node.build());
+        return cli.run("node", "ls").out();
     }
 
     @Test

@@ -126,8 +126,8 @@ class TablesTest {
     void nodeLsMarksTheLeader() {
         cli.prints(
                 """
-                ID       Name  Membership  Status  Availability  Manager Status
-                --       ----  ----------  ------  ------------  --------------
+                ID       Name  Membership  Status  Availability  Manager Status  Version
+                --       ----  ----------  ------  ------------  --------------  -------
                 node1id  one   ACCEPTED    READY   ACTIVE        REACHABLE *
                 node2id  two   ACCEPTED    DOWN    ACTIVE
                 """,

@@ -9,6 +9,7 @@ import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.wire.swarmkit.Task;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,8 @@ class FirstClusterIT {
     private static final Pattern JOIN_COMMAND =
             Pattern.compile("osmia node --join-addr (\\S+) --join-token (SWMTKN-1-[0-9a-z]{50}-[0-9a-z]{25})");
 
+    private static final String VERSION = " +\\S+ \\(level \\d+\\)(\\n|$)";
+
     @TempDir(factory = OnDisk.class)
     Path dir;
 
@@ -46,8 +49,7 @@ class FirstClusterIT {
             cluster.awaitReady(second);
             Node third = join(cluster, "node-3", "worker");
             cluster.awaitReady(third);
-            Node fourth = join(cluster, "node-4", "manager");
-            cluster.awaitManager(fourth);
+            Node fourth = joinSecondManager(cluster, first);
             for (Node asked : List.of(first, fourth)) {
                 Awaitility.await("the table of nodes").atMost(Node.SOON).untilAsserted(() -> assertListed(asked));
             }
@@ -58,6 +60,22 @@ class FirstClusterIT {
             drain(cluster, first);
             promoteAndDemote(cluster, second);
         }
+    }
+
+    /** Rule 8.4.9: the first manager opens its raft port now, and clients do not notice. */
+    private static Node joinSecondManager(Cluster cluster, Node first) throws Exception {
+        SteadyWrites writes = new SteadyWrites(List.of(first, first, first), Duration.ofMillis(10));
+        Node second;
+        try (writes) {
+            second = join(cluster, "node-4", "manager");
+            // With two members a loaded machine may cost the leadership, so the writes end when the port is open.
+            first.awaitLog("raft: still leading");
+        }
+        cluster.awaitManager(second);
+        assertThat(writes.failures()).isEmpty();
+        assertThat(writes.acknowledged()).isPositive();
+        assertThat(writes.missingOn(second)).isEmpty();
+        return second;
     }
 
     /** Uses the join command exactly as a manager prints it. */
@@ -74,11 +92,11 @@ class FirstClusterIT {
     private static void assertListed(Node asked) {
         String table = AskingAgain.cli(asked, "node", "ls").out();
         assertThat(table.lines().findFirst().orElseThrow())
-                .matches("ID\\s+Name\\s+Membership\\s+Status\\s+Availability\\s+Manager Status\\s*");
-        assertThat(table).containsPattern("node-1\\s+ACCEPTED\\s+READY\\s+ACTIVE\\s+REACHABLE( \\*)?\\s*\\n");
-        assertThat(table).containsPattern("node-2\\s+ACCEPTED\\s+READY\\s+ACTIVE\\s*\\n");
-        assertThat(table).containsPattern("node-3\\s+ACCEPTED\\s+READY\\s+ACTIVE\\s*\\n");
-        assertThat(table).containsPattern("node-4\\s+ACCEPTED\\s+READY\\s+ACTIVE\\s+REACHABLE( \\*)?\\s*(\\n|$)");
+                .matches("ID\\s+Name\\s+Membership\\s+Status\\s+Availability\\s+Manager Status\\s+Version");
+        assertThat(table).containsPattern("node-1\\s+ACCEPTED\\s+READY\\s+ACTIVE\\s+REACHABLE( \\*)?" + VERSION);
+        assertThat(table).containsPattern("node-2\\s+ACCEPTED\\s+READY\\s+ACTIVE" + VERSION);
+        assertThat(table).containsPattern("node-3\\s+ACCEPTED\\s+READY\\s+ACTIVE" + VERSION);
+        assertThat(table).containsPattern("node-4\\s+ACCEPTED\\s+READY\\s+ACTIVE\\s+REACHABLE( \\*)?" + VERSION);
         assertThat(table).containsOnlyOnce("REACHABLE *");
     }
 

@@ -17,6 +17,7 @@ import io.osmia.roles.Remotes;
 import io.osmia.roles.RootKeyMaterial;
 import io.osmia.store.Store;
 import io.osmia.store.Table;
+import io.osmia.wire.FeatureLevel;
 import io.osmia.wire.osmia.JoinRequest;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -111,6 +112,7 @@ final class ManagerLife implements AutoCloseable {
                 .setRaftId(raftId)
                 .setAddress(address)
                 .setRaftAddress(raft.raftAddress())
+                .setFeatureLevel(FeatureLevel.CURRENT)
                 .build();
         LogKeyFetcher keys = new LogKeyFetcher(certificates.channels(), remotes, certificates.logKeys());
         joining = new Joining(certificates.nodeId(), certificates.channels(), remotes, request, keys::fetch).start();

@@ -1,16 +1,17 @@
 package io.osmia.raft.internal;
 
 import io.osmia.raft.StateException;
+import io.osmia.wire.FeatureLevel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalInt;
 
-/** The file {@code format}: number of the layout of the whole state directory. */
+/** The file {@code format}: the feature level that a build needs to open the state directory (rule 8.9.5). */
 public final class FormatFile {
 
-    /** The layout that this version writes; it reads this and all before. */
-    public static final int CURRENT = 1;
+    /** The format that this version writes; it reads this and all before. */
+    public static final int CURRENT = FeatureLevel.CURRENT;
 
     private final Path file;
 

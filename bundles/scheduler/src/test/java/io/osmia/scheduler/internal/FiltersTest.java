@@ -5,6 +5,7 @@ import static io.osmia.scheduler.internal.Scene.named;
 import static io.osmia.scheduler.internal.Scene.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.wire.ExecutorClaims;
+import io.osmia.wire.FeatureLevel;
 import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.swarmkit.EngineDescription;
 import io.osmia.wire.swarmkit.GenericResource;
@@ -183,6 +184,33 @@ class FiltersTest {
         scene.node("n2", plugins("Network/net").andThen(joining(true)));
         scene.run();
         assertThat(scene.nodeOf(task)).isEqualTo("n2");
+    }
+
+    @Test // rule 8.9.3
+    void nameServersAndHostPortsInANetworkNeedAnUpgradedNode() {
+        Consumer<Node.Builder> released = plugins("Network/net").andThen(joining(false))
+                .andThen(node -> node.getDescriptionBuilder().getEngineBuilder().setEngineVersion("0.1.0"));
+        Consumer<Task.Builder> server =
+                task -> task.getSpecBuilder().getContainerBuilder().getDnsConfigBuilder().addNameservers("10.0.0.53");
+        Consumer<Task.Builder> port =
+                task -> task.getEndpointBuilder().addPortsBuilder().setPublishMode(PortConfig.PublishMode.HOST);
+        scene.node("n1", released);
+        scene.start();
+        String withoutNetwork = scene.task("s", server.andThen(port));
+        scene.run();
+        String withServer = scene.task("s", network(false).andThen(server));
+        scene.service("t", 1, Map.of());
+        String withPort = scene.task("t", network(false).andThen(port));
+        scene.run();
+        assertThat(scene.nodeOf(withoutNetwork)).isEqualTo("n1");
+        assertThat(scene.error(withServer)).isEqualTo("no suitable node (upgrade needed on 1 node:"
+                + " a name server for a task with networks needs feature level 2)");
+        assertThat(scene.error(withPort)).contains("upgrade needed on 1 node: a port in mode host");
+
+        scene.changeNode("n1",
+                node -> node.getDescriptionBuilder().getEngineBuilder().putLabels(FeatureLevel.LABEL, "2"));
+        scene.run();
+        assertThat(List.of(scene.nodeOf(withServer), scene.nodeOf(withPort))).containsOnly("n1");
     }
 
     private static Consumer<Task.Builder> network(boolean encrypted) {

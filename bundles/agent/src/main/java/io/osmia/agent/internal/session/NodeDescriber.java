@@ -6,6 +6,7 @@ import io.osmia.api.executor.ExecutorDescription;
 import io.osmia.roles.Credentials;
 import io.osmia.templates.TaskData;
 import io.osmia.wire.ExecutorClaims;
+import io.osmia.wire.FeatureLevel;
 import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.PredefinedNetworks;
 import io.osmia.wire.swarmkit.EngineDescription;
@@ -116,6 +117,7 @@ public final class NodeDescriber {
         if (plugins.isEmpty() && labels.isEmpty()) {
             labels.put(EXECUTOR_LABEL + "none", "true");
         }
+        labels.put(FeatureLevel.LABEL, Integer.toString(FeatureLevel.CURRENT));
         return engine.addAllPlugins(plugins).putAllLabels(labels).build();
     }
 

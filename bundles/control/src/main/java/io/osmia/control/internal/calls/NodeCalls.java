@@ -7,8 +7,10 @@ import io.osmia.control.internal.support.UnsupportedFields;
 import io.osmia.roles.MemberChanges;
 import io.osmia.roles.Membership;
 import io.osmia.store.By;
+import io.osmia.store.Feature;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
+import io.osmia.wire.FeatureLevel;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeRole;
 import io.osmia.wire.swarmkit.RemoveNodeRequest;
@@ -49,6 +51,11 @@ public final class NodeCalls {
         }
         if (isPromotion(stored, request) && StockNodes.is(stored)) {
             throw StockNodes.promotion(stored).exception();
+        }
+        if (isPromotion(stored, request)) {
+            Refusal.raise(Feature.highestInUse(tx)
+                    .filter(feature -> FeatureLevel.isBelow(stored, feature.level()))
+                    .map(feature -> Refusal.precondition(feature.refusalOfManager(stored.getId()))));
         }
         StoreAccess.sameVersion(Table.NODES, stored, request.getNodeVersion());
         Refusal.raise(UnsupportedFields.in(SupportedFields.NODE, request.getSpec(), stored.getSpec()));

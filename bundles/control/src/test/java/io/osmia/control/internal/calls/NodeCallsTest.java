@@ -5,6 +5,7 @@ import static io.osmia.control.internal.TestCluster.refusalOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Timestamps;
+import io.osmia.wire.FeatureLevel;
 import io.osmia.wire.swarmkit.PluginDescription;
 import io.osmia.wire.swarmkit.RaftMemberStatus;
 import io.osmia.roles.MemberChanges;
@@ -23,6 +24,8 @@ import io.osmia.wire.swarmkit.NodeSpec;
 import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.RaftMemberStatus.Reachability;
 import io.osmia.wire.swarmkit.RemoveNodeRequest;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
@@ -133,6 +136,25 @@ class NodeCallsTest {
 
         update(worker, worker.getSpec().toBuilder().setDesiredRole(NodeRole.MANAGER));
 
+        assertThat(cluster.get(Table.NODES, "w").getSpec().getDesiredRole()).isEqualTo(NodeRole.MANAGER);
+    }
+
+    @Test // rule 8.9.4
+    void aWorkerIsNotPromotedWhileItLacksAFeatureInUse() {
+        Node.Builder node = engine("w", "worker");
+        node.getDescriptionBuilder().getEngineBuilder().putLabels("osmia.executor.none", "true");
+        Node old = put(node, NodeStatus.State.READY);
+        ServiceSpec.Builder spec = TestCluster.spec("web");
+        spec.getTaskBuilder().addNetworksBuilder().setTarget("host");
+        cluster.put(Table.SERVICES, Service.newBuilder().setId("s").setSpec(spec).build());
+
+        assertThat(refusalOf(() -> update(old, old.getSpec().toBuilder().setDesiredRole(NodeRole.MANAGER))))
+                .startsWith("FAILED_PRECONDITION: node w is too old to become a manager: the network host or bridge");
+
+        Node.Builder changed = old.toBuilder();
+        changed.getDescriptionBuilder().getEngineBuilder().putLabels(FeatureLevel.LABEL, "2");
+        Node upgraded = cluster.replace(Table.NODES, changed.build());
+        update(upgraded, upgraded.getSpec().toBuilder().setDesiredRole(NodeRole.MANAGER));
         assertThat(cluster.get(Table.NODES, "w").getSpec().getDesiredRole()).isEqualTo(NodeRole.MANAGER);
     }
 

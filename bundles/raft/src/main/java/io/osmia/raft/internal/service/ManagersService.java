@@ -12,6 +12,7 @@ import io.osmia.roles.MemberChanges;
 import io.osmia.roles.Membership;
 import io.osmia.roles.Membership.Member;
 import io.osmia.roles.MembershipException;
+import io.osmia.store.Feature;
 import io.osmia.store.Store;
 import io.osmia.store.Table;
 import io.osmia.wire.osmia.JoinRequest;
@@ -70,6 +71,7 @@ public final class ManagersService implements BindableService {
         }
         Member newcomer = Newcomer.of(request, caller);
         requireManager(newcomer.nodeId());
+        requireFeatures(newcomer, request.getFeatureLevel());
         reachable.require(newcomer.address());
         changes.add(newcomer);
         return membership.members().stream().map(ManagersService::wire).toList();
@@ -86,6 +88,16 @@ public final class ManagersService implements BindableService {
                     Status.Code.FAILED_PRECONDITION,
                     "node " + nodeId + " is to be a worker; promote it before it joins");
         }
+    }
+
+    /** Rule 8.9.4. A member that only reports new addresses is not refused: the others may need its vote. */
+    private void requireFeatures(Member newcomer, int level) {
+        if (membership.members().stream().anyMatch(member -> member.raftId() == newcomer.raftId())) {
+            return;
+        }
+        Feature.highestInUse(store.view()).filter(feature -> level < feature.level()).ifPresent(feature -> {
+            throw refused(Status.Code.FAILED_PRECONDITION, feature.refusalOfManager(newcomer.nodeId()));
+        });
     }
 
     private static ManagerMember wire(Member member) {

@@ -22,6 +22,7 @@ import io.osmia.roles.MembershipException.Reason;
 import io.osmia.roles.Registration;
 import io.osmia.store.LocalStore;
 import io.osmia.store.Table;
+import io.osmia.wire.RegistryAuth;
 import io.osmia.wire.osmia.JoinRequest;
 import io.osmia.wire.osmia.LeaveRequest;
 import io.osmia.wire.osmia.ManagerMember;
@@ -30,6 +31,7 @@ import io.osmia.wire.osmia.TransferLeadershipRequest;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeRole;
 import io.osmia.wire.swarmkit.NodeSpec;
+import io.osmia.wire.swarmkit.Secret;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -158,6 +160,28 @@ class ManagersServiceTest {
                         .setRaftAddress(raftAddress)
                         .build())
                 .getMembersList();
+    }
+
+    @Test
+    @DisplayName("rule 8.9.4")
+    void aNewcomerNeedsTheFeaturesThatTheClusterUsesButAMemberDoesNot() {
+        node(NodeRole.MANAGER);
+        Secret.Builder login = Secret.newBuilder().setId("s");
+        login.getSpecBuilder().getAnnotationsBuilder().setName(RegistryAuth.secretName("registry.example"));
+        store.update(1, tx -> tx.create(Table.SECRETS, login.build()));
+        assertThatThrownBy(() -> join("10.0.0.2:4242", "10.0.0.2:4243"))
+                .hasMessage("FAILED_PRECONDITION: node n2 is too old to become a manager: a stored login to a registry"
+                        + " needs feature level 2, and the cluster uses it; upgrade the node first");
+        assertThat(group.asked).isEmpty();
+
+        managers().join(JoinRequest.newBuilder()
+                .setRaftId(8)
+                .setAddress("10.0.0.2:4242")
+                .setRaftAddress("10.0.0.2:4243")
+                .setFeatureLevel(2)
+                .build());
+        join("10.0.0.3:4242", "10.0.0.3:4243");
+        assertThat(group.asked).containsExactly("add 8", "add 8");
     }
 
     @Test

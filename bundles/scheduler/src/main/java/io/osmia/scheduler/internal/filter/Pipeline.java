@@ -67,6 +67,7 @@ public final class Pipeline {
         PluginFilter.of(task).ifPresent(filters::add);
         ExecutorFilter.of(task, need).ifPresent(filters::add);
         NetworkFilter.of(task, need).ifPresent(filters::add);
+        FeatureFilter.of(task).ifPresent(filters::add);
         ConstraintFilter.of(task, compiler).ifPresent(filters::add);
         PlatformFilter.of(task).ifPresent(filters::add);
         HostPortFilter.of(task).ifPresent(filters::add);
@@ -84,7 +85,7 @@ public final class Pipeline {
         ExecutorNeed need = ExecutorNeed.of(task.getSpec());
         return Stream.of(
                 PluginFilter.of(task), ExecutorFilter.of(task, need), NetworkFilter.of(task, need),
-                PlatformFilter.of(task))
+                FeatureFilter.of(task), PlatformFilter.of(task))
                 .flatMap(Optional::stream)
                 .filter(filter -> !filter.passes(node))
                 .findFirst()

@@ -7,6 +7,7 @@ import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.NodeNames;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.shell.internal.text.TextTable;
+import io.osmia.wire.FeatureLevel;
 import io.osmia.wire.swarmkit.ListNodesRequest;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeRole;
@@ -38,7 +39,8 @@ final class NodeLs extends ListCommand<Node> {
     @Override
     protected void print(List<Node> nodes) throws NotReachable {
         String own = Answering.nodeId(session);
-        TextTable table = new TextTable("ID", "Name", "Membership", "Status", "Availability", "Manager Status");
+        TextTable table =
+                new TextTable("ID", "Name", "Membership", "Status", "Availability", "Manager Status", "Version");
         for (Node node : nodes) {
             table.row(
                     node.getId().equals(own) ? own + " *" : node.getId(),
@@ -46,7 +48,8 @@ final class NodeLs extends ListCommand<Node> {
                     node.getSpec().getMembership().name(),
                     node.getStatus().getState().name(),
                     node.getSpec().getAvailability().name(),
-                    managerStatus(node));
+                    managerStatus(node),
+                    FeatureLevel.describe(node));
         }
         table.print(session.out());
     }

@@ -1,0 +1,102 @@
+package io.osmia.store;
+
+import io.osmia.wire.NetworkLabels;
+import io.osmia.wire.PredefinedNetworks;
+import io.osmia.wire.RegistryAuth;
+import io.osmia.wire.swarmkit.ClusterSpec;
+import io.osmia.wire.swarmkit.PortConfig;
+import io.osmia.wire.swarmkit.ServiceSpec;
+import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskSpec;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What nodes below some {@link io.osmia.wire.FeatureLevel} would ignore or reject (rule 8.9), and the objects that use it. The
+ * constants are sorted by level, the highest first, so the first of a set decides which nodes are too old for it.
+ */
+public enum Feature {
+    REGISTRY_LOGIN(2, "a stored login to a registry"),
+    PREDEFINED_NETWORK(2, "the network host or bridge"),
+    LIST_STARTING(2, "the label " + NetworkLabels.LIST_STARTING),
+    ADDRESS_POOL(2, "a default address pool"),
+    NAME_SERVER(2, "a name server for a task with networks"),
+    HOST_PORT(2, "a port in mode host for a task with networks");
+
+    private final int level;
+    private final String text;
+
+    Feature(int level, String text) {
+        this.level = level;
+        this.text = text;
+    }
+
+    /** The lowest level that has the feature. */
+    public int level() {
+        return level;
+    }
+
+    /** The start of a message to users. */
+    public String requirement() {
+        return text + " needs feature level " + level;
+    }
+
+    /** What the managers need for a service. */
+    public static Set<Feature> of(ServiceSpec spec) {
+        Set<Feature> used = EnumSet.noneOf(Feature.class);
+        if (NetworkUse.named(spec).stream().anyMatch(network -> PredefinedNetworks.is(network.getTarget()))) {
+            used.add(PREDEFINED_NETWORK);
+        }
+        if (Boolean.parseBoolean(spec.getAnnotations().getLabelsOrDefault(NetworkLabels.LIST_STARTING, ""))) {
+            used.add(LIST_STARTING);
+        }
+        if (NetworkUse.publishes(spec) || !NetworkUse.overlays(spec).isEmpty()) {
+            used.addAll(withNetworks(spec.getTask(), spec.getEndpoint().getPortsList()));
+        }
+        return used;
+    }
+
+    /** What the node of a task needs. The predefined networks are not among it: nodes report them as plugins. */
+    public static Set<Feature> of(Task task) {
+        return PredefinedNetworks.overlays(task).isEmpty()
+                ? Set.of()
+                : withNetworks(task.getSpec(), task.getEndpoint().getPortsList());
+    }
+
+    private static Set<Feature> withNetworks(TaskSpec task, List<PortConfig> ports) {
+        Set<Feature> used = EnumSet.noneOf(Feature.class);
+        if (task.getContainer().getDnsConfig().getNameserversCount() > 0) {
+            used.add(NAME_SERVER);
+        }
+        if (ports.stream().anyMatch(port -> port.getPublishMode() == PortConfig.PublishMode.HOST)) {
+            used.add(HOST_PORT);
+        }
+        return used;
+    }
+
+    /** What the managers need for the settings of a cluster. */
+    public static Set<Feature> of(ClusterSpec spec) {
+        boolean pool = !spec.getAnnotations().getLabelsOrDefault(NetworkLabels.POOL, "").isBlank()
+                || !spec.getAnnotations().getLabelsOrDefault(NetworkLabels.POOL_MASK_LENGTH, "").isBlank();
+        return pool ? Set.of(ADDRESS_POOL) : Set.of();
+    }
+
+    /** A feature of the highest level that a stored object uses. Reads all services. */
+    public static Optional<Feature> highestInUse(View view) {
+        Set<Feature> used = EnumSet.noneOf(Feature.class);
+        view.find(Table.SERVICES, By.ALL).forEach(service -> used.addAll(of(service.getSpec())));
+        view.find(Table.CLUSTERS, By.ALL).forEach(cluster -> used.addAll(of(cluster.getSpec())));
+        if (!view.find(Table.SECRETS, By.namePrefix(RegistryAuth.SECRET_PREFIX)).isEmpty()) {
+            used.add(REGISTRY_LOGIN);
+        }
+        return used.stream().findFirst();
+    }
+
+    /** Why a node below the level cannot become a manager of a cluster that uses the feature (rule 8.9.4). */
+    public String refusalOfManager(String nodeId) {
+        return "node " + nodeId + " is too old to become a manager: " + requirement()
+                + ", and the cluster uses it; upgrade the node first";
+    }
+}

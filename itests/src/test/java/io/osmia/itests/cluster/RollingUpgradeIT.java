@@ -1,0 +1,110 @@
+package io.osmia.itests.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.itests.harness.Cluster;
+import io.osmia.itests.harness.Distribution;
+import io.osmia.itests.harness.Node;
+import io.osmia.itests.harness.NodeLogs;
+import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.Services;
+import io.osmia.wire.FeatureLevel;
+import io.osmia.wire.NetworkLabels;
+import io.osmia.wire.swarmkit.Task;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The upgrade of three managers and a worker under load (rule 8.9). On demand: it needs a released build of level 1. */
+@EnabledIfSystemProperty(named = "osmia.released", matches = ".+")
+@ExtendWith(NodeLogs.class)
+@Timeout(value = 15, unit = TimeUnit.MINUTES)
+class RollingUpgradeIT {
+
+    private static final int TASKS = 8;
+
+    private final Path released = Path.of(System.getProperty("osmia.released"));
+
+    @TempDir(factory = OnDisk.class)
+    private Path dir;
+
+    @Test
+    void noWriteIsLostAndNoTaskRestarts() throws Exception {
+        try (Cluster cluster = Cluster.in(dir)) {
+            List<Node> managers = startReleased(cluster);
+            Node first = managers.getFirst();
+            Services.create(first, "steady", TASKS, "sleep", "100000");
+            List<Task> tasks = cluster.awaitRunning(TASKS, Node.SOON);
+            assertThat(tasks.stream().map(Task::getNodeId).distinct()).hasSize(4);
+            var processes = cluster.processes();
+            assertThat(processes).hasSize(TASKS);
+
+            SteadyWrites writes = new SteadyWrites(managers, Duration.ofMillis(50));
+            try (writes) {
+                upgrade(cluster, first, writes);
+                assertThat(cluster.leader()).as("the leader is not upgraded yet").isNotSameAs(first);
+                assertThat(first.cli("node", "ls").out())
+                        .containsPattern("m1 .*\\(level " + FeatureLevel.CURRENT + "\\)")
+                        .containsPattern("m2 .*\\(level 1\\)");
+                assertThat(useFeature(first).err()).contains("needs feature level 2", "m2 (", "m3 (")
+                        .doesNotContain("m1 (");
+                upgrade(cluster, managers.get(1), writes);
+                upgrade(cluster, managers.get(2), writes);
+                Distribution.Result accepted = useFeature(cluster.leader());
+                assertThat(accepted.code()).as(accepted.err()).isZero();
+                upgrade(cluster, cluster.node("w1"), writes);
+            }
+
+            System.out.printf("RollingUpgradeIT: %d writes were acknowledged%n", writes.acknowledged());
+            managers.forEach(manager -> assertThat(writes.missingOn(manager)).isEmpty());
+            assertThat(first.tasks()).extracting(Task::getId)
+                    .hasSameElementsAs(tasks.stream().map(Task::getId).toList());
+            assertThat(first.running()).hasSize(TASKS);
+            assertThat(cluster.processes()).isEqualTo(processes);
+            theReleasedBuildRefuses(cluster.node("w1"));
+        }
+    }
+
+    /** Returns the managers. */
+    private List<Node> startReleased(Cluster cluster) throws Exception {
+        Node first = cluster.add("m1").of(released).start();
+        // No node is DOWN during a slow restart.
+        assertThat(first.cli("cluster", "update", "--heartbeat-period", "40s").code()).isZero();
+        Node second = cluster.newcomer("m2", cluster.tokens().getManager()).of(released).start(cluster::awaitManager);
+        Node third = cluster.newcomer("m3", cluster.tokens().getManager()).of(released).start(cluster::awaitManager);
+        cluster.newcomer("w1", cluster.tokens().getWorker()).of(released).start(cluster::awaitReady);
+        cluster.awaitAllReady();
+        return List.of(first, second, third);
+    }
+
+    private static void upgrade(Cluster cluster, Node node, SteadyWrites writes) throws Exception {
+        node.terminate();
+        node.of(Path.of(Distribution.launcher())).launch();
+        cluster.await("reports its new level", node, one -> !FeatureLevel.isBelow(one, FeatureLevel.CURRENT));
+        if (cluster.managers().contains(node)) {
+            cluster.awaitManager(node);
+        }
+        cluster.awaitAllReady();
+        int before = writes.acknowledged();
+        Awaitility.await("writes go on").atMost(Node.SOON).until(() -> writes.acknowledged() > before + 20);
+    }
+
+    /** The released build would accept this label, and ignore it. */
+    private static Distribution.Result useFeature(Node manager) throws Exception {
+        return manager.cli("service", "create", "--name", "listed", "--image", "osmia/host", "--command", "true",
+                "--replicas", "0", "--label", NetworkLabels.LIST_STARTING + "=true");
+    }
+
+    private void theReleasedBuildRefuses(Node node) throws Exception {
+        node.terminate();
+        node.of(released).launch();
+        assertThat(node.awaitEnd(Node.SOON)).isNotZero();
+        assertThat(node.logText()).contains("the state directory is of format " + FeatureLevel.CURRENT);
+    }
+}
