@@ -15,6 +15,7 @@ import io.osmia.wire.FeatureLevel;
 import io.osmia.wire.osmia.LoginRequest;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
+import io.osmia.wire.swarmkit.CreateVolumeRequest;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeRole;
 import io.osmia.wire.swarmkit.Service;
@@ -33,7 +34,8 @@ import java.util.stream.Stream;
  */
 final class FeatureGate {
 
-    private static final Set<String> METHODS = Set.of("CreateService", "UpdateService", "UpdateCluster", "Login");
+    private static final Set<String> METHODS =
+            Set.of("CreateService", "UpdateService", "UpdateCluster", "CreateVolume", "Login");
 
     private FeatureGate() {}
 
@@ -56,6 +58,7 @@ final class FeatureGate {
         return switch (request) {
             case LoginRequest login -> Stream.of(Feature.REGISTRY_LOGIN);
             case CreateServiceRequest create -> Feature.of(create.getSpec()).stream();
+            case CreateVolumeRequest create -> Feature.of(create.getSpec()).stream();
             case UpdateServiceRequest update -> {
                 Service stored = view.get(Table.SERVICES, update.getServiceId());
                 yield stored == null ? Stream.empty()

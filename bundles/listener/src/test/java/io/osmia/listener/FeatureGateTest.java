@@ -8,12 +8,14 @@ import io.osmia.store.LocalStore;
 import io.osmia.store.Table;
 import io.osmia.wire.FeatureLevel;
 import io.osmia.wire.NetworkLabels;
+import io.osmia.wire.VolumeKeys;
 import io.osmia.wire.osmia.LoginRequest;
 import io.osmia.wire.osmia.RegistriesGrpc;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.ControlGrpc;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
 import io.osmia.wire.swarmkit.CreateServiceResponse;
+import io.osmia.wire.swarmkit.CreateVolumeRequest;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeRole;
 import io.osmia.wire.swarmkit.PortConfig.PublishMode;
@@ -124,6 +126,13 @@ class FeatureGateTest extends TwoManagers {
         follower.offer(new ServiceWrites());
         isGated(() -> create(HOST));
         assertThat(calls).hasValue(0);
+    }
+
+    @Test
+    void existingStorageWaitsToo() {
+        CreateVolumeRequest.Builder request = CreateVolumeRequest.newBuilder();
+        request.getSpecBuilder().getAnnotationsBuilder().putLabels(VolumeKeys.ADOPT, "disk");
+        isGated(() -> control(socket).createVolume(request.build()));
     }
 
     @Test

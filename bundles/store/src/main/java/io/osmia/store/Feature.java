@@ -3,11 +3,13 @@ package io.osmia.store;
 import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.PredefinedNetworks;
 import io.osmia.wire.RegistryAuth;
+import io.osmia.wire.VolumeKeys;
 import io.osmia.wire.swarmkit.ClusterSpec;
 import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskSpec;
+import io.osmia.wire.swarmkit.VolumeSpec;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +21,7 @@ import java.util.Set;
  */
 public enum Feature {
     REGISTRY_LOGIN(2, "a stored login to a registry"),
+    ADOPTED_STORAGE(2, "a volume with existing storage"),
     PREDEFINED_NETWORK(2, "the network host or bridge"),
     LIST_STARTING(2, "the label " + NetworkLabels.LIST_STARTING),
     ADDRESS_POOL(2, "a default address pool"),
@@ -83,11 +86,17 @@ public enum Feature {
         return pool ? Set.of(ADDRESS_POOL) : Set.of();
     }
 
+    /** What the managers need for a volume. An older leader would delete adopted storage together with the volume. */
+    public static Set<Feature> of(VolumeSpec spec) {
+        return spec.getAnnotations().containsLabels(VolumeKeys.ADOPT) ? Set.of(ADOPTED_STORAGE) : Set.of();
+    }
+
     /** A feature of the highest level that a stored object uses. Reads all services. */
     public static Optional<Feature> highestInUse(View view) {
         Set<Feature> used = EnumSet.noneOf(Feature.class);
         view.find(Table.SERVICES, By.ALL).forEach(service -> used.addAll(of(service.getSpec())));
         view.find(Table.CLUSTERS, By.ALL).forEach(cluster -> used.addAll(of(cluster.getSpec())));
+        view.find(Table.VOLUMES, By.ALL).forEach(volume -> used.addAll(of(volume.getSpec())));
         if (!view.find(Table.SECRETS, By.namePrefix(RegistryAuth.SECRET_PREFIX)).isEmpty()) {
             used.add(REGISTRY_LOGIN);
         }
