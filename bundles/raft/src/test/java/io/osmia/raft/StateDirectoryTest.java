@@ -2,6 +2,7 @@ package io.osmia.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import io.osmia.wire.FeatureLevel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ class StateDirectoryTest {
         try (StateDirectory held = StateDirectory.open(state)) {
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(held.path())))
                     .isEqualTo("rwx------");
-            assertThat(state.resolve("format")).hasContent("2");
+            assertThat(state.resolve("format")).hasContent(Integer.toString(FeatureLevel.CURRENT));
         }
     }
 

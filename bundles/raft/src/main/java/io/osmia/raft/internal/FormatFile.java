@@ -1,7 +1,6 @@
 package io.osmia.raft.internal;
 
 import io.osmia.raft.StateException;
-import io.osmia.wire.FeatureLevel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,8 +9,11 @@ import java.util.OptionalInt;
 /** The file {@code format}: the feature level that a build needs to open the state directory (rule 8.9.5). */
 public final class FormatFile {
 
-    /** The format that this version writes; it reads this and all before. */
-    public static final int CURRENT = FeatureLevel.CURRENT;
+    /**
+     * The format that this version writes; it reads this and all before. It equals the feature level, whose class the launcher
+     * does not have.
+     */
+    public static final int CURRENT = 2;
 
     private final Path file;
 

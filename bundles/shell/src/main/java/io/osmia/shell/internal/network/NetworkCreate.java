@@ -7,7 +7,10 @@ import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.text.Pairs;
 import io.osmia.wire.swarmkit.CreateNetworkRequest;
+import io.osmia.wire.swarmkit.GetNetworkRequest;
+import io.osmia.wire.swarmkit.Network;
 import io.osmia.wire.swarmkit.NetworkSpec;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -19,6 +22,9 @@ import picocli.CommandLine.Parameters;
     "  osmia network create back",
     "  osmia service create --name db --image postgres --network back"})
 final class NetworkCreate extends SessionCommand {
+
+    private static final Duration ALLOCATION = Duration.ofSeconds(2);
+    private static final Duration POLL = Duration.ofMillis(20);
 
     @Parameters(paramLabel = "NAME", description = "Name, at most 63 letters, digits and any of -_.")
     private String name = "";
@@ -59,10 +65,28 @@ final class NetworkCreate extends SessionCommand {
     protected void run() throws NotReachable {
         CreateNetworkRequest request =
                 CreateNetworkRequest.newBuilder().setSpec(spec()).build();
+        Network network;
         try {
-            session.out().println(session.control().createNetwork(request).getNetwork().getId());
+            network = session.control().createNetwork(request).getNetwork();
         } catch (StatusRuntimeException e) {
             throw Failure.ofCreate("network", name, e);
+        }
+        session.out().println(network.getId());
+        awaitSubnet(network.getId());
+    }
+
+    /** Lets the next command of a script see the subnet. A network that has to wait for one exists all the same. */
+    private void awaitSubnet(String id) throws NotReachable {
+        GetNetworkRequest request = GetNetworkRequest.newBuilder().setNetworkId(id).build();
+        long end = System.nanoTime() + ALLOCATION.toNanos();
+        try {
+            while (!session.control().getNetwork(request).getNetwork().hasIpam() && System.nanoTime() - end < 0) {
+                Thread.sleep(POLL);
+            }
+        } catch (StatusRuntimeException e) {
+            // The network was created, whatever has happened since.
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 
