@@ -89,24 +89,25 @@ final class SshDoor implements SessionListener, AutoCloseable {
                     ? new AuthorizedKeys(List.of())
                     : AuthorizedKeys.read(authorized);
             for (Session session : sessions) {
-                AuthorizedKeys.Key key = key(session);
-                if (keys.find(key.key()).filter(listed -> listed.role() == key.role()).isEmpty()) {
-                    user(session).refused("SSH.Session");
+                AuthorizedKeys.Key key = session.getAttribute(KEY); // null when the session has just ended
+                if (key != null && keys.find(key.key()).filter(listed -> listed.role() == key.role()).isEmpty()) {
+                    user(session, key).refused("SSH.Session");
                     session.close(true);
                 }
             }
         } catch (IOException e) {
             LOG.debug("ssh: sessions go on until the keys can be read: {}", e.getMessage());
+        } catch (RuntimeException e) { // the scheduler would never run this again
+            LOG.error("ssh: the keys of the sessions were not checked", e);
         }
     }
 
     private AuditedUser user(ChannelSession channel) {
-        return user(channel.getServerSession());
+        return user(channel.getServerSession(), key(channel.getServerSession()));
     }
 
     /** The user name of SSH is the client's choice, so the key gives the name. */
-    private AuditedUser user(Session session) {
-        AuthorizedKeys.Key key = key(session);
+    private AuditedUser user(Session session, AuthorizedKeys.Key key) {
         String name = key.comment().isBlank() ? KeyUtils.getFingerPrint(key.key()) : key.comment();
         return new AuditedUser(from(session).setName(name).setRole(key.role().word()).build(), audit);
     }
