@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -187,6 +188,10 @@ class JoinIT {
     void aCopiedStateDirectoryIsNoticed() throws Exception {
         Node original = cluster.joinWorker("original");
         try (Node twin = cluster.add("twin")) {
+            // The twin has no address to join through. The original writes the list after the manager has shown it READY.
+            Path managers = original.stateDir().resolve("state.json");
+            Awaitility.await().atMost(Node.SOON)
+                    .until(() -> Files.exists(managers) && Files.readString(managers).contains("addr"));
             original.terminate();
             copy(original.stateDir(), twin.stateDir());
             original.start(cluster::awaitReady);
