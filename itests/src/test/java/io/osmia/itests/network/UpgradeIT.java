@@ -8,6 +8,7 @@ import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.wire.swarmkit.JoinTokens;
 import io.osmia.wire.swarmkit.Task;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -45,6 +46,7 @@ class UpgradeIT {
             cluster.awaitRunning("veiled", 3);
             List<Integer> pids = pids(cluster);
             allReachEachOther(cluster);
+            List<Process> connections = List.of(connect(cluster, "plain"), connect(cluster, "veiled"));
             // A worker before its manager, and one after it.
             for (int host : List.of(2, 1, 3)) {
                 cluster.on(host).of(Path.of(Distribution.launcher()));
@@ -58,7 +60,27 @@ class UpgradeIT {
                 cluster.osmia("service", "rm", "new-" + host);
             }
             assertThat(pids(cluster)).hasSameElementsAs(pids);
+            for (Process connection : connections) {
+                connection.outputWriter().close();
+                assertThat(connection.inputReader().readLine()).isEqualTo("still open");
+            }
+            assertThat(Perl.reachable(inside(cluster.running("plain").getFirst()), "127.0.0.11:53")).isNotEmpty();
         }
+    }
+
+    /** Connects two tasks of a service. The process uses the connection again when its input ends, and prints the answer. */
+    private static Process connect(HostCluster cluster, String service) throws IOException {
+        List<Task> tasks = cluster.running(service);
+        Process server = Perl.start(inside(tasks.getLast()), "$| = 1; alarm 900;"
+                + " my $s = IO::Socket::INET->new(LocalPort => 82, Listen => 1) or die; print qq(up\\n);"
+                + " my $c = $s->accept; print $c scalar <$c>");
+        assertThat(server.inputReader().readLine()).isEqualTo("up");
+        Process client = Perl.start(inside(tasks.getFirst()), "$| = 1; alarm 900;"
+                + " my $s = IO::Socket::INET->new(PeerAddr => $ARGV[0]) or die; print qq(up\\n);"
+                + " <STDIN>; print $s qq(still open\\n); print scalar <$s>",
+                HostCluster.address(tasks.getLast()) + ":82");
+        assertThat(client.inputReader().readLine()).isEqualTo("up");
+        return client;
     }
 
     private static List<Integer> pids(HostCluster cluster) {
