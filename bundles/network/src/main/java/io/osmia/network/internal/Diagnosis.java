@@ -9,7 +9,6 @@ import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
 import java.nio.channels.SocketChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -41,7 +40,7 @@ public final class Diagnosis {
         }
         List<NetworkFact> facts = new SavedFacts(NetworkComponent.folder(stateDir)).load();
         boolean encrypts = facts.stream().anyMatch(fact -> fact.getNetwork().getEncrypted());
-        int tunnel = tunnelPort == 0 ? Tunnel.DEFAULT_PORT : tunnelPort;
+        int tunnel = Tunnel.portOrDefault(tunnelPort);
         List<Finding> findings = new ArrayList<>();
         Ability.encryption(machine).ifPresent(findings::add);
         Ability.spareNameServers(machine).ifPresent(findings::add);
@@ -67,10 +66,9 @@ public final class Diagnosis {
     }
 
     private static Firewall firewall(Machine machine) throws IOException, InterruptedException {
-        Path legacy = MachineFacts.NET.resolve("ip_tables_names");
         return new Firewall(
                 machine.run("nft", "list", "ruleset"),
-                Files.exists(legacy) && Files.readAllLines(legacy).contains("filter")
+                ForwardChains.legacyInUse(ForwardChains.LEGACY_TABLES)
                         ? machine.shows("iptables-legacy", "--wait", "10", "-S")
                         : "");
     }
@@ -84,8 +82,7 @@ public final class Diagnosis {
         for (NetworkPeer peer : facts.stream().map(NetworkFact::getPeer).toList()) {
             OverlayNetwork network = networks.get(peer.getNetworkId());
             if (network != null && !peer.getDown() && !own.contains(peer.getMachine())) {
-                int port = !network.getEncrypted() ? Overlay.PORT
-                        : peer.getTunnelPort() == 0 ? Tunnel.DEFAULT_PORT : peer.getTunnelPort();
+                int port = network.getEncrypted() ? Tunnel.portOrDefault(peer.getTunnelPort()) : Overlay.PORT;
                 probes.putIfAbsent(new Finding("nodes",
                         "node " + peer.getNodeId() + " at " + peer.getMachine() + " does not answer through UDP port "
                                 + port,

@@ -15,6 +15,9 @@ import java.util.stream.Stream;
  */
 final class ForwardChains {
 
+    /** Lists the tables that the legacy backend has loaded. */
+    static final Path LEGACY_TABLES = MachineFacts.NET.resolve("ip_tables_names");
+
     private static final String COMMENT = "-m comment --comment osmia";
     private static final List<String> RULES = Stream.of("-i", "-o")
             .map(side -> "-A FORWARD " + side + " " + Gateway.MACHINE_LINK + " " + COMMENT + " -j ACCEPT")
@@ -26,10 +29,14 @@ final class ForwardChains {
     private final Machine machine;
     private final Path legacyTables;
 
-    /** @param legacyTables the file {@code /proc/self/net/ip_tables_names} */
+    /** @param legacyTables as {@link #LEGACY_TABLES} */
     ForwardChains(Machine machine, Path legacyTables) {
         this.machine = machine;
         this.legacyTables = legacyTables;
+    }
+
+    static boolean legacyInUse(Path tables) throws IOException {
+        return Files.exists(tables) && Files.readAllLines(tables).contains("filter");
     }
 
     /**
@@ -43,7 +50,7 @@ final class ForwardChains {
             programs.add("iptables");
         }
         if (version.contains("nf_tables")) {
-            if (Files.exists(legacyTables) && Files.readAllLines(legacyTables).contains("filter")) {
+            if (legacyInUse(legacyTables)) {
                 programs.add("iptables-legacy");
             }
         } else if (machine.succeeds("nft", "list", "chain", "ip", "filter", "FORWARD") && machine.has("iptables-nft")) {

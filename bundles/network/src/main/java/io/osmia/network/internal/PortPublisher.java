@@ -40,7 +40,7 @@ final class PortPublisher {
         this.inGateway = new InstalledTable(machine.in(Gateway.NAMESPACE));
         this.onMachine = new InstalledTable(machine);
         this.forwarding = new Forwarding(Path.of("/proc/sys/net/ipv4/conf"), folder);
-        this.chains = new ForwardChains(machine, MachineFacts.NET.resolve("ip_tables_names"));
+        this.chains = new ForwardChains(machine, ForwardChains.LEGACY_TABLES);
     }
 
     /** The gateway comes first, so that the machine passes it no port that it does not know. */

@@ -58,6 +58,11 @@ final class Tunnel {
         return address.toString();
     }
 
+    /** @param port 0 when it is not set, as by nodes of earlier versions */
+    static int portOrDefault(int port) {
+        return port == 0 ? DEFAULT_PORT : port;
+    }
+
     /** False when the kernel was started with {@code ipv6.disable=1}. */
     static boolean kernelHasIpv6() {
         return Files.exists(Path.of("/proc/sys/net/ipv6"));
@@ -90,7 +95,7 @@ final class Tunnel {
             String address = address(peer.getNodeId());
             config.append("[Peer]\nPublicKey = ").append(peer.getKey()).append("\nAllowedIPs = ").append(address)
                     .append("/128\nEndpoint = ").append(peer.getMachine()).append(':')
-                    .append(peer.getTunnelPort() == 0 ? DEFAULT_PORT : peer.getTunnelPort()).append('\n');
+                    .append(portOrDefault(peer.getTunnelPort())).append('\n');
             routes.append("route replace ").append(address).append("/128 dev ").append(device).append('\n');
         }
         boolean present = gateway.succeeds("ip", "link", "show", "dev", device);
