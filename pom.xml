@@ -20,21 +20,23 @@
   <modules>
     <!-- what everyone may depend on -->
     <module>bundles/api</module>
-    <module>bundles/bom</module>
     <module>bundles/checks</module>
-    <module>bundles/engines</module>
-    <module>bundles/lib-docker</module>
-    <module>bundles/lib-grpc</module>
-    <module>bundles/lib-okhttp</module>
-    <module>bundles/lib-ratis</module>
-    <module>bundles/lib-slf4j</module>
+    <module>bundles/lib/docker</module>
+    <module>bundles/lib/grpc</module>
+    <module>bundles/lib/okhttp</module>
+    <module>bundles/lib/ratis</module>
+    <module>bundles/lib/slf4j</module>
     <module>bundles/roles</module>
-    <module>bundles/tck</module>
+    <module>bundles/sdk/archetype</module>
+    <module>bundles/sdk/bom</module>
+    <module>bundles/sdk/tck</module>
     <module>bundles/templates</module>
+    <module>bundles/testing/engines</module>
+    <module>bundles/text</module>
+    <module>bundles/transport</module>
     <module>bundles/wire</module>
     <!-- the core -->
     <module>bundles/agent</module>
-    <module>bundles/archetype</module>
     <module>bundles/allocator</module>
     <module>bundles/ca</module>
     <module>bundles/listener</module>
@@ -63,7 +65,7 @@
     <module>strategies/random</module>
     <module>strategies/spread</module>
     <!-- last: they see all others -->
-    <module>bundles/simulation</module>
+    <module>bundles/testing/simulation</module>
     <module>distribution</module>
     <module>itests</module>
   </modules>
@@ -208,6 +210,8 @@
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-strategy-spread</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-volumes</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-templates</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.osmia</groupId><artifactId>osmia-text</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.osmia</groupId><artifactId>osmia-transport</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-wire</artifactId><version>${project.version}</version></dependency>
 
       <!-- annotations: needed by the compiler and bnd, never at run time -->

@@ -67,6 +67,8 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-store</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-volumes</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-templates</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-text</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-transport</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-wire</artifactId></dependency>
 
     <!-- plugins/ -->

@@ -12,7 +12,7 @@
 
   <artifactId>osmia-roles</artifactId>
   <name>osmia-roles</name>
-  <description>What the core parts know of each other: leadership, roles, membership, clock, ids; and what several of them judge alike.</description>
+  <description>The interfaces between the core bundles: leadership, roles, membership, clock, ids.</description>
 
   <dependencies>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-wire</artifactId></dependency>

@@ -2,8 +2,8 @@ package io.osmia.launcher;
 
 import io.osmia.network.Finding;
 import io.osmia.network.NetworkChecks;
-import io.osmia.roles.HostPort;
-import io.osmia.roles.Terminal;
+import io.osmia.text.HostPort;
+import io.osmia.text.Terminal;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;

@@ -1,6 +1,6 @@
 package io.osmia.launcher;
 
-import io.osmia.roles.Terminal;
+import io.osmia.text.Terminal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.osmia.launcher;
 
-import io.osmia.roles.Terminal;
-import io.osmia.roles.VisibleText;
+import io.osmia.text.Terminal;
+import io.osmia.text.VisibleText;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.SimpleFormatter;

@@ -1,6 +1,6 @@
 package io.osmia.launcher;
 
-import io.osmia.roles.Terminal;
+import io.osmia.text.Terminal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

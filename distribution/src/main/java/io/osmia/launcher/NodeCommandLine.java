@@ -1,6 +1,6 @@
 package io.osmia.launcher;
 
-import io.osmia.roles.Nearest;
+import io.osmia.text.Nearest;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.osmia.launcher;
 
 import io.osmia.ca.CaException;
 import io.osmia.raft.StateException;
-import io.osmia.roles.Terminal;
+import io.osmia.text.Terminal;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package io.osmia.launcher;
 
-import io.osmia.roles.TextFile;
+import io.osmia.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

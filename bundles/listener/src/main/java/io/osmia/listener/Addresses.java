@@ -1,6 +1,6 @@
 package io.osmia.listener;
 
-import io.osmia.roles.HostPort;
+import io.osmia.text.HostPort;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;

@@ -1,7 +1,7 @@
 package io.osmia.listener;
 
 import io.grpc.Metadata;
-import io.osmia.roles.Caller;
+import io.osmia.transport.Caller;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -49,7 +49,7 @@ public final class ListenersComponent {
         } catch (IOException e) {
             String message = String.valueOf(e.getMessage());
             LOG.error("{}", message);
-            return bundle.registerService(StartFailure.class, new StartFailure(message), null);
+            return bundle.registerService(StartFailure.class, () -> message, null);
         }
     }
 

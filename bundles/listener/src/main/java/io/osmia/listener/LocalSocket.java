@@ -1,6 +1,6 @@
 package io.osmia.listener;
 
-import io.osmia.roles.UnixSockets;
+import io.osmia.transport.UnixSockets;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;

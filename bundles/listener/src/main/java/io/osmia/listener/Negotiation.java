@@ -13,7 +13,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.util.AsciiString;
-import io.osmia.roles.Handshakes;
+import io.osmia.transport.Handshakes;
 import java.net.SocketAddress;
 import java.util.List;
 import java.util.function.Supplier;

@@ -1,13 +1,13 @@
 package io.osmia.listener;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.roles.Handshakes;
-import io.osmia.wire.swarmkit.CAGrpc;
-import io.osmia.wire.swarmkit.GetRootCACertificateRequest;
-import io.osmia.wire.swarmkit.GetRootCACertificateResponse;
 import io.grpc.ManagedChannel;
 import io.grpc.stub.StreamObserver;
 import io.netty.handler.codec.DecoderException;
+import io.osmia.transport.Handshakes;
+import io.osmia.wire.swarmkit.CAGrpc;
+import io.osmia.wire.swarmkit.GetRootCACertificateRequest;
+import io.osmia.wire.swarmkit.GetRootCACertificateResponse;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

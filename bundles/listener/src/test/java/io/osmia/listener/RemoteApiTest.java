@@ -13,7 +13,7 @@ import io.grpc.stub.ClientCalls;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import io.osmia.ca.RootCa;
-import io.osmia.roles.Caller;
+import io.osmia.transport.Caller;
 import io.osmia.wire.swarmkit.CAGrpc;
 import io.osmia.wire.swarmkit.ControlGrpc;
 import io.osmia.wire.swarmkit.DispatcherGrpc;

@@ -1,11 +1,11 @@
 package io.osmia.metrics;
 
-import io.osmia.roles.HostPort;
 import io.osmia.roles.Leadership;
 import io.osmia.roles.ManagerRole;
 import io.osmia.roles.NodeSettings;
 import io.osmia.roles.WorkerRole;
 import io.osmia.store.Store;
+import io.osmia.text.HostPort;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.io.IOException;
 import java.util.Optional;

@@ -2,13 +2,13 @@ package io.osmia.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import io.osmia.roles.HostPort;
 import io.osmia.roles.ManagerRole;
 import io.osmia.roles.NodeSettings;
 import io.osmia.roles.WorkerRole;
 import io.osmia.store.LocalStore;
 import io.osmia.store.Table;
 import io.osmia.store.loop.Simulation;
+import io.osmia.text.HostPort;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.Service;

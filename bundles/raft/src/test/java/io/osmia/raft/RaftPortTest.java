@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import io.osmia.raft.RaftConfig.Start;
 import io.osmia.raft.TestCa.TestCredentials;
-import io.osmia.roles.Handshakes;
+import io.osmia.transport.Handshakes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;

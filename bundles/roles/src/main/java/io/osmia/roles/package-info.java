@@ -1,7 +1,4 @@
-/**
- * Interfaces between the parts of the core: leadership, roles, membership, clock, ids; with some small types that all
- * parts need.
- */
+/** Interfaces between the core bundles: leadership, roles, membership, clock, ids. */
 @Export
 @NullMarked
 @Version("0.1.0")

@@ -1,9 +1,9 @@
 package io.osmia.shell;
 
-import io.osmia.roles.Terminal;
 import io.osmia.shell.internal.connect.Connections;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.shell.internal.text.AtTerminal.Screen;
+import io.osmia.text.Terminal;
 import java.io.BufferedOutputStream;
 import java.io.File;
 import java.io.FileDescriptor;

@@ -5,7 +5,7 @@ import io.grpc.netty.GrpcSslContexts;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
-import io.osmia.roles.OptionalAlpn;
+import io.osmia.transport.OptionalAlpn;
 import io.osmia.wire.swarmkit.NodeStatus;
 import java.io.IOException;
 import java.io.InputStream;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class RuleReferencesTest {
 
     private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
-    private static final Path MANUAL = ROOT.resolve("distribution/src/main/doc/rules");
+    private static final Path MANUAL = ROOT.resolve("distribution/docs/rules");
 
     private static final String NUMBER = "\\d+(?:\\.\\d+)+";
     private static final Pattern CITATION =

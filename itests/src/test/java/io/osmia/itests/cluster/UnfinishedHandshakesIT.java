@@ -8,7 +8,7 @@ import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.harness.Services;
-import io.osmia.roles.Handshakes;
+import io.osmia.transport.Handshakes;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

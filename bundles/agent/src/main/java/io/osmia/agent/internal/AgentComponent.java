@@ -93,7 +93,7 @@ public final class AgentComponent implements Workloads, ExecutorExchange {
                 executors,
                 describer,
                 channels,
-                why -> bundle.registerService(StartFailure.class, new StartFailure(why), null),
+                why -> bundle.registerService(StartFailure.class, () -> why, null),
                 clock,
                 new SplittableRandom());
         handOver = new HandOver(executors, agent.worker());

@@ -2,7 +2,7 @@ package io.osmia.agent.internal;
 
 import io.osmia.agent.internal.hosting.Executors;
 import io.osmia.agent.internal.logs.LogPublishing;
-import io.osmia.roles.SessionCall;
+import io.osmia.agent.internal.session.SessionCall;
 import io.osmia.roles.WorkerRole;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;

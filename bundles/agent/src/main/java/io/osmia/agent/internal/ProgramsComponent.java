@@ -2,7 +2,7 @@ package io.osmia.agent.internal;
 
 import io.osmia.agent.internal.execs.Programs;
 import io.osmia.agent.internal.hosting.Executors;
-import io.osmia.roles.SessionCall;
+import io.osmia.agent.internal.session.SessionCall;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;

@@ -1,8 +1,8 @@
 package io.osmia.allocator.internal;
 
-import io.osmia.roles.Subnet;
 import io.osmia.store.NetworkUse;
 import io.osmia.wire.Rejections;
+import io.osmia.wire.Subnet;
 import io.osmia.wire.swarmkit.Endpoint;
 import io.osmia.wire.swarmkit.Network;
 import io.osmia.wire.swarmkit.NetworkAttachment;

@@ -1,8 +1,8 @@
 package io.osmia.allocator.internal;
 
-import io.osmia.roles.Subnet;
 import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.Rejections;
+import io.osmia.wire.Subnet;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Task;
 import java.util.Collection;

@@ -2,8 +2,8 @@ package io.osmia.dispatcher.internal;
 
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import io.osmia.roles.Caller;
 import io.osmia.roles.Clock;
+import io.osmia.transport.Caller;
 import io.osmia.wire.swarmkit.AssignmentsMessage;
 import io.osmia.wire.swarmkit.AssignmentsRequest;
 import io.osmia.wire.swarmkit.DispatcherGrpc;

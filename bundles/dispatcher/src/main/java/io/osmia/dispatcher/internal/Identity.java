@@ -2,7 +2,7 @@ package io.osmia.dispatcher.internal;
 
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
-import io.osmia.roles.Caller;
+import io.osmia.transport.Caller;
 
 /** Whether it is known which node calls. */
 public final class Identity {

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import io.grpc.Context;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
-import io.osmia.roles.Caller;
+import io.osmia.transport.Caller;
 import io.osmia.wire.swarmkit.AssignmentsRequest;
 import io.osmia.wire.swarmkit.DispatcherGrpc;
 import io.osmia.wire.swarmkit.HeartbeatRequest;

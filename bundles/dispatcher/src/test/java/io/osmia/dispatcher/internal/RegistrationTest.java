@@ -2,8 +2,8 @@ package io.osmia.dispatcher.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.grpc.Status;
-import io.osmia.roles.Caller;
 import io.osmia.store.Table;
+import io.osmia.transport.Caller;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.HeartbeatResponse;

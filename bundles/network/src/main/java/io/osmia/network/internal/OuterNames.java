@@ -1,7 +1,7 @@
 package io.osmia.network.internal;
 
 import io.osmia.network.internal.Directory.Asker;
-import io.osmia.roles.Subnet;
+import io.osmia.wire.Subnet;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;

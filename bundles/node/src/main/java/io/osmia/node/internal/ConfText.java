@@ -1,7 +1,7 @@
 package io.osmia.node.internal;
 
 import io.osmia.raft.StateException;
-import io.osmia.roles.TextFile;
+import io.osmia.text.TextFile;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.osmia.node.internal;
 
 import io.osmia.raft.StateException;
-import io.osmia.roles.HostPort;
 import io.osmia.roles.NodeSettings;
+import io.osmia.text.HostPort;
 import io.osmia.wire.GenericResources;
 import io.osmia.wire.swarmkit.GenericResource;
 import java.io.IOException;

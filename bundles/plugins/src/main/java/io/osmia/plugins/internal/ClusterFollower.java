@@ -7,7 +7,7 @@ import io.osmia.plugins.internal.NextStep.Leave;
 import io.osmia.plugins.internal.NextStep.Reach;
 import io.osmia.plugins.internal.NextStep.Remove;
 import io.osmia.plugins.internal.PluginStatus.State;
-import io.osmia.roles.StandingCall.Pauses;
+import io.osmia.transport.StandingCall.Pauses;
 import io.osmia.wire.osmia.DesiredPlugin;
 import io.osmia.wire.osmia.Plugin;
 import java.io.IOException;

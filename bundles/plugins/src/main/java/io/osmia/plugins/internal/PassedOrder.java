@@ -4,7 +4,7 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import io.osmia.roles.Caller;
+import io.osmia.transport.Caller;
 import io.osmia.wire.osmia.PluginOrder;
 import io.osmia.wire.osmia.PluginReport;
 import java.util.concurrent.atomic.AtomicBoolean;

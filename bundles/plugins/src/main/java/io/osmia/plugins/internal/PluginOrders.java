@@ -2,7 +2,7 @@ package io.osmia.plugins.internal;
 
 import io.grpc.Channel;
 import io.osmia.roles.ManagerLink;
-import io.osmia.roles.StandingCall;
+import io.osmia.transport.StandingCall;
 import io.osmia.wire.osmia.PluginRules;
 import io.osmia.wire.osmia.PluginsGrpc;
 import java.util.Optional;

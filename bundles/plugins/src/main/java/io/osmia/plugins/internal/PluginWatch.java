@@ -6,7 +6,7 @@ import io.osmia.roles.ExecutorExchange;
 import io.osmia.roles.NodeSettings;
 import io.osmia.roles.PluginFaults;
 import io.osmia.roles.PluginPolicy;
-import io.osmia.roles.StandingCall.Pauses;
+import io.osmia.transport.StandingCall.Pauses;
 import java.io.IOException;
 import java.nio.file.ClosedWatchServiceException;
 import java.nio.file.Files;

@@ -13,7 +13,7 @@ import io.grpc.ServerInterceptor;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.stub.MetadataUtils;
-import io.osmia.roles.Caller;
+import io.osmia.transport.Caller;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 

@@ -12,7 +12,7 @@ import io.osmia.raft.internal.seal.FirstKey;
 import io.osmia.raft.internal.seal.KeyCheck;
 import io.osmia.raft.internal.seal.Resealing;
 import io.osmia.raft.internal.seal.Sealer;
-import io.osmia.roles.HostPort;
+import io.osmia.text.HostPort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.osmia.raft.internal;
 import io.osmia.raft.RaftConfig;
 import io.osmia.raft.RaftConfig.Addresses;
 import io.osmia.roles.Credentials;
-import io.osmia.roles.HostPort;
+import io.osmia.text.HostPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;

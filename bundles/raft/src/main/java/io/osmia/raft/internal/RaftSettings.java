@@ -1,7 +1,7 @@
 package io.osmia.raft.internal;
 
 import io.osmia.raft.internal.transport.TlsTransport;
-import io.osmia.roles.HostPort;
+import io.osmia.text.HostPort;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -2,11 +2,11 @@ package io.osmia.raft.internal;
 
 import io.osmia.raft.RaftConfig;
 import io.osmia.raft.internal.ReplicatedMachine.OwnEntry;
-import java.io.IOException;
 import io.osmia.raft.internal.transport.Peers;
 import io.osmia.raft.internal.transport.TlsTransport;
 import io.osmia.roles.Credentials;
-import io.osmia.roles.HostPort;
+import io.osmia.text.HostPort;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;

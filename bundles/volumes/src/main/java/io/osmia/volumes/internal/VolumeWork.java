@@ -1,6 +1,5 @@
 package io.osmia.volumes.internal;
 
-import io.osmia.roles.Backoff;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
@@ -10,6 +9,7 @@ import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
 import io.osmia.store.loop.Reactor;
+import io.osmia.transport.Backoff;
 import io.osmia.volumes.DriverException;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Volume;

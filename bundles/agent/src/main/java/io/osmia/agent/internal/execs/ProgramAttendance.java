@@ -1,8 +1,8 @@
 package io.osmia.agent.internal.execs;
 
 import io.grpc.Status;
-import io.osmia.roles.StandingCall;
-import io.osmia.roles.StandingCall.Pauses;
+import io.osmia.transport.StandingCall;
+import io.osmia.transport.StandingCall.Pauses;
 import io.osmia.wire.osmia.AttendExecsRequest;
 import io.osmia.wire.osmia.TaskExecsGrpc.TaskExecsStub;
 import io.osmia.wire.osmia.WaitingExec;

@@ -1,8 +1,8 @@
 package io.osmia.agent.internal.execs;
 
 import io.osmia.agent.internal.hosting.Executors;
+import io.osmia.agent.internal.session.SessionCall;
 import io.osmia.agent.internal.task.Worker;
-import io.osmia.roles.SessionCall;
 import io.osmia.wire.osmia.TaskExecsGrpc;
 
 /** Runs what clients want beside the tasks of this node, while there is a session. Programs end with their calls. */

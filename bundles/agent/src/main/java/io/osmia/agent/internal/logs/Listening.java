@@ -1,8 +1,8 @@
 package io.osmia.agent.internal.logs;
 
 import io.grpc.Status;
-import io.osmia.roles.StandingCall;
-import io.osmia.roles.StandingCall.Pauses;
+import io.osmia.transport.StandingCall;
+import io.osmia.transport.StandingCall.Pauses;
 import io.osmia.wire.swarmkit.ListenSubscriptionsRequest;
 import io.osmia.wire.swarmkit.LogBrokerGrpc.LogBrokerStub;
 import io.osmia.wire.swarmkit.SubscriptionMessage;

@@ -1,8 +1,8 @@
 package io.osmia.agent.internal.logs;
 
 import io.osmia.agent.internal.hosting.Executors;
+import io.osmia.agent.internal.session.SessionCall;
 import io.osmia.agent.internal.task.Worker;
-import io.osmia.roles.SessionCall;
 import io.osmia.wire.swarmkit.LogBrokerGrpc;
 import io.osmia.wire.swarmkit.LogBrokerGrpc.LogBrokerStub;
 

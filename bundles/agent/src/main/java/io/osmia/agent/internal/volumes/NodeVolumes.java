@@ -4,7 +4,7 @@ import io.osmia.agent.internal.journal.TaskJournal;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExecutorTask;
 import io.osmia.api.executor.Mount;
-import io.osmia.roles.Backoff;
+import io.osmia.transport.Backoff;
 import io.osmia.volumes.DriverException;
 import io.osmia.volumes.StorageDrivers;
 import io.osmia.wire.swarmkit.AssignmentChange;

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.osmia.ca.CaException;
 import io.osmia.ca.internal.Kek;
-import io.osmia.roles.Backoff;
+import io.osmia.transport.Backoff;
 import io.osmia.wire.swarmkit.CAGrpc;
 import io.osmia.wire.swarmkit.GetRootCACertificateRequest;
 import io.osmia.wire.swarmkit.GetUnlockKeyRequest;

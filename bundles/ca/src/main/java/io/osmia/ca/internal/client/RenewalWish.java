@@ -1,6 +1,6 @@
 package io.osmia.ca.internal.client;
 
-import io.osmia.roles.Backoff;
+import io.osmia.transport.Backoff;
 import java.time.Duration;
 import java.util.Optional;
 

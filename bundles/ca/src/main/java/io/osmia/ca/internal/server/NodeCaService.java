@@ -2,9 +2,9 @@ package io.osmia.ca.internal.server;
 
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import io.osmia.roles.Caller;
 import io.osmia.store.Store;
 import io.osmia.store.Table;
+import io.osmia.transport.Caller;
 import io.osmia.wire.swarmkit.IssueNodeCertificateRequest;
 import io.osmia.wire.swarmkit.IssueNodeCertificateResponse;
 import io.osmia.wire.swarmkit.Node;

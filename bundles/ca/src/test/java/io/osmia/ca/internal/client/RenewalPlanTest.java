@@ -1,7 +1,7 @@
 package io.osmia.ca.internal.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.roles.Backoff;
+import io.osmia.transport.Backoff;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.SplittableRandom;

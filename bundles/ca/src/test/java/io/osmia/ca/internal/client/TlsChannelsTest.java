@@ -10,7 +10,7 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.osmia.ca.NodeCertificates;
-import io.osmia.roles.OptionalAlpn;
+import io.osmia.transport.OptionalAlpn;
 import io.osmia.wire.swarmkit.CAGrpc;
 import io.osmia.wire.swarmkit.GetRootCACertificateRequest;
 import io.osmia.wire.swarmkit.GetRootCACertificateResponse;

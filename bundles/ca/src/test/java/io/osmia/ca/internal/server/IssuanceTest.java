@@ -117,7 +117,7 @@ class IssuanceTest {
         ca.signing();
         String id = ca.join(WORKER_TOKEN);
         ca.simulation.settle();
-        var elsewhere = new io.osmia.roles.Caller(id, "swarm-worker", "elsewhere", "192.0.2.1:1", false);
+        var elsewhere = new io.osmia.transport.Caller(id, "swarm-worker", "elsewhere", "192.0.2.1:1", false);
 
         assertThat(ca.issue(elsewhere, csr(), "").text()).isEqualTo(NO_TOKEN);
         ca.update(cluster -> cluster.toBuilder()
@@ -134,7 +134,7 @@ class IssuanceTest {
         String id = ca.join(WORKER_TOKEN);
         ca.simulation.settle();
         X509Certificate former = ca.chain(id).getFirst();
-        var forwarded = new io.osmia.roles.Caller(id, "swarm-worker", CLUSTER, "192.0.2.1:1", false, false, true);
+        var forwarded = new io.osmia.transport.Caller(id, "swarm-worker", CLUSTER, "192.0.2.1:1", false, false, true);
 
         assertThat(ca.issue(forwarded, csr(), MANAGER_TOKEN).value().getNodeId()).isEqualTo(id);
         assertThat(ca.state(id)).isEqualTo(State.RENEW);
@@ -150,7 +150,7 @@ class IssuanceTest {
         ca.signing();
         String id = ca.join(MANAGER_TOKEN);
         ca.simulation.settle();
-        var local = new io.osmia.roles.Caller(id, "swarm-manager", CLUSTER, "@", true);
+        var local = new io.osmia.transport.Caller(id, "swarm-manager", CLUSTER, "@", true);
 
         assertThat(ca.issue(local, csr(), WORKER_TOKEN).value().getNodeId()).isEqualTo(id);
         ca.simulation.settle();
@@ -162,7 +162,7 @@ class IssuanceTest {
     void whoseCertificateHasEndedMayRenew() {
         ca.signing();
         String id = ca.join(WORKER_TOKEN);
-        var expired = new io.osmia.roles.Caller(id, "swarm-worker", CLUSTER, "192.0.2.1:1", false, true, false);
+        var expired = new io.osmia.transport.Caller(id, "swarm-worker", CLUSTER, "192.0.2.1:1", false, true, false);
 
         assertThat(ca.issue(expired, csr(), "").value().getNodeId()).isEqualTo(id);
     }

@@ -1,12 +1,12 @@
 package io.osmia.control.internal.calls;
 
 import io.osmia.control.internal.rules.Refusal;
-import io.osmia.roles.Subnet;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.wire.ExecutorClaims;
 import io.osmia.wire.ExecutorNeed;
+import io.osmia.wire.Subnet;
 import io.osmia.wire.swarmkit.AttachNetworkRequest;
 import io.osmia.wire.swarmkit.AttachNetworkResponse;
 import io.osmia.wire.swarmkit.DetachNetworkRequest;

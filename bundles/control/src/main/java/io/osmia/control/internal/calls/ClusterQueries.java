@@ -1,7 +1,7 @@
 package io.osmia.control.internal.calls;
 
-import io.osmia.roles.Caller;
 import io.osmia.store.Table;
+import io.osmia.transport.Caller;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.GetClusterRequest;
 import io.osmia.wire.swarmkit.GetClusterResponse;

@@ -1,7 +1,7 @@
 package io.osmia.control.internal.rules;
 
-import io.osmia.roles.Subnet;
 import io.osmia.wire.NetworkLabels;
+import io.osmia.wire.Subnet;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.ClusterSpec;
 import java.util.List;

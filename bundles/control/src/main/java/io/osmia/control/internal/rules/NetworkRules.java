@@ -1,8 +1,8 @@
 package io.osmia.control.internal.rules;
 
-import io.osmia.roles.Subnet;
 import io.osmia.store.NetworkUse;
 import io.osmia.wire.PredefinedNetworks;
+import io.osmia.wire.Subnet;
 import io.osmia.wire.swarmkit.Driver;
 import io.osmia.wire.swarmkit.IPAMConfig;
 import io.osmia.wire.swarmkit.IPAMOptions;

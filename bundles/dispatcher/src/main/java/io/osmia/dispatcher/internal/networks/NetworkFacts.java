@@ -1,6 +1,5 @@
 package io.osmia.dispatcher.internal.networks;
 
-import io.osmia.roles.Subnet;
 import io.osmia.store.By;
 import io.osmia.store.NetworkUse;
 import io.osmia.store.Table;
@@ -11,6 +10,7 @@ import io.osmia.templates.TemplateException;
 import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.PortNames;
 import io.osmia.wire.Rejections;
+import io.osmia.wire.Subnet;
 import io.osmia.wire.osmia.NetworkEndpoint;
 import io.osmia.wire.osmia.NetworkFact;
 import io.osmia.wire.osmia.NetworkPeer;

@@ -1,9 +1,9 @@
 package io.osmia.raft.internal.service;
 
 import io.grpc.Status;
-import io.osmia.roles.Caller;
-import io.osmia.roles.HostPort;
 import io.osmia.roles.Membership.Member;
+import io.osmia.text.HostPort;
+import io.osmia.transport.Caller;
 import io.osmia.wire.osmia.JoinRequest;
 import java.util.Set;
 

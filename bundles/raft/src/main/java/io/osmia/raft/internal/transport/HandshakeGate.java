@@ -1,6 +1,6 @@
 package io.osmia.raft.internal.transport;
 
-import io.osmia.roles.Handshakes;
+import io.osmia.transport.Handshakes;
 import java.net.SocketAddress;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.thirdparty.io.grpc.Attributes;

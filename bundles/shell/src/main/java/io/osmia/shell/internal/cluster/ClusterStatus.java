@@ -2,12 +2,12 @@ package io.osmia.shell.internal.cluster;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.osmia.roles.VisibleText;
 import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.ListCommand;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.NodeNames;
 import io.osmia.shell.internal.text.TextTable;
+import io.osmia.text.VisibleText;
 import io.osmia.wire.osmia.GetManagerStatusRequest;
 import io.osmia.wire.osmia.ManagerMember;
 import io.osmia.wire.osmia.ManagerStatus;

@@ -1,6 +1,5 @@
 package io.osmia.shell.internal.cluster;
 
-import io.osmia.roles.VisibleText;
 import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.Entry;
 import io.osmia.shell.internal.command.NodeConnection;
@@ -10,6 +9,7 @@ import io.osmia.shell.internal.command.TaskTexts;
 import io.osmia.shell.internal.service.ServiceTroubles;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.shell.internal.text.Words;
+import io.osmia.text.VisibleText;
 import io.osmia.wire.swarmkit.ListNodesRequest;
 import io.osmia.wire.swarmkit.ListServicesRequest;
 import io.osmia.wire.swarmkit.ListTasksRequest;

@@ -1,8 +1,8 @@
 package io.osmia.shell.internal.command;
 
-import io.osmia.roles.VisibleText;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.shell.internal.text.Words;
+import io.osmia.text.VisibleText;
 import picocli.CommandLine.Option;
 
 /** How a change is reported: a sentence to people, a single word to scripts. */

@@ -1,11 +1,11 @@
 package io.osmia.shell.internal.command;
 
 import io.grpc.StatusRuntimeException;
-import io.osmia.roles.Terminal;
-import io.osmia.roles.VisibleText;
 import io.osmia.shell.NotReachable;
 import io.osmia.shell.Surroundings;
 import io.osmia.shell.internal.text.AtTerminal;
+import io.osmia.text.Terminal;
+import io.osmia.text.VisibleText;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;

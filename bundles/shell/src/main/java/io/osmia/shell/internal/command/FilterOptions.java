@@ -1,11 +1,11 @@
 package io.osmia.shell.internal.command;
 
 import com.google.protobuf.Message;
-import io.osmia.roles.Nearest;
 import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.text.Pairs;
 import io.osmia.shell.internal.text.Pairs.Pair;
 import io.osmia.shell.internal.text.Wildcards;
+import io.osmia.text.Nearest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

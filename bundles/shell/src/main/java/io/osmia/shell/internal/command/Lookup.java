@@ -2,8 +2,8 @@ package io.osmia.shell.internal.command;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.osmia.roles.Nearest;
 import io.osmia.shell.NotReachable;
+import io.osmia.text.Nearest;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Config;
 import io.osmia.wire.swarmkit.GetClusterRequest;

@@ -1,8 +1,8 @@
 package io.osmia.shell.internal.command;
 
-import io.osmia.roles.Terminal;
 import io.osmia.shell.internal.filter.GivesTables;
 import io.osmia.shell.internal.text.AtTerminal;
+import io.osmia.text.Terminal;
 import java.io.InputStream;
 
 /** Tells a person that a command waits for standard input. */

@@ -1,7 +1,7 @@
 package io.osmia.shell.internal.command;
 
-import io.osmia.roles.VisibleText;
 import io.osmia.shell.internal.text.Age;
+import io.osmia.text.VisibleText;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;

@@ -1,7 +1,7 @@
 package io.osmia.shell.internal.command;
 
-import io.osmia.roles.VisibleText;
 import io.osmia.shell.internal.text.Words;
+import io.osmia.text.VisibleText;
 
 /** A message on standard error about something that does not make the command fail. */
 public final class Warning {

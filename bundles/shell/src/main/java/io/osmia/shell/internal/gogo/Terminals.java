@@ -1,7 +1,7 @@
 package io.osmia.shell.internal.gogo;
 
-import io.osmia.roles.VisibleText;
 import io.osmia.shell.internal.command.Role;
+import io.osmia.text.VisibleText;
 import java.io.IOError;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,6 +1,5 @@
 package io.osmia.shell.internal.network;
 
-import io.osmia.roles.VisibleText;
 import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.Lookup;
@@ -8,6 +7,7 @@ import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.shell.internal.text.Words;
+import io.osmia.text.VisibleText;
 import io.osmia.wire.osmia.GetManagerStatusRequest;
 import io.osmia.wire.swarmkit.DetachNetworkRequest;
 import io.osmia.wire.swarmkit.ListTasksRequest;

@@ -1,7 +1,7 @@
 package io.osmia.shell.internal.node;
 
-import io.osmia.roles.VisibleText;
 import io.osmia.shell.internal.text.Summary;
+import io.osmia.text.VisibleText;
 import io.osmia.wire.swarmkit.Certificate;
 import io.osmia.wire.swarmkit.IssuanceStatus;
 import java.security.cert.CertificateException;

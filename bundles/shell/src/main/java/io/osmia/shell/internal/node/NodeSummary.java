@@ -1,9 +1,9 @@
 package io.osmia.shell.internal.node;
 
-import io.osmia.roles.VisibleText;
 import io.osmia.shell.internal.text.Age;
 import io.osmia.shell.internal.text.Amount;
 import io.osmia.shell.internal.text.Summary;
+import io.osmia.text.VisibleText;
 import io.osmia.wire.GenericResources;
 import io.osmia.wire.osmia.NodeEvidence;
 import io.osmia.wire.swarmkit.ManagerStatus;

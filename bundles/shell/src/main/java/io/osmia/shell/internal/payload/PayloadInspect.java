@@ -1,12 +1,12 @@
 package io.osmia.shell.internal.payload;
 
 import com.google.protobuf.Message;
-import io.osmia.roles.VisibleText;
 import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.InspectCommand;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.text.Age;
 import io.osmia.shell.internal.text.Summary;
+import io.osmia.text.VisibleText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

@@ -1,7 +1,7 @@
 package io.osmia.shell.internal.plugin;
 
-import io.osmia.roles.VisibleText;
 import io.osmia.shell.internal.text.Words;
+import io.osmia.text.VisibleText;
 import io.osmia.wire.osmia.PluginChange;
 import java.io.PrintStream;
 

@@ -2,11 +2,11 @@ package io.osmia.shell.internal.plugin;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.osmia.roles.VisibleText;
 import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.text.Words;
+import io.osmia.text.VisibleText;
 import io.osmia.wire.osmia.PluginChange;
 import io.osmia.wire.osmia.PluginRollout;
 import io.osmia.wire.osmia.RollOutProgress;

@@ -1,10 +1,10 @@
 package io.osmia.shell.internal.plugin;
 
-import io.osmia.roles.VisibleText;
 import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.ListCommand;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.text.TextTable;
+import io.osmia.text.VisibleText;
 import io.osmia.wire.osmia.ListPluginsRequest;
 import io.osmia.wire.osmia.Plugin;
 import java.util.ArrayList;

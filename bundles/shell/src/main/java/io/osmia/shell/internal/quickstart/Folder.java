@@ -1,7 +1,7 @@
 package io.osmia.shell.internal.quickstart;
 
-import io.osmia.roles.UnixSockets;
 import io.osmia.shell.internal.command.Failure;
+import io.osmia.transport.UnixSockets;
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileVisitResult;

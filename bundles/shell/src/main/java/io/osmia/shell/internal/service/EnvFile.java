@@ -1,8 +1,8 @@
 package io.osmia.shell.internal.service;
 
-import io.osmia.roles.TextFile;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.connect.FileTrouble;
+import io.osmia.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

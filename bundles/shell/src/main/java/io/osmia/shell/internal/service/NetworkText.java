@@ -1,10 +1,10 @@
 package io.osmia.shell.internal.service;
 
-import io.osmia.roles.Subnet;
 import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.Lookup;
 import io.osmia.shell.internal.text.Pairs;
 import io.osmia.shell.internal.text.Pairs.Pair;
+import io.osmia.wire.Subnet;
 import io.osmia.wire.swarmkit.NetworkAttachmentConfig;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.osmia.shell.internal.service;
 
-import io.osmia.roles.VisibleText;
 import io.osmia.shell.internal.text.Words;
+import io.osmia.text.VisibleText;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import java.io.PrintStream;

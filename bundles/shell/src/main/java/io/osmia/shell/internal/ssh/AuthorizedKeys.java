@@ -1,7 +1,7 @@
 package io.osmia.shell.internal.ssh;
 
-import io.osmia.roles.TextFile;
 import io.osmia.shell.internal.command.Role;
+import io.osmia.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

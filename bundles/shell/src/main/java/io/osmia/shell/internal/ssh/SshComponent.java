@@ -2,10 +2,10 @@ package io.osmia.shell.internal.ssh;
 
 import io.osmia.roles.AuditTrail;
 import io.osmia.roles.Endpoints;
-import io.osmia.roles.HostPort;
 import io.osmia.roles.NodeSettings;
 import io.osmia.roles.StartFailure;
 import io.osmia.shell.internal.gogo.ShellService;
+import io.osmia.text.HostPort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +42,7 @@ public final class SshComponent {
             door = open(settings, service, endpoints.audit());
         } catch (IOException e) {
             failure = bundles.registerService(
-                    StartFailure.class, new StartFailure("ssh: " + e.getMessage()), null);
+                    StartFailure.class, () -> "ssh: " + e.getMessage(), null);
         }
     }
 

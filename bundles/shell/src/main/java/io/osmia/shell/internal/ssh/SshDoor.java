@@ -1,10 +1,10 @@
 package io.osmia.shell.internal.ssh;
 
 import io.osmia.roles.AuditTrail;
-import io.osmia.roles.HostPort;
 import io.osmia.shell.internal.command.Role;
 import io.osmia.shell.internal.gogo.AuditedUser;
 import io.osmia.shell.internal.gogo.Shells;
+import io.osmia.text.HostPort;
 import io.osmia.wire.osmia.AuditRecord;
 import java.io.IOException;
 import java.net.BindException;

@@ -1,11 +1,11 @@
 package io.osmia.shell.internal.task;
 
-import io.osmia.roles.VisibleText;
 import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.NodeNames;
 import io.osmia.shell.internal.command.Slots;
 import io.osmia.shell.internal.text.AtTerminal;
+import io.osmia.text.VisibleText;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.LogLine;
 import io.osmia.wire.osmia.ReadLogsRequest;

@@ -1,12 +1,12 @@
 package io.osmia.shell.internal.task;
 
 import io.grpc.StatusRuntimeException;
-import io.osmia.roles.VisibleText;
 import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.TaskTexts;
 import io.osmia.shell.internal.text.Words;
+import io.osmia.text.VisibleText;
 import io.osmia.wire.osmia.GetManagerStatusRequest;
 import io.osmia.wire.osmia.LogLine;
 import io.osmia.wire.osmia.ReadLogsRequest;

@@ -1,6 +1,6 @@
 package io.osmia.shell.internal.text;
 
-import io.osmia.roles.Terminal;
+import io.osmia.text.Terminal;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package io.osmia.shell.internal.text;
 
-import io.osmia.roles.Nearest;
+import io.osmia.text.Nearest;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;

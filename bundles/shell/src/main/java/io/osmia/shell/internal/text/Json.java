@@ -5,7 +5,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.Struct;
 import com.google.protobuf.TypeRegistry;
 import com.google.protobuf.util.JsonFormat;
-import io.osmia.roles.VisibleText;
+import io.osmia.text.VisibleText;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import java.util.ArrayList;
 import java.util.Collection;

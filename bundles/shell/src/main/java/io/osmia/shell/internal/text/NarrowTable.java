@@ -1,7 +1,7 @@
 package io.osmia.shell.internal.text;
 
-import io.osmia.roles.Terminal;
-import io.osmia.roles.VisibleText;
+import io.osmia.text.Terminal;
+import io.osmia.text.VisibleText;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package io.osmia.shell.internal.text;
 
-import io.osmia.roles.VisibleText;
+import io.osmia.text.VisibleText;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.osmia.shell.internal.volume;
 
-import io.osmia.roles.VisibleText;
 import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.Answering;
 import io.osmia.shell.internal.command.Lookup;
@@ -12,6 +11,7 @@ import io.osmia.shell.internal.text.Age;
 import io.osmia.shell.internal.text.Amount;
 import io.osmia.shell.internal.text.Summary;
 import io.osmia.shell.internal.text.TextTable;
+import io.osmia.text.VisibleText;
 import io.osmia.wire.swarmkit.Volume;
 import io.osmia.wire.swarmkit.VolumeAccessMode;
 import io.osmia.wire.swarmkit.VolumePublishStatus;

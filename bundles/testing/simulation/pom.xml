@@ -1,0 +1,65 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.osmia</groupId>
+    <artifactId>osmia</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>osmia-simulation</artifactId>
+  <name>osmia-simulation</name>
+  <description>A cluster in one thread, and what can go wrong in it. Not shipped.</description>
+
+  <dependencies>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-agent</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-allocator</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-api</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-constraint-node</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-dispatcher</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-lib-grpc</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-orchestrator</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-roles</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-transport</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-scheduler</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-store</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-strategy-spread</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-volumes</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-wire</artifactId></dependency>
+    <dependency><groupId>org.osgi</groupId><artifactId>osgi.core</artifactId></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- Thousands of runs are worth the better compiler. -->
+          <argLine>-Xshare:auto -XX:+UseSerialGC --sun-misc-unsafe-memory-access=allow</argLine>
+          <systemPropertyVariables>
+            <!-- Hundreds of simulated nodes go DOWN. -->
+            <org.slf4j.simpleLogger.log.io.osmia.dispatcher.internal.Dispatching>error</org.slf4j.simpleLogger.log.io.osmia.dispatcher.internal.Dispatching>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+
+  <profiles>
+    <!-- They may take hours when somebody asks for more of them. -->
+    <profile>
+      <id>many-seeds</id>
+      <activation>
+        <property><name>osmia.seeds</name></property>
+      </activation>
+      <properties>
+        <surefire.timeout>0</surefire.timeout>
+        <test.parameters>junit.jupiter.execution.timeout.mode=disabled</test.parameters>
+      </properties>
+    </profile>
+  </profiles>
+</project>

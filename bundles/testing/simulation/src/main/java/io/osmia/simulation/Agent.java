@@ -1,0 +1,454 @@
+package io.osmia.simulation;
+
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+import io.osmia.dispatcher.internal.Dispatching;
+import io.osmia.transport.Caller;
+import io.osmia.wire.ExecutorClaims;
+import io.osmia.wire.Times;
+import io.osmia.wire.swarmkit.AssignmentChange;
+import io.osmia.wire.swarmkit.AssignmentsMessage;
+import io.osmia.wire.swarmkit.EngineDescription;
+import io.osmia.wire.swarmkit.HeartbeatResponse;
+import io.osmia.wire.swarmkit.NodeDescription;
+import io.osmia.wire.swarmkit.PluginDescription;
+import io.osmia.wire.swarmkit.Resources;
+import io.osmia.wire.swarmkit.SessionMessage;
+import io.osmia.wire.swarmkit.SessionRequest;
+import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
+import io.osmia.wire.swarmkit.TaskStatus;
+import io.osmia.wire.swarmkit.UpdateTaskStatusRequest.TaskStatusUpdate;
+import io.osmia.wire.swarmkit.UpdateTaskStatusResponse;
+import io.osmia.wire.swarmkit.UpdateVolumeStatusRequest.VolumeStatusUpdate;
+import io.osmia.wire.swarmkit.UpdateVolumeStatusResponse;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/** A node: a machine with workloads, and an agent that speaks with the leader's dispatcher as section 6 of the rules has it. */
+final class Agent {
+
+    private static final String KIND = "simulated";
+
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+    private final SimulatedCluster cluster;
+    private final String id;
+    private final SortedMap<String, Job> jobs = new TreeMap<>();
+
+    /** What the agent would find on its disk. */
+    private final Map<String, TaskStatus> journal = new TreeMap<>();
+
+    private final Set<String> unreported = new HashSet<>();
+    /** The volumes that the manager has given to this node, and those that it has asked back. */
+    private final Set<String> volumes = new HashSet<>();
+    private final Set<String> leaving = new TreeSet<>();
+    private boolean running;
+    private boolean cutOff;
+
+    /** Which connection this is: what a former one says is not heard. */
+    private long connection;
+
+    /** Streams of this connection. */
+    private final List<Line<?>> lines = new ArrayList<>();
+
+    private String session = "";
+    private String applied = "";
+    private boolean applying;
+    private boolean reporting;
+    private int failures;
+
+    /** Runs any image, and knows networks. */
+    private static final EngineDescription ENGINE = EngineDescription.newBuilder()
+            .putAllLabels(new ExecutorClaims(KIND, true, Set.of(ExecutorClaims.ANY_IMAGE), Set.of(), true).labels())
+            .addPlugins(PluginDescription.newBuilder().setType("Executor").setName(KIND + "@1"))
+            .addPlugins(PluginDescription.newBuilder().setType("Network").setName("overlay"))
+            .build();
+
+    /** A container engine without an agent of ours. */
+    static final EngineDescription STOCK = EngineDescription.newBuilder()
+            .setEngineVersion("28.5.2")
+            .addPlugins(PluginDescription.newBuilder().setType("Network").setName("overlay"))
+            .build();
+
+    private NodeDescription description;
+
+    Agent(SimulatedCluster cluster, String id) {
+        this.cluster = cluster;
+        this.id = id;
+        this.description = NodeDescription.newBuilder().setHostname(id).setEngine(ENGINE).build();
+    }
+
+    String id() {
+        return id;
+    }
+
+    boolean running() {
+        return running;
+    }
+
+    /** Workloads that run on this machine, whoever still knows of them. */
+    List<Task> workloads() {
+        return jobs.values().stream().filter(Job::runs).map(Job::task).toList();
+    }
+
+    Resources resources() {
+        return description.getResources();
+    }
+
+    /** Whether the job may start: it has its volumes (rule 9.7.8), and its slot is free (rule 6.14.9). */
+    boolean admits(Job job) {
+        return !applying
+                && volumes.containsAll(MachineRules.volumes(job.task()))
+                && jobs.values().stream().noneMatch(other -> other.mayRun()
+                        && other.ending()
+                        && Rules.sameSlot(other.task(), job.task()));
+    }
+
+    /** Tasks that it has not forgotten yet, also those that ended. */
+    Set<String> tasks() {
+        return jobs.keySet();
+    }
+
+    void start() {
+        if (running) {
+            return;
+        }
+        running = true;
+        jobs.forEach((task, job) -> job.recover(journal.getOrDefault(task, job.status())));
+        unreported.addAll(jobs.keySet());
+        connect();
+    }
+
+    /** The agent ends, workloads run on. */
+    void kill() {
+        running = false;
+        disconnect();
+        session = "";
+        applied = "";
+        reporting = false;
+        jobs.values().forEach(Job::agentEnds);
+        volumes.clear();
+        leaving.clear();
+    }
+
+    void killMachine() {
+        kill();
+        jobs.values().forEach(Job::machineEnds);
+    }
+
+    /** One of its workloads dies. */
+    void killWorkload() {
+        List<Job> alive = jobs.values().stream().filter(Job::runs).toList();
+        if (running && !alive.isEmpty()) {
+            cluster.chance().of(alive).end(1);
+        }
+    }
+
+    /** The workload of that slot ends by itself; false when this machine has none. */
+    boolean endWorkload(String slot, int exitCode) {
+        List<Job> found = jobs.values().stream()
+                .filter(job -> job.runs() && Rules.isCalled(job.task(), slot))
+                .toList();
+        found.forEach(job -> job.end(exitCode));
+        return !found.isEmpty();
+    }
+
+    /** The machine changes; its agent tells that with a new session. */
+    void describe(UnaryOperator<NodeDescription.Builder> change) {
+        description = change.apply(description.toBuilder()).build();
+        lost(connection);
+    }
+
+    /** Nothing that this node sends arrives any more, and nothing arrives here. */
+    void cutOff(boolean so) {
+        cutOff = so;
+    }
+
+    private Caller caller() {
+        return new Caller(id, "swarm-worker", SimulatedCluster.ID, "192.0.2.7:5000", false);
+    }
+
+    private void connect() {
+        long mine = ++connection;
+        cluster.history().add("  %s connects", id);
+        SessionRequest request = SessionRequest.newBuilder()
+                .setSessionId(session)
+                .setDescription(description)
+                .build();
+        Line<SessionMessage> line = line(mine, this::heard);
+        lines.add(line);
+        call(mine, dispatching -> dispatching.session(caller(), request, line, cluster.now()));
+        expect(mine, () -> !session.isEmpty() && !applied.isEmpty());
+    }
+
+    /** Begins anew when it is not so after a while. */
+    private void expect(long mine, BooleanSupplier so) {
+        cluster.after(PATIENCE, () -> {
+            if (mine == connection && running && !so.getAsBoolean()) {
+                lost(mine);
+            }
+        });
+    }
+
+    private <T> Line<T> line(long mine, BiConsumer<Long, T> hearer) {
+        return new Line<>(
+                cluster,
+                () -> mine == connection && running && !cutOff,
+                message -> hearer.accept(mine, message),
+                status -> {
+                    if (isOver(status)) {
+                        session = "";
+                    }
+                    lost(mine);
+                });
+    }
+
+    /** The manager does not know the session any more. */
+    private static boolean isOver(Status status) {
+        return status.getCode() == Status.Code.NOT_FOUND || status.getCode() == Status.Code.INVALID_ARGUMENT;
+    }
+
+    private void lost(long mine) {
+        if (mine != connection || !running) {
+            return;
+        }
+        disconnect();
+        applied = "";
+        reporting = false;
+        failures++;
+        cluster.after(cluster.chance().millis(0, Math.min(8_000, 100 << Math.min(failures, 7))), () -> {
+            if (running && applied.isEmpty()) {
+                connect();
+            }
+        });
+    }
+
+    /** The manager learns of it, if anything gets there. */
+    private void disconnect() {
+        connection++;
+        List<Line<?>> closed = List.copyOf(lines);
+        lines.clear();
+        Leader leader = cluster.leader();
+        if (!cutOff && leader != null) {
+            cluster.after(cluster.latency(), () -> leader.tell(dispatching -> closed.forEach(dispatching::cancelled)));
+        }
+    }
+
+    /** A call on its way; it may get lost, and then the connection is. */
+    private void call(long mine, Consumer<Dispatching> message) {
+        if (cutOff || cluster.messageIsLost()) {
+            cluster.after(PATIENCE, () -> lost(mine));
+            return;
+        }
+        cluster.after(cluster.latency(), () -> {
+            Leader leader = cluster.leader();
+            if (leader == null) {
+                lost(mine);
+            } else {
+                leader.tell(message);
+            }
+        });
+    }
+
+    private void heard(long mine, SessionMessage message) {
+        if (!applied.isEmpty() || message.getSessionId().isEmpty()) {
+            return;
+        }
+        session = message.getSessionId();
+        applied = "?";
+        beat(mine, Duration.ZERO);
+        Line<AssignmentsMessage> line = line(mine, this::assigned);
+        lines.add(line);
+        call(mine, dispatching -> dispatching.assignments(caller(), session, line));
+    }
+
+    private void beat(long mine, Duration after) {
+        cluster.after(after, () -> {
+            if (mine != connection || !running) {
+                return;
+            }
+            boolean[] answered = new boolean[1];
+            call(mine, dispatching -> dispatching.heartbeat(
+                    caller(), session, answer(mine, (HeartbeatResponse response) -> {
+                        answered[0] = true;
+                        failures = 0;
+                        beat(mine, Times.of(response.getPeriod()));
+                    }), cluster.now()));
+            expect(mine, () -> answered[0]);
+        });
+    }
+
+    private <T> StreamObserver<T> answer(long mine, Consumer<T> hearer) {
+        Line<T> back = line(mine, (any, message) -> hearer.accept(message));
+        return new StreamObserver<>() {
+            @Override
+            public void onNext(T value) {
+                back.send(value);
+            }
+
+            @Override
+            public void onError(Throwable cause) {
+                back.end(Status.fromThrowable(cause));
+            }
+
+            @Override
+            public void onCompleted() {
+                // There is one answer.
+            }
+        };
+    }
+
+    private void assigned(long mine, AssignmentsMessage message) {
+        boolean complete = message.getType() == AssignmentsMessage.Type.COMPLETE;
+        if (!complete && !message.getAppliesTo().equals(applied)) {
+            lost(mine);
+            return;
+        }
+        if (complete) {
+            cluster.history().add("  %s has its tasks", id);
+            volumes.clear();
+        }
+        applied = message.getResultsIn();
+        Set<String> named = new HashSet<>();
+        // The real agent decides on a start only after it has seen the whole message.
+        applying = true;
+        for (AssignmentChange change : message.getChangesList()) {
+            if (change.getAssignment().hasVolume()) {
+                String volume = change.getAssignment().getVolume().getId();
+                boolean given = change.getAction() == AssignmentChange.AssignmentAction.UPDATE;
+                (given ? volumes : leaving).add(volume);
+                (given ? leaving : volumes).remove(volume);
+            }
+            if (change.getAssignment().hasTask()) {
+                Task task = change.getAssignment().getTask();
+                named.add(task.getId());
+                apply(task, change.getAction() == AssignmentChange.AssignmentAction.REMOVE);
+            }
+        }
+        if (complete) {
+            jobs.keySet().stream().filter(task -> !named.contains(task)).toList().forEach(this::remove);
+        }
+        applying = false;
+        proceed();
+        report(mine);
+    }
+
+    /** Resumes the jobs that wait, and gives back the volumes that no job uses any more. */
+    private void proceed() {
+        if (!running) {
+            return;
+        }
+        jobs.values().forEach(Job::goOn);
+        long mine = connection;
+        for (String volume : List.copyOf(leaving)) {
+            if (!applied.isEmpty() && jobs.values().stream()
+                    .noneMatch(job -> job.isUsing() && MachineRules.volumes(job.task()).contains(volume))) {
+                leaving.remove(volume);
+                List<VolumeStatusUpdate> left =
+                        List.of(VolumeStatusUpdate.newBuilder().setId(volume).setUnpublished(true).build());
+                call(mine, dispatching -> dispatching.volumeStatus(
+                        caller(), session, left, answer(mine, (UpdateVolumeStatusResponse response) -> {})));
+            }
+        }
+    }
+
+    private void apply(Task task, boolean removed) {
+        Job job = jobs.get(task.getId());
+        if (removed) {
+            remove(task.getId());
+        } else if (job != null) {
+            if (job.status().getStateValue() > task.getStatus().getStateValue()) {
+                unreported.add(task.getId());
+            }
+            job.assign(task);
+        } else {
+            Job fresh = new Job(cluster, this, task, () -> changed(task.getId()));
+            jobs.put(task.getId(), fresh);
+            fresh.recover(task.getStatus());
+        }
+    }
+
+    private void remove(String task) {
+        Job job = jobs.get(task);
+        if (job != null) {
+            job.remove();
+            forgetIfGone(task, job);
+        }
+    }
+
+    private boolean forgetIfGone(String task, Job job) {
+        if (job.gone()) {
+            jobs.remove(task);
+            journal.remove(task);
+            unreported.remove(task);
+        }
+        return job.gone();
+    }
+
+    private void changed(String task) {
+        Job job = jobs.get(task);
+        if (job != null && job.status().getStateValue() > TaskState.RUNNING_VALUE
+                && (!leaving.isEmpty() || jobs.values().stream().anyMatch(Job::waits))) {
+            cluster.after(Duration.ZERO, this::proceed);
+        }
+        if (job == null || forgetIfGone(task, job)) {
+            return;
+        }
+        // A crash may lose what was written last.
+        if (!cluster.messageIsLost()) {
+            journal.put(task, job.status());
+        }
+        unreported.add(task);
+        cluster.after(Duration.ofMillis(1), () -> report(connection));
+    }
+
+    private void report(long mine) {
+        if (reporting || unreported.isEmpty() || mine != connection || !running || applied.isEmpty()) {
+            return;
+        }
+        Map<String, TaskStatus> sent = new TreeMap<>();
+        jobs.forEach((task, job) -> {
+            if (unreported.contains(task)) {
+                sent.put(task, job.status());
+            }
+        });
+        List<TaskStatusUpdate> updates = new ArrayList<>();
+        sent.forEach((task, status) -> updates.add(
+                TaskStatusUpdate.newBuilder().setTaskId(task).setStatus(status).build()));
+        reporting = true;
+        boolean[] answered = new boolean[1];
+        call(mine, dispatching -> dispatching.taskStatus(
+                caller(), session, updates, answer(mine, (UpdateTaskStatusResponse response) -> {
+                    answered[0] = true;
+                    reporting = false;
+                    sent.forEach((task, status) -> {
+                        Job job = jobs.get(task);
+                        if (job == null || job.status().equals(status)) {
+                            unreported.remove(task);
+                        }
+                    });
+                    report(mine);
+                })));
+        expect(mine, () -> answered[0]);
+    }
+
+    @Override
+    public String toString() {
+        return id + (running ? " runs" : " is down") + (cutOff ? ", cut off" : "")
+                + (applied.isEmpty() ? ", no session" : ", session " + session)
+                + (reporting ? ", reports " : ", has to report ")
+                + unreported + ", has " + jobs;
+    }
+}

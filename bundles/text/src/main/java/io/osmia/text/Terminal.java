@@ -1,0 +1,62 @@
+package io.osmia.text;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Text for somebody at a terminal. */
+public final class Terminal {
+
+    /** Columns of a terminal, unless it is known to have more. */
+    public static final int USUAL_WIDTH = 80;
+
+    private static final int STANDARD_ERROR = 2;
+
+    /** A quoted command stays whole, so that it can be copied. */
+    private static final Pattern WORD = Pattern.compile("(?<!\\S)\\(?'[^']*'\\S*|\\S+");
+
+    private Terminal() {}
+
+    /** Whether this file descriptor of the process is one. Java only tells whether input and output are both one. */
+    public static boolean is(int descriptor) {
+        try {
+            String file = Files.readSymbolicLink(Path.of("/proc/self/fd/" + descriptor)).toString();
+            return file.startsWith("/dev/pts/") || file.startsWith("/dev/tty") || file.equals("/dev/console");
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Whether standard error is one. */
+    public static boolean isStandardError() {
+        return is(STANDARD_ERROR);
+    }
+
+    /** Prints a message on standard error: one line, or several short ones at a terminal. */
+    public static void error(PrintStream err, String message) {
+        err.println(isStandardError() ? fold(message, USUAL_WIDTH) : message);
+    }
+
+    /** Breaks the text between words, so that a line is longer than {@code columns} only if a single word is. */
+    public static String fold(String text, int columns) {
+        if (text.length() <= columns) {
+            return text;
+        }
+        StringBuilder folded = new StringBuilder();
+        int column = 0;
+        for (Matcher word = WORD.matcher(text); word.find();) {
+            int length = word.end() - word.start();
+            if (column > 0) {
+                boolean fits = column + 1 + length <= columns;
+                folded.append(fits ? ' ' : '\n');
+                column = fits ? column + 1 : 0;
+            }
+            folded.append(word.group());
+            column += length;
+        }
+        return folded.toString();
+    }
+}

@@ -1,0 +1,51 @@
+package io.osmia.transport;
+
+import io.grpc.Context;
+import io.osmia.roles.Credentials;
+
+/**
+ * The caller of a gRPC method. The listeners put it into the call's context before any handler runs.
+ *
+ * @param nodeId common name of the certificate; this manager's id for calls on the local socket (rule 0.9)
+ * @param role {@code swarm-manager}, {@code swarm-worker}, {@code osmia-operator}, {@code osmia-viewer}, or empty
+ *     without a certificate
+ * @param organization cluster id of the certificate; empty without one
+ * @param remoteAddress host:port of the peer
+ * @param local whether the call came in on the local socket
+ * @param expired whether the certificate has expired or is not valid yet: then the caller may only renew it
+ * @param forwarded whether another manager forwarded the call; the other parts then describe the original caller
+ */
+public record Caller(
+        String nodeId,
+        String role,
+        String organization,
+        String remoteAddress,
+        boolean local,
+        boolean expired,
+        boolean forwarded) {
+
+    public Caller(String nodeId, String role, String organization, String remoteAddress, boolean local) {
+        this(nodeId, role, organization, remoteAddress, local, false, false);
+    }
+
+    public static final Context.Key<Caller> KEY = Context.key("osmia-caller");
+
+    /** Whether the current call is that of a viewer; false outside of a call. */
+    public static boolean isViewer() {
+        Caller caller = KEY.get();
+        return caller != null && caller.role().equals(Credentials.VIEWER_NAME);
+    }
+
+    /**
+     * The caller of the current call.
+     *
+     * @throws IllegalStateException outside of a call
+     */
+    public static Caller current() {
+        Caller caller = KEY.get();
+        if (caller == null) {
+            throw new IllegalStateException("no gRPC call on this thread");
+        }
+        return caller;
+    }
+}

@@ -1,0 +1,138 @@
+package io.osmia.transport;
+
+import io.grpc.Status;
+import io.grpc.stub.ClientCallStreamObserver;
+import io.grpc.stub.ClientResponseObserver;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a call to the leader open on one connection, over which the leader speaks to this node. Whenever the call ends, it is
+ * made again after a pause, until this is closed.
+ */
+public final class StandingCall implements AutoCloseable {
+
+    private static final int GREATEST_POWER = 30;
+
+    /** How long to wait before the next call. */
+    @FunctionalInterface
+    public interface Pauses {
+
+        /**
+         * @param silent the number of calls in a row over which nothing came; 0 if something came over the last one
+         * @param end how the last one ended
+         */
+        Duration after(int silent, Status end);
+
+        /** Doubles the pause as long as nothing comes: a manager of another make does not know the call, and will not learn it. */
+        static Pauses doubling(Duration first, Duration longest) {
+            return (silent, end) -> {
+                Duration pause = first.multipliedBy(1L << Math.clamp(silent - 1L, 0, GREATEST_POWER));
+                return pause.compareTo(longest) < 0 ? pause : longest;
+            };
+        }
+    }
+
+    /** One of the calls. Its methods come one after the other, on the connection's threads. */
+    public abstract static class Call<Q, A> implements ClientResponseObserver<Q, A> {
+
+        private final CompletableFuture<Status> end = new CompletableFuture<>();
+        private volatile @Nullable ClientCallStreamObserver<Q> requests;
+        private volatile boolean heard;
+
+        /** The leader says something. */
+        protected abstract void take(A message);
+
+        /** The leader will not say more, or this node has given the call up. */
+        protected abstract void ended(Status why);
+
+        /** For what this node says; null until the call begins. */
+        protected final @Nullable ClientCallStreamObserver<Q> requests() {
+            return requests;
+        }
+
+        @Override
+        public final void beforeStart(ClientCallStreamObserver<Q> call) {
+            requests = call;
+        }
+
+        @Override
+        public final void onNext(A message) {
+            heard = true;
+            take(message);
+        }
+
+        @Override
+        public final void onError(Throwable cause) {
+            end(Status.fromThrowable(cause));
+        }
+
+        @Override
+        public final void onCompleted() {
+            end(Status.OK);
+        }
+
+        private void end(Status why) {
+            ended(why);
+            end.complete(why);
+        }
+
+        private Status await() throws InterruptedException {
+            try {
+                return end.get();
+            } catch (ExecutionException impossible) {
+                throw new IllegalStateException("the end of a call is a status", impossible);
+            } finally {
+                ClientCallStreamObserver<Q> call = requests;
+                if (call != null) {
+                    call.cancel("no longer needed", null);
+                }
+            }
+        }
+    }
+
+    private final Supplier<? extends Call<?, ?>> calls;
+    private final Pauses pauses;
+    private final Thread thread;
+    private volatile boolean closed;
+
+    private StandingCall(String name, Pauses pauses, Supplier<? extends Call<?, ?>> calls) {
+        this.calls = calls;
+        this.pauses = pauses;
+        this.thread = Thread.ofVirtual().name(name).unstarted(this::run);
+    }
+
+    /**
+     * @param name of the thread
+     * @param calls makes a call and returns it
+     */
+    public static StandingCall begin(String name, Pauses pauses, Supplier<? extends Call<?, ?>> calls) {
+        StandingCall standing = new StandingCall(name, pauses, calls);
+        standing.thread.start();
+        return standing;
+    }
+
+    private void run() {
+        int silent = 0;
+        try {
+            while (!closed) {
+                Call<?, ?> call = calls.get();
+                Status end = call.await();
+                silent = call.heard ? 0 : silent + 1;
+                Thread.sleep(pauses.after(silent, end));
+            }
+        } catch (InterruptedException e) {
+            // closed: whoever did that knows
+        }
+    }
+
+    /** Does not wait. */
+    @Override
+    public void close() {
+        closed = true;
+        thread.interrupt();
+    }
+}
