@@ -1,0 +1,61 @@
+package io.osmia.listener.http;
+
+import io.grpc.Channel;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * One request and its answer. Valid until {@link HttpFront#handle} returns; one thread at a time may write the answer.
+ * The answer to {@code HEAD} is written like that to {@code GET}, and the listener leaves out the body.
+ */
+public interface HttpExchange {
+
+    /** Limit of {@link #readBody} in bytes. */
+    int LARGEST_BODY = 4 << 20;
+
+    String method();
+
+    /** The decoded path, without the query. */
+    String path();
+
+    /** The decoded query; {@code +} is a space. */
+    Map<String, List<String>> query();
+
+    /** The first value of a request header; the case of the name does not matter. */
+    Optional<String> header(String name);
+
+    /** The request body as it arrives, of any length. The client is slowed down while it is not read. */
+    InputStream body();
+
+    /**
+     * The whole request body; empty if there is none.
+     *
+     * @throws HttpException 413 if it is longer than {@link #LARGEST_BODY}
+     */
+    byte[] readBody() throws IOException;
+
+    /**
+     * A channel to the cluster's API, whose calls are authorized and audited as those of this request's caller. Calls
+     * that are still open when the front returns are cancelled. Empty if this node is not a manager.
+     */
+    Optional<Channel> api();
+
+    /** Sets a header of the answer, also of a refusal by {@link HttpException}. Call this before the answer begins. */
+    void setHeader(String name, String value);
+
+    /** Sends an answer without a body. */
+    void respond(int status) throws IOException;
+
+    /** Sends a whole answer. */
+    void respond(int status, String contentType, byte[] body) throws IOException;
+
+    /**
+     * Sends status and headers at once, and returns the buffered stream of the body. Writes block while the client does
+     * not read. The body ends when the front returns; closing the stream only flushes it.
+     */
+    OutputStream stream(int status, String contentType) throws IOException;
+}

@@ -1,0 +1,237 @@
+package io.osmia.listener.http.internal;
+
+import com.google.gson.JsonObject;
+import io.grpc.ManagedChannel;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.DefaultHttpContent;
+import io.netty.handler.codec.http.DefaultHttpHeaders;
+import io.netty.handler.codec.http.DefaultHttpResponse;
+import io.netty.handler.codec.http.EmptyHttpHeaders;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.codec.http.QueryStringDecoder;
+import io.osmia.listener.http.HttpException;
+import io.osmia.listener.http.HttpExchange;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** A request on a netty channel. */
+public final class Exchange implements HttpExchange {
+
+    private static final int CHUNK = 32 << 10;
+
+    private final Channel channel;
+    private final HttpRequest request;
+    private final QueryStringDecoder target;
+    private final RequestBody body;
+    private final Supplier<Optional<ManagedChannel>> opening;
+    private final HttpHeaders headers = new DefaultHttpHeaders();
+    private @Nullable ManagedChannel api;
+    private @Nullable OutputStream stream;
+    private boolean begun;
+    private boolean keepAlive;
+
+    Exchange(Channel channel, Inbound inbound, HttpRequest request, Supplier<Optional<ManagedChannel>> opening) {
+        this.channel = channel;
+        this.request = request;
+        this.target = QueryStringDecoder.builder().semicolonIsNormalChar(true).build(request.uri());
+        this.body = new RequestBody(inbound, HttpConnection.IDLE);
+        this.opening = opening;
+        this.keepAlive = isChunkable() && HttpUtil.isKeepAlive(request);
+    }
+
+    /** Decodes the target, so that its accessors cannot fail afterwards. */
+    void validate() throws HttpException {
+        try {
+            target.path();
+            target.parameters();
+        } catch (IllegalArgumentException e) {
+            throw new HttpException(400, "the address of the request has an invalid % escape");
+        }
+    }
+
+    @Override
+    public String method() {
+        return request.method().name();
+    }
+
+    @Override
+    public String path() {
+        return target.path();
+    }
+
+    @Override
+    public Map<String, List<String>> query() {
+        return target.parameters();
+    }
+
+    @Override
+    public Optional<String> header(String name) {
+        return Optional.ofNullable(request.headers().get(name));
+    }
+
+    @Override
+    public InputStream body() {
+        return body;
+    }
+
+    @Override
+    public byte[] readBody() throws IOException {
+        if (HttpUtil.getContentLength(request, 0L) <= LARGEST_BODY) {
+            byte[] whole = body.readNBytes(LARGEST_BODY + 1);
+            if (whole.length <= LARGEST_BODY) {
+                return whole;
+            }
+        }
+        throw new HttpException(413, "the request body is longer than " + LARGEST_BODY + " bytes");
+    }
+
+    @Override
+    public synchronized Optional<io.grpc.Channel> api() {
+        if (api == null) {
+            api = opening.get().orElse(null);
+        }
+        return Optional.ofNullable(api);
+    }
+
+    synchronized void closeApi() {
+        if (api != null) {
+            api.shutdownNow();
+        }
+    }
+
+    @Override
+    public void setHeader(String name, String value) {
+        headers.set(name, value);
+    }
+
+    @Override
+    public void respond(int status) throws IOException {
+        respond(status, Unpooled.EMPTY_BUFFER);
+    }
+
+    @Override
+    public void respond(int status, String contentType, byte[] content) throws IOException {
+        headers.set("Content-Type", contentType);
+        respond(status, Unpooled.wrappedBuffer(content));
+    }
+
+    private void respond(int status, ByteBuf content) throws IOException {
+        headers.set("Content-Length", content.readableBytes());
+        send(new DefaultFullHttpResponse(
+                HttpVersion.HTTP_1_1, begin(status), content, headers, EmptyHttpHeaders.INSTANCE));
+    }
+
+    @Override
+    public OutputStream stream(int status, String contentType) throws IOException {
+        headers.set("Content-Type", contentType);
+        if (isChunkable()) {
+            headers.set("Transfer-Encoding", "chunked");
+        }
+        send(new DefaultHttpResponse(HttpVersion.HTTP_1_1, begin(status), headers));
+        stream = new BufferedOutputStream(new Output(DefaultHttpContent::new), CHUNK);
+        return stream;
+    }
+
+    private boolean isChunkable() {
+        return request.protocolVersion().equals(HttpVersion.HTTP_1_1);
+    }
+
+    private HttpResponseStatus begin(int status) {
+        if (begun) {
+            throw new IllegalStateException("the answer to " + method() + " " + path() + " has begun already");
+        }
+        begun = true;
+        if (!keepAlive) {
+            headers.set("Connection", "close");
+        }
+        return HttpResponseStatus.valueOf(status);
+    }
+
+    /** Closes the connection after this answer. */
+    void closeAfterwards() {
+        keepAlive = false;
+    }
+
+    /** Sends an error, or makes {@link #finish} leave an answer that has begun incomplete. */
+    void refuse(int status, String message) throws IOException {
+        if (!begun) {
+            JsonObject error = new JsonObject();
+            error.addProperty("message", message);
+            respond(status, "application/json", (error + "\n").getBytes(StandardCharsets.UTF_8));
+            return;
+        }
+        keepAlive = false;
+        if (stream != null) {
+            stream.flush();
+            stream = null;
+        }
+    }
+
+    /**
+     * Ends the answer, and reads the rest of the request.
+     *
+     * @return whether the connection can carry another request
+     */
+    boolean finish() throws IOException {
+        if (!begun) {
+            refuse(500, "the front gave no answer to " + method() + " " + path());
+        }
+        if (stream != null) {
+            stream.flush();
+            send(LastHttpContent.EMPTY_LAST_CONTENT);
+        }
+        return keepAlive && body.skip(LARGEST_BODY) < LARGEST_BODY;
+    }
+
+    /** Waits while the channel's buffer is full. */
+    private void send(Object message) throws IOException {
+        ChannelFuture written = channel.writeAndFlush(message);
+        try {
+            if (!channel.isWritable() && !written.await().isSuccess()) {
+                throw new IOException("the connection is closed", written.cause());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the connection is closed");
+        }
+    }
+
+    /** Sends each write as one message. */
+    private final class Output extends OutputStream {
+
+        private final Function<ByteBuf, Object> message;
+
+        Output(Function<ByteBuf, Object> message) {
+            this.message = message;
+        }
+
+        @Override
+        public void write(int value) throws IOException {
+            write(new byte[] {(byte) value});
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) throws IOException {
+            send(message.apply(Unpooled.copiedBuffer(bytes, offset, length)));
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package io.osmia.listener.http.internal;
+
+import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
+import java.nio.channels.ServerSocketChannel;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Accepts the connections of one socket. Netty's classes and its thread are not loaded before the first of them. */
+public final class HttpListener implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(HttpListener.class);
+    private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
+    private static final Duration STOP_TIME = Duration.ofSeconds(5);
+
+    private final ServerSocketChannel socket;
+    private final Entrance entrance;
+    private final Thread acceptor = Thread.ofVirtual().name("osmia-http-accept").unstarted(this::acceptAll);
+    private @Nullable HttpConnections connections; // only used by the acceptor
+
+    private HttpListener(ServerSocketChannel socket, Entrance entrance) {
+        this.socket = socket;
+        this.entrance = entrance;
+    }
+
+    /** @param socket bound; it is closed with the listener */
+    public static HttpListener start(ServerSocketChannel socket, Entrance entrance) {
+        HttpListener listener = new HttpListener(socket, entrance);
+        listener.acceptor.start();
+        return listener;
+    }
+
+    private void acceptAll() {
+        try {
+            while (true) {
+                acceptOne();
+            }
+        } catch (ClosedChannelException | InterruptedException closed) {
+            if (connections != null) {
+                connections.close();
+            }
+        }
+    }
+
+    private void acceptOne() throws ClosedChannelException, InterruptedException {
+        try {
+            var accepted = socket.accept();
+            if (connections == null) {
+                connections = new HttpConnections(entrance);
+            }
+            connections.add(accepted);
+        } catch (ClosedChannelException closed) {
+            throw closed;
+        } catch (IOException e) {
+            LOG.warn("an HTTP connection cannot be accepted: {}", e.getMessage());
+            Thread.sleep(PAUSE_AFTER_FAILURE);
+        }
+    }
+
+    /** Closes the socket and its connections. */
+    @Override
+    public void close() {
+        try {
+            socket.close();
+            acceptor.join(STOP_TIME);
+        } catch (IOException e) {
+            LOG.warn("an HTTP socket cannot be closed: {}", e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

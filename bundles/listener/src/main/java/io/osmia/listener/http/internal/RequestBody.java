@@ -1,0 +1,50 @@
+package io.osmia.listener.http.internal;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+
+/** The body of a request, as a blocking stream. */
+final class RequestBody extends InputStream {
+
+    private final Inbound inbound;
+    private final Duration patience;
+    private ByteBuffer current = ByteBuffer.allocate(0);
+    private boolean last;
+
+    /** @param patience longest wait for the next bytes */
+    RequestBody(Inbound inbound, Duration patience) {
+        this.inbound = inbound;
+        this.patience = patience;
+    }
+
+    @Override
+    public int read() throws IOException {
+        return fill() ? current.get() & 0xff : -1;
+    }
+
+    @Override
+    public int read(byte[] into, int offset, int length) throws IOException {
+        if (length == 0) {
+            return 0;
+        }
+        if (!fill()) {
+            return -1;
+        }
+        int count = Math.min(length, current.remaining());
+        current.get(into, offset, count);
+        return count;
+    }
+
+    private boolean fill() throws IOException {
+        while (!current.hasRemaining() && !last) {
+            last = true; // stays set after a failure, since no more input follows one
+            if (inbound.take(patience) instanceof Inbound.Data data) {
+                current = ByteBuffer.wrap(data.bytes());
+                last = data.last();
+            }
+        }
+        return current.hasRemaining();
+    }
+}
