@@ -10,7 +10,6 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.osmia.roles.AuditTrail;
 import io.osmia.roles.Credentials;
 import io.osmia.transport.Caller;
 import io.osmia.wire.osmia.AuditRecord;
@@ -50,7 +49,7 @@ final class Auditing implements ServerInterceptor {
                 && ForwardedHeaders.redirects(headers).isPresent()) {
             return next.startCall(call, headers);
         }
-        Audited<Q, A> audited = new Audited<>(call, peer, headers);
+        Audited<Q, A> audited = new Audited<>(call, peer);
         return new SimpleForwardingServerCallListener<>(next.startCall(audited, headers)) {
             @Override
             public void onMessage(Q message) {
@@ -70,7 +69,7 @@ final class Auditing implements ServerInterceptor {
     private final class Audited<Q, A> extends SimpleForwardingServerCall<Q, A> {
 
         private final Caller peer;
-        private final Optional<AuditRecord> sshUser;
+        private final AuditRecord caller;
 
         // guarded by this
         private final AuditRecord.Builder record = AuditRecord.newBuilder();
@@ -78,10 +77,10 @@ final class Auditing implements ServerInterceptor {
         private boolean received;
         private boolean ended;
 
-        Audited(ServerCall<Q, A> call, Caller peer, Metadata headers) {
+        Audited(ServerCall<Q, A> call, Caller peer) {
             super(call);
             this.peer = peer;
-            this.sshUser = peer.local() ? Optional.ofNullable(headers.get(AuditTrail.USER)) : Optional.empty();
+            this.caller = Objects.requireNonNull(call.getAttributes().get(Callers.AUDITED));
             MethodDescriptor<Q, A> method = call.getMethodDescriptor();
             this.change = changes.computeIfAbsent(
                     method.getFullMethodName(), name -> !NO_CHANGE.matcher(KnownService.shortName(method)).matches());
@@ -139,7 +138,7 @@ final class Auditing implements ServerInterceptor {
         }
 
         private void write(String result, boolean refused) {
-            AuditRecord whole = caller().toBuilder()
+            AuditRecord whole = caller.toBuilder()
                     .mergeFrom(record.build())
                     .setMethod(KnownService.shortName(getMethodDescriptor()))
                     .setResult(result)
@@ -149,18 +148,6 @@ final class Auditing implements ServerInterceptor {
             } else {
                 log.change(whole);
             }
-        }
-
-        private AuditRecord caller() {
-            if (peer.local()) {
-                return sshUser.orElseGet(() -> AuditRecord.newBuilder().setWay("socket").build());
-            }
-            return AuditRecord.newBuilder()
-                    .setName(peer.nodeId())
-                    .setRole(peer.role())
-                    .setWay("tls")
-                    .setAddress(peer.remoteAddress())
-                    .build();
         }
     }
 }

@@ -17,6 +17,7 @@ import io.osmia.store.Table;
 import io.osmia.transport.Caller;
 import io.osmia.transport.FormerManager;
 import io.osmia.wire.MethodRoles;
+import io.osmia.wire.osmia.ClientAccess;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Node;
 import java.security.cert.X509Certificate;
@@ -36,11 +37,11 @@ final class Authorization implements ServerInterceptor {
     private static final List<String> MANAGERS = List.of(Credentials.MANAGER_NAME);
 
     /** Methods without declared roles are refused to everybody. */
-    private static final MethodRoles NOBODY = new MethodRoles(List.of(), false);
+    private static final MethodRoles NOBODY = new MethodRoles(List.of(), false, ClientAccess.Role.NONE);
 
     /**
-     * Third-party services, which cannot declare roles in their {@code .proto} file. They are for managers, like
-     * SwarmKit's own health service.
+     * Third-party services, which cannot declare roles in their {@code .proto} file. Managers and all clients may
+     * call them.
      */
     private static final Set<String> FOREIGN = Set.of(
             HealthGrpc.SERVICE_NAME,
@@ -94,7 +95,7 @@ final class Authorization implements ServerInterceptor {
 
     /** Nodes keep their connections during a rotation, since each of them gets a new certificate. */
     private static Optional<String> formerRoot(Caller peer, @Nullable PeerChain chain) {
-        return ClientRights.isClient(peer) && !peer.expired() && chain != null && !chain.isTrusted()
+        return peer.isClient() && !peer.expired() && chain != null && !chain.isTrusted()
                 ? Optional.of("Permission denied: the certificate of " + peer.nodeId()
                         + " ended with a rotation of the root; 'osmia cluster certificate' issues a new one")
                 : Optional.empty();
@@ -160,7 +161,8 @@ final class Authorization implements ServerInterceptor {
      */
     private Optional<String> refusal(Party peer, Party caller, MethodDescriptor<?, ?> method) {
         MethodRoles rule = rule(method);
-        List<String> roles = ClientRights.with(rule.roles(), caller.caller().role(), method);
+        String role = caller.caller().role();
+        List<String> roles = rule.allows(role) ? List.of(role) : rule.roles(); // a refusal lists the roles of nodes
         if (caller.caller().forwarded()) {
             return fault(peer, MANAGERS)
                     .map(fault -> wrapped("unauthorized forwarder role", fault))
@@ -173,7 +175,7 @@ final class Authorization implements ServerInterceptor {
 
     private static MethodRoles rule(MethodDescriptor<?, ?> method) {
         return FOREIGN.contains(String.valueOf(method.getServiceName()))
-                ? new MethodRoles(MANAGERS, false)
+                ? new MethodRoles(MANAGERS, false, ClientAccess.Role.VIEWER)
                 : MethodRoles.of(method.getFullMethodName()).orElse(NOBODY);
     }
 

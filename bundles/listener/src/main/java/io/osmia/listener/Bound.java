@@ -2,6 +2,7 @@ package io.osmia.listener;
 
 import io.grpc.ManagedChannel;
 import io.grpc.inprocess.InProcessChannelBuilder;
+import io.osmia.roles.ApiUser;
 import io.osmia.roles.AuditTrail;
 import io.osmia.roles.Endpoints;
 import java.util.concurrent.Executor;
@@ -9,14 +10,24 @@ import java.util.concurrent.Executor;
 /**
  * The addresses of the listeners.
  *
- * @param here name of the in-process listener
+ * @param inProcess prefix of the names of the two in-process listeners
  * @param calls runs the callbacks of clients in this process
  */
-record Bound(String remoteAddress, String selfAddress, String here, Executor calls, AuditTrail audit)
+record Bound(
+        String remoteAddress, String selfAddress, String inProcess, Callers callers, Executor calls, AuditTrail audit)
         implements Endpoints {
 
+    /** The name of the in-process listener that offers the services of the control socket, or those of the TCP port. */
+    String inProcess(Reach reach) {
+        return inProcess + "-" + reach;
+    }
+
     @Override
-    public ManagedChannel openHere() {
-        return InProcessChannelBuilder.forName(here).executor(calls).build();
+    public ManagedChannel openAs(ApiUser user) {
+        Reach reach = user instanceof ApiUser.Administrator ? Reach.LOCAL : Reach.REMOTE;
+        return InProcessChannelBuilder.forName(inProcess(reach))
+                .intercept(InProcessCallers.attaching(callers.of(user)))
+                .executor(calls)
+                .build();
     }
 }

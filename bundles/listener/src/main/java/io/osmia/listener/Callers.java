@@ -3,17 +3,23 @@ package io.osmia.listener;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.ServerTransportFilter;
+import io.osmia.roles.ApiUser;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Credentials;
 import io.osmia.transport.Caller;
 import io.osmia.transport.Handshakes;
+import io.osmia.wire.ClientRole;
+import io.osmia.wire.osmia.AuditRecord;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
-import java.time.Instant;
 import java.util.Arrays;
-import java.util.function.Consumer;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
@@ -21,10 +27,13 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
-/** Identifies the caller once per connection. */
-final class Callers extends ServerTransportFilter {
+/** Identifies callers. The result is a set of attributes, made once for each connection or in-process channel. */
+final class Callers {
 
     static final Attributes.Key<Caller> CALLER = Attributes.Key.create("osmia-caller");
+
+    /** The caller's name, role, way and address, as audit records show them. */
+    static final Attributes.Key<AuditRecord> AUDITED = Attributes.Key.create("osmia-audited");
 
     /** The certificate of the peer; absent if it presented none. */
     static final Attributes.Key<X509Certificate> CERTIFICATE = Attributes.Key.create("osmia-certificate");
@@ -33,64 +42,97 @@ final class Callers extends ServerTransportFilter {
     static final Attributes.Key<PeerChain> CHAIN = Attributes.Key.create("osmia-chain");
 
     private final Credentials credentials;
-    private final @Nullable Caller fixed;
-    private final Consumer<@Nullable SocketAddress> ready;
     private final Clock clock;
+    private final Supplier<String> ownAddress;
 
-    private Callers(Credentials credentials, @Nullable Caller fixed, Consumer<@Nullable SocketAddress> ready,
-            Clock clock) {
+    /**
+     * @param clock for certificates that are not valid yet
+     * @param ownAddress the address by which other nodes know this manager
+     */
+    Callers(Credentials credentials, Clock clock, Supplier<String> ownAddress) {
         this.credentials = credentials;
-        this.fixed = fixed;
-        this.ready = ready;
         this.clock = clock;
+        this.ownAddress = ownAddress;
     }
 
     /**
-     * For TCP: identifies callers by their certificate. Without one, all parts of the identity are empty.
+     * For TCP: identifies callers by their certificate.
      *
      * @param handshakes told of each finished handshake
-     * @param clock for certificates that are not valid yet
      */
-    static Callers byCertificate(Credentials credentials, Handshakes handshakes, Clock clock) {
-        return new Callers(credentials, null, handshakes::finished, clock);
+    ServerTransportFilter byCertificate(Handshakes handshakes) {
+        return identifying(connection -> {
+            SocketAddress peer = connection.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
+            handshakes.finished(peer);
+            return new ApiUser.Certified(
+                    List.of(chain(connection.get(Grpc.TRANSPORT_ATTR_SSL_SESSION))), "tls", address(peer));
+        });
+    }
+
+    /** For the control socket, which its file permissions protect. */
+    ServerTransportFilter administrators() {
+        return identifying(connection -> ApiUser.LOCAL);
+    }
+
+    private ServerTransportFilter identifying(Function<Attributes, ApiUser> user) {
+        return new ServerTransportFilter() {
+            @Override
+            public Attributes transportReady(Attributes connection) {
+                return connection.toBuilder().setAll(of(user.apply(connection))).build();
+            }
+        };
+    }
+
+    Attributes of(ApiUser user) {
+        return switch (user) {
+            case ApiUser.Administrator administrator -> administrator(administrator);
+            case ApiUser.Certified certified -> certified(certified);
+            case ApiUser.Named named -> named(named);
+        };
+    }
+
+    /** An administrator counts as this manager (rule 0.9). */
+    private Attributes administrator(ApiUser.Administrator user) {
+        Caller manager =
+                new Caller(credentials.nodeId(), Credentials.MANAGER_NAME, credentials.clusterId(), ownAddress.get(),
+                        true);
+        return attributes(manager, user, user.name(), user.name().isEmpty() ? "" : ClientRole.OPERATOR.word()).build();
+    }
+
+    /** Without a certificate, all parts of the identity are empty. */
+    private Attributes certified(ApiUser.Certified user) {
+        if (user.chain().isEmpty()) {
+            return attributes(new Caller("", "", "", user.address(), false), user, "", "").build();
+        }
+        Caller caller = holder(user.chain().getFirst(), user.address());
+        return attributes(caller, user, caller.nodeId(), caller.role())
+                .set(CERTIFICATE, user.chain().getFirst())
+                .set(CHAIN, new PeerChain(user.chain().toArray(X509Certificate[]::new), credentials))
+                .build();
     }
 
     /**
-     * For the local socket: every caller counts as this manager (rule 0.9).
-     *
-     * @param address the address by which other nodes know this manager
+     * The id has a colon, which names in certificates never have, so the user shares neither a quota nor a revocation
+     * with a certificate. It is encoded because forwarding puts it into an ASCII header.
      */
-    static Callers thisManager(Credentials credentials, String address) {
-        return new Callers(
-                credentials,
-                new Caller(credentials.nodeId(), credentials.role(), credentials.clusterId(), address, true),
-                remote -> {},
-                () -> Instant.MAX);
+    private Attributes named(ApiUser.Named user) {
+        String id = user.way() + ":" + URLEncoder.encode(user.name(), StandardCharsets.UTF_8).replace("%40", "@");
+        Caller caller = new Caller(id, user.role().inCertificate(), credentials.clusterId(), user.address(), false);
+        return attributes(caller, user, user.name(), user.role().word()).build();
     }
 
-    @Override
-    public Attributes transportReady(Attributes attributes) {
-        ready.accept(attributes.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
-        if (fixed != null) {
-            return attributes.toBuilder().set(CALLER, fixed).build();
-        }
-        String address = address(attributes.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
-        X509Certificate[] chain = chain(attributes.get(Grpc.TRANSPORT_ATTR_SSL_SESSION));
-        if (chain.length == 0) {
-            return attributes.toBuilder().set(CALLER, new Caller("", "", "", address, false)).build();
-        }
-        return attributes.toBuilder()
-                .set(CALLER, remote(address, chain[0]))
-                .set(CERTIFICATE, chain[0])
-                .set(CHAIN, new PeerChain(chain, credentials))
-                .build();
+    private static Attributes.Builder attributes(Caller caller, ApiUser user, String name, String role) {
+        AuditRecord audited =
+                AuditRecord.newBuilder().setName(name).setRole(role).setWay(user.way()).setAddress(user.address())
+                        .build();
+        return Attributes.newBuilder().set(CALLER, caller).set(AUDITED, audited);
     }
 
     /**
      * A client whose certificate is not valid yet is admitted only to renew it, so it is marked as expired. This is
      * checked only when the connection begins: if the clock is set back later, existing connections keep their rights.
      */
-    private Caller remote(String address, X509Certificate certificate) {
+    private Caller holder(X509Certificate certificate, String address) {
         boolean early = clock.now().isBefore(certificate.getNotBefore().toInstant());
         try {
             LdapName subject = new LdapName(certificate.getSubjectX500Principal().getName());

@@ -4,6 +4,7 @@ import io.grpc.HandlerRegistry;
 import io.grpc.Server;
 import io.grpc.ServerBuilder;
 import io.grpc.ServerInterceptor;
+import io.grpc.ServerTransportFilter;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.ChannelOption;
@@ -61,7 +62,7 @@ final class Listener {
             Negotiation negotiation,
             EventLoops loops,
             HandlerRegistry handlers,
-            Callers callers,
+            ServerTransportFilter callers,
             List<ServerInterceptor> interceptors)
             throws IOException {
         NettyServerBuilder builder = NettyServerBuilder.forAddress(address, negotiation.credentials())
@@ -76,25 +77,23 @@ final class Listener {
                 .handshakeTimeout(Handshakes.SECONDS, TimeUnit.SECONDS)
                 .permitKeepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
                 .permitKeepAliveWithoutCalls(true);
-        return start(builder, loops, handlers, callers, interceptors);
+        return start(builder.addTransportFilter(callers), loops, handlers, interceptors);
     }
 
     /** Starts an in-process server, which is reached by its name. */
     static Listener start(
-            String name, EventLoops loops, HandlerRegistry handlers, Callers callers,
-            List<ServerInterceptor> interceptors)
+            String name, EventLoops loops, HandlerRegistry handlers, List<ServerInterceptor> interceptors)
             throws IOException {
-        return start(InProcessServerBuilder.forName(name), loops, handlers, callers, interceptors);
+        return start(InProcessServerBuilder.forName(name), loops, handlers, interceptors);
     }
 
     private static Listener start(
             ServerBuilder<?> builder,
             EventLoops loops,
             HandlerRegistry handlers,
-            Callers callers,
             List<ServerInterceptor> interceptors)
             throws IOException {
-        builder.executor(loops.calls()).fallbackHandlerRegistry(handlers).addTransportFilter(callers);
+        builder.executor(loops.calls()).fallbackHandlerRegistry(handlers);
         interceptors.reversed().forEach(builder::intercept); // the interceptor that is added last runs first
         return new Listener(builder.build().start());
     }

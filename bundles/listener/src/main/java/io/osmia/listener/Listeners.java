@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -36,7 +37,7 @@ final class Listeners {
     private final NodeSettings settings;
     private final Credentials credentials;
     private final Services services;
-    private final Clock clock;
+    private final Callers callers;
     private final List<ServerInterceptor> interceptors;
     private final UnaryCalls unaryCalls = new UnaryCalls();
     private final OpenCalls openCalls = new OpenCalls();
@@ -51,7 +52,8 @@ final class Listeners {
     private @Nullable Registration renewals;
     private @Nullable Listener remote;
     private @Nullable Listener local;
-    private @Nullable Listener here;
+    private final List<Listener> inProcess = new ArrayList<>();
+    private volatile String advertised = "";
 
     Listeners(NodeSettings settings, Credentials credentials, Services services, Clock clock) {
         this(settings, credentials, services, clock, GRACE);
@@ -66,7 +68,7 @@ final class Listeners {
         this.settings = settings;
         this.credentials = credentials;
         this.services = services;
-        this.clock = clock;
+        this.callers = new Callers(credentials, clock, () -> advertised);
         this.audit = new AuditLog(settings.stateDir(), credentials.nodeId(), clock);
         this.interceptors = List.of(
                 unaryCalls,
@@ -85,16 +87,17 @@ final class Listeners {
     Bound start() throws IOException {
         try {
             InetSocketAddress address = bindRemote();
+            advertised = Addresses.advertised(settings.advertiseRemoteApi(), address);
             Bound bound = new Bound(
-                    Addresses.advertised(settings.advertiseRemoteApi(), address),
+                    advertised,
                     Addresses.self(address),
                     InProcessServerBuilder.generateName(),
+                    callers,
                     loops.calls(),
                     audit);
             renewals = credentials.onChange(leaders::renew);
-            Callers thisManager = Callers.thisManager(credentials, bound.remoteAddress());
-            bindLocal(thisManager);
-            here = Listener.start(bound.here(), loops, handlers(Reach.LOCAL), thisManager, interceptors);
+            bindLocal();
+            bindInProcess(bound);
             note(Addresses.format(address));
             LOG.info("remote API on {}, control API on {}", Addresses.format(address), socket);
             return bound;
@@ -127,7 +130,7 @@ final class Listeners {
                     Negotiation.remote(new Tls(credentials, Reach.REMOTE), handshakes),
                     loops,
                     handlers(Reach.REMOTE),
-                    Callers.byCertificate(credentials, handshakes, clock),
+                    callers.byCertificate(handshakes),
                     interceptors);
             remote = started;
             return (InetSocketAddress) started.addresses().getFirst();
@@ -145,7 +148,14 @@ final class Listeners {
                 new Forwarding(reach, services, leaders));
     }
 
-    private void bindLocal(Callers thisManager) throws IOException {
+    private void bindInProcess(Bound bound) throws IOException {
+        List<ServerInterceptor> all = Stream.concat(Stream.of(new InProcessCallers()), interceptors.stream()).toList();
+        for (Reach reach : Reach.values()) {
+            inProcess.add(Listener.start(bound.inProcess(reach), loops, handlers(reach), all));
+        }
+    }
+
+    private void bindLocal() throws IOException {
         socket.prepare();
         try {
             local = Listener.start(
@@ -154,7 +164,7 @@ final class Listeners {
                     Negotiation.local(new Tls(credentials, Reach.LOCAL)),
                     loops,
                     handlers(Reach.LOCAL),
-                    thisManager,
+                    callers.administrators(),
                     interceptors);
             socket.restrict();
         } catch (IOException e) {
@@ -204,7 +214,7 @@ final class Listeners {
     }
 
     private List<Listener> started() {
-        return Stream.of(remote, local, here)
+        return Stream.concat(Stream.of(remote, local), inProcess.stream())
                 .filter(Objects::nonNull)
                 .map(Objects::requireNonNull)
                 .toList();

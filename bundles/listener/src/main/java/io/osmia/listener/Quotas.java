@@ -63,7 +63,7 @@ final class Quotas implements ServerInterceptor {
             return next.startCall(call, headers);
         }
         String name = name(caller);
-        int most = ClientRights.isClient(caller) ? CLIENT_CALLS : NODE_CALLS;
+        int most = caller.isClient() ? CLIENT_CALLS : NODE_CALLS;
         Account account = open(name, most);
         if (account == null) {
             call.close(

@@ -11,6 +11,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import io.osmia.roles.Credentials;
+import io.osmia.wire.MethodRoles;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -103,6 +104,13 @@ class ClientRightsTest {
         assertThat(refused(operator, READS)).isEmpty();
         assertThat(refused(operator, CHANGES)).isEmpty();
         assertThat(refused(operator, OTHERS)).isEqualTo(OTHERS);
+    }
+
+    /** Otherwise the leader refuses the calls that a follower forwards from its control socket. */
+    @Test
+    void everyKnownMethodDeclaresItsRoles() {
+        assertThat(KnownService.ALL.stream().flatMap(service -> service.descriptor().get().getMethods().stream()))
+                .allSatisfy(method -> assertThat(MethodRoles.of(method.getFullMethodName())).isPresent());
     }
 
     @Test

@@ -15,6 +15,7 @@ import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.osmia.ca.NodeCertificates;
 import io.osmia.ca.RootCa;
+import io.osmia.roles.ApiUser;
 import io.osmia.roles.Channels;
 import io.osmia.roles.Credentials;
 import io.osmia.roles.NodeSettings;
@@ -186,6 +187,20 @@ final class ListenerFixture implements AutoCloseable {
         byte[] csr = TestKeys.request(pair);
         byte[] chain = signer.sign(csr, nodeId, role, cluster, Duration.ofDays(1), issued);
         return tcp(pair.getPrivate(), TestKeys.certificates(chain));
+    }
+
+    /** An in-process channel, as a front opens it. */
+    ManagedChannel as(ApiUser user) {
+        ManagedChannel channel = bound().openAs(user);
+        channels.add(channel);
+        return channel;
+    }
+
+    /** The holder of a certificate that this cluster's root has issued for a day. */
+    ApiUser holder(String name, String role) throws Exception {
+        byte[] csr = TestKeys.request(TestKeys.pair());
+        byte[] chain = root.sign(csr, name, role, CLUSTER, Duration.ofDays(1), Instant.now());
+        return new ApiUser.Certified(List.of(TestKeys.certificates(chain)), "https", "192.0.2.1:5000");
     }
 
     ManagedChannel manager() throws Exception {

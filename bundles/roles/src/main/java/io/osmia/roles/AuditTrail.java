@@ -1,16 +1,10 @@
 package io.osmia.roles;
 
-import io.grpc.Metadata;
-import io.grpc.protobuf.ProtoUtils;
 import io.osmia.wire.osmia.AuditRecord;
 
-/** The audit records of this manager, for a way in that identifies its users itself, such as SSH. */
+/** The audit records of this manager, for fronts that authenticate their users themselves, such as SSH. */
 public interface AuditTrail {
 
-    /** Metadata for calls on a channel of {@link Endpoints#openHere}: name, role, way and address of their user. */
-    Metadata.Key<AuditRecord> USER =
-            Metadata.Key.of("osmia-user-bin", ProtoUtils.metadataMarshaller(AuditRecord.getDefaultInstance()));
-
-    /** Records a refusal that did not get as far as a call; time and manager are added. */
+    /** Records a refusal by the front itself, before any call of the API. The time and the manager's id are added. */
     void refusal(AuditRecord record);
 }

@@ -12,10 +12,15 @@ public interface Endpoints {
     String selfAddress();
 
     /**
-     * Opens an in-process channel to this manager's API; the caller shuts it down. Its calls are treated like those on
-     * the local socket.
+     * Opens an in-process channel to this manager's API. Its calls are authorized, limited, redacted, forwarded to the
+     * leader and audited as calls of this user. Opening is cheap; shut the channel down when the user has left.
      */
-    ManagedChannel openHere();
+    ManagedChannel openAs(ApiUser user);
+
+    /** Opens a channel for the node's own calls, with the rights of the control socket. */
+    default ManagedChannel openHere() {
+        return openAs(ApiUser.LOCAL);
+    }
 
     AuditTrail audit();
 }

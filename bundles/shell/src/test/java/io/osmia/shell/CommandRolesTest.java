@@ -3,10 +3,10 @@ package io.osmia.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.shell.internal.command.CommandTree;
 import io.osmia.shell.internal.command.Entry;
-import io.osmia.shell.internal.command.Role;
 import io.osmia.shell.internal.command.Standing;
 import io.osmia.shell.internal.filter.Filters;
 import io.osmia.shell.internal.gogo.Consoles;
+import io.osmia.wire.ClientRole;
 import java.io.File;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ import picocli.CommandLine.Model.ArgSpec;
 /** Every command has a role, or stands here as one that is for nobody in a shell of the node. */
 class CommandRolesTest {
 
-    private static final Standing STANDING = new Standing(Role.OPERATOR, Filters.ALL);
+    private static final Standing STANDING = new Standing(ClientRole.OPERATOR, Filters.ALL);
 
     private static Map<String, String> roles() {
         Map<String, String> roles = new TreeMap<>();
@@ -33,7 +33,7 @@ class CommandRolesTest {
     private static void collect(String before, Entry entry, Map<String, String> roles) {
         String name = before + entry.name();
         if (entry.children().isEmpty()) {
-            Role role = entry.role();
+            ClientRole role = entry.role();
             roles.put(name, role == null ? "nobody" : role.word());
         }
         entry.children().forEach(child -> collect(name + " ", child, roles));
@@ -46,7 +46,7 @@ class CommandRolesTest {
     @Test
     void viewersGiveTheseCommandsAndNoOthers() {
         assertThat(of("viewer")).containsExactly(
-                "cluster leader", "cluster status",
+                "cluster inspect", "cluster leader", "cluster ls", "cluster status",
                 "config inspect", "config ls",
                 "count",
                 "events",
@@ -77,7 +77,7 @@ class CommandRolesTest {
     @Test
     void allOthersAreForOperators() {
         assertThat(of("operator")).contains("service create", "plugin install", "cluster join-token",
-                "cluster inspect");
+                "cluster backup");
         assertThat(roles().values()).isSubsetOf("viewer", "operator", "nobody");
     }
 
@@ -100,7 +100,7 @@ class CommandRolesTest {
                         }),
                 STANDING, "--help");
         assertThat(commands(tree.root())
-                .filter(line -> tree.role(line.getCommandSpec()) == Role.VIEWER)
+                .filter(line -> tree.role(line.getCommandSpec()) == ClientRole.VIEWER)
                 .flatMap(line -> Stream.concat(
                         line.getCommandSpec().options().stream(),
                         line.getCommandSpec().positionalParameters().stream())))

@@ -3,8 +3,8 @@ package io.osmia.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Timestamp;
 import io.grpc.Status;
-import io.osmia.shell.internal.command.Role;
 import io.osmia.shell.internal.gogo.Consoles;
+import io.osmia.wire.ClientRole;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Meta;
 import io.osmia.wire.swarmkit.Network;
@@ -204,7 +204,8 @@ class EventsTest {
         cli.watch.end = Status.OK;
         changes(1, WatchActionKind.WATCH_ACTION_CREATE, Object.newBuilder().setService(web));
         Consoles.Result result =
-                new Consoles(cli.socket()).interruptedAt(cli.watch.sent, Role.VIEWER, "events --filter type=service");
+                new Consoles(cli.socket()).interruptedAt(cli.watch.sent, ClientRole.VIEWER,
+                        "events --filter type=service");
         assertThat(result.err()).isEqualTo("osmia: interrupted\n");
         assertThat(cli.watch.cancelled.await(60, TimeUnit.SECONDS)).isTrue();
     }
@@ -213,7 +214,7 @@ class EventsTest {
     void afterAnInterruptionTheTerminalIsAtTheBeginningOfALine() throws Exception {
         cli.watch.end = Status.OK;
         changes(1, WatchActionKind.WATCH_ACTION_CREATE, Object.newBuilder().setService(web));
-        assertThat(new Consoles(cli.socket()).interruptedAtTerminal("web1idweb1id\r\n", Role.VIEWER, "events"))
+        assertThat(new Consoles(cli.socket()).interruptedAtTerminal("web1idweb1id\r\n", ClientRole.VIEWER, "events"))
                 .contains("web1idweb1id\r\n^C\r\nosmia: interrupted\r\nnode-1 osmia (viewer)> ");
     }
 
@@ -221,7 +222,7 @@ class EventsTest {
     void whoIsNotReadAnyMoreEnds() throws Exception {
         cli.watch.endless = true;
         changes(1, WatchActionKind.WATCH_ACTION_CREATE, Object.newBuilder().setService(web));
-        assertThat(new Consoles(cli.socket()).run(Role.VIEWER, "events | head 2").out()).hasLineCount(2);
+        assertThat(new Consoles(cli.socket()).run(ClientRole.VIEWER, "events | head 2").out()).hasLineCount(2);
         assertThat(cli.watch.cancelled.await(60, TimeUnit.SECONDS)).isTrue();
     }
 }

@@ -1,8 +1,6 @@
 package io.osmia.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.shell.internal.command.Role;
-import io.osmia.shell.internal.gogo.Consoles;
 import io.osmia.wire.RegistryAuth;
 import io.osmia.wire.osmia.ImagePlatform;
 import io.osmia.wire.osmia.ResolveImageResponse;
@@ -120,15 +118,5 @@ class ImageFlagsTest {
         assertThat(cli.manager.registries.resolved.getLast().getRegistryAuth()).isEmpty();
         assertThat(cli.run("service", "update", "web", "--force", "--with-registry-auth").err())
                 .contains("have no credentials for two.example");
-    }
-
-    @Test
-    void aViewerInAShellOfTheNodeSeesNoCredentials() throws IOException {
-        String auth = auth(after("service create --name web --image one.example/app --with-registry-auth"));
-        Consoles consoles = new Consoles(cli.socket());
-        assertThat(consoles.run(Role.OPERATOR, "service inspect web --format json").out()).contains(auth);
-        assertThat(consoles.run(Role.VIEWER, "service inspect web --format json").out())
-                .contains("one.example/app")
-                .doesNotContain(auth);
     }
 }

@@ -1,7 +1,7 @@
 package io.osmia.shell;
 
-import static io.osmia.shell.internal.command.Role.OPERATOR;
-import static io.osmia.shell.internal.command.Role.VIEWER;
+import static io.osmia.wire.ClientRole.OPERATOR;
+import static io.osmia.wire.ClientRole.VIEWER;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.shell.internal.gogo.Consoles;
 import io.osmia.wire.swarmkit.Annotations;

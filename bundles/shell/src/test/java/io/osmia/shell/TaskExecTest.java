@@ -1,8 +1,8 @@
 package io.osmia.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.shell.internal.command.Role;
 import io.osmia.shell.internal.gogo.Consoles;
+import io.osmia.wire.ClientRole;
 import io.osmia.wire.osmia.ExecStart;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.TaskState;
@@ -73,7 +73,7 @@ class TaskExecTest {
     @Test
     void aProgramEndsWhenNobodyReadsItsOutput() throws Exception {
         cli.execs.endless = true;
-        assertThat(new Consoles(cli.socket()).run(Role.OPERATOR, "task exec web.1 yes | head 2").out())
+        assertThat(new Consoles(cli.socket()).run(ClientRole.OPERATOR, "task exec web.1 yes | head 2").out())
                 .isEqualTo("y\ny\n");
         assertThat(cli.execs.cancelled.await(60, TimeUnit.SECONDS)).isTrue();
     }
@@ -81,7 +81,7 @@ class TaskExecTest {
     @Test
     void whatIsTypedAfterTheEndOfAProgramIsForTheShell() throws Exception {
         cli.execs.refusal = "there is no program cat";
-        assertThat(new Consoles(cli.socket()).typed(Role.OPERATOR, "task exec -i web.1 cat", "version", "exit"))
+        assertThat(new Consoles(cli.socket()).typed(ClientRole.OPERATOR, "task exec -i web.1 cat", "version", "exit"))
                 .contains("there is no program cat", "osmia io.osmia");
     }
 }

@@ -2,6 +2,7 @@ package io.osmia.transport;
 
 import io.grpc.Context;
 import io.osmia.roles.Credentials;
+import io.osmia.wire.ClientRole;
 
 /**
  * The caller of a gRPC method. The listeners put it into the call's context before any handler runs.
@@ -29,6 +30,11 @@ public record Caller(
     }
 
     public static final Context.Key<Caller> KEY = Context.key("osmia-caller");
+
+    /** Whether the caller is a person or a program, and not a node. */
+    public boolean isClient() {
+        return ClientRole.ofCertificate(role).isPresent();
+    }
 
     /** Whether the current call is that of a viewer; false outside of a call. */
     public static boolean isViewer() {

@@ -5,9 +5,12 @@ import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
 import io.osmia.wire.osmia.AccessProto;
 import io.osmia.wire.osmia.AuditProto;
+import io.osmia.wire.osmia.ClientAccess;
 import io.osmia.wire.osmia.ExecProto;
+import io.osmia.wire.osmia.OptionsProto;
 import io.osmia.wire.osmia.OsmiaProto;
 import io.osmia.wire.osmia.PlacementProto;
+import io.osmia.wire.osmia.RegistryProto;
 import io.osmia.wire.osmia.ShellProto;
 import io.osmia.wire.plugin.PluginProto;
 import io.osmia.wire.plugin.TLSAuthorization;
@@ -23,14 +26,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
- * Who may call a method, as the option beside it in the protocol files says.
+ * The roles that may call a method, read from its options in the {@code .proto} files. These options are the only table of rights.
  *
- * @param roles certificate roles, e.g. {@code swarm-manager}; any one of them is enough
- * @param insecure whether callers without a certificate may call it
+ * @param roles roles of nodes, such as {@code swarm-manager}; any one of them is enough
+ * @param insecure whether callers without a certificate may call the method
+ * @param lowestClient the lowest role of a person or program that may call the method
  */
-public record MethodRoles(List<String> roles, boolean insecure) {
+public record MethodRoles(List<String> roles, boolean insecure, ClientAccess.Role lowestClient) {
 
     private static final List<FileDescriptor> FILES = List.of(
             CaProto.getDescriptor(),
@@ -44,6 +49,7 @@ public record MethodRoles(List<String> roles, boolean insecure) {
             OsmiaProto.getDescriptor(),
             PlacementProto.getDescriptor(),
             AccessProto.getDescriptor(),
+            RegistryProto.getDescriptor(),
             AuditProto.getDescriptor(),
             ShellProto.getDescriptor(),
             ExecProto.getDescriptor());
@@ -55,17 +61,27 @@ public record MethodRoles(List<String> roles, boolean insecure) {
     }
 
     /**
-     * The rule for a method; empty when none is written down, which means nobody may call it on the remote port.
+     * The roles of a method; empty when it declares none, so that only the control socket serves it.
      *
-     * @param fullMethodName as gRPC has it, e.g. {@code docker.swarmkit.v1.Control/GetNode}
+     * @param fullMethodName such as {@code docker.swarmkit.v1.Control/GetNode}
      */
     public static Optional<MethodRoles> of(String fullMethodName) {
         return Optional.ofNullable(TABLE.get(fullMethodName));
     }
 
-    /** Whether a caller whose certificate has this role may call; empty for one without a certificate. */
+    /** The full names of all methods that declare roles. */
+    public static Set<String> methods() {
+        return TABLE.keySet();
+    }
+
+    /** @param role the role in the caller's certificate; empty for a caller without a certificate */
     public boolean allows(String role) {
-        return insecure || roles.contains(role);
+        return insecure || roles.contains(role) || ClientRole.ofCertificate(role).filter(this::allows).isPresent();
+    }
+
+    public boolean allows(ClientRole client) {
+        return insecure || lowestClient == ClientAccess.Role.VIEWER
+                || (lowestClient == ClientAccess.Role.OPERATOR && client == ClientRole.OPERATOR);
     }
 
     private static Map<String, MethodRoles> table() {
@@ -74,14 +90,17 @@ public record MethodRoles(List<String> roles, boolean insecure) {
             for (ServiceDescriptor service : file.getServices()) {
                 for (MethodDescriptor method : service.getMethods()) {
                     if (method.getOptions().hasExtension(PluginProto.tlsAuthorization)) {
-                        TLSAuthorization rule = method.getOptions().getExtension(PluginProto.tlsAuthorization);
-                        table.put(
-                                service.getFullName() + "/" + method.getName(),
-                                new MethodRoles(rule.getRolesList(), rule.getInsecure()));
+                        table.put(service.getFullName() + "/" + method.getName(), declaredBy(method));
                     }
                 }
             }
         }
         return Map.copyOf(table);
+    }
+
+    private static MethodRoles declaredBy(MethodDescriptor method) {
+        TLSAuthorization nodes = method.getOptions().getExtension(PluginProto.tlsAuthorization);
+        return new MethodRoles(
+                nodes.getRolesList(), nodes.getInsecure(), method.getOptions().getExtension(OptionsProto.clientRole));
     }
 }

@@ -49,6 +49,19 @@ class MethodRolesTest {
                 .allMatch(method -> MethodRoles.of(method.getFullMethodName()).isPresent());
     }
 
+    /** A new method for clients needs the option {@code client_role}. */
+    @Test
+    void onlyTheseMethodsAreForManagersAlone() {
+        assertThat(MethodRoles.methods())
+                .filteredOn(name -> MethodRoles.of(name)
+                        .filter(roles -> !roles.allows("osmia-operator") && !roles.allows("swarm-worker"))
+                        .isPresent())
+                .map(name -> name.substring(name.lastIndexOf('.') + 1))
+                .allMatch(
+                        name -> name.matches("(Raft|RaftMembership|Health|ClientCertificates|Shells)/.*|CA/GetUnlockKey"
+                                + "|Managers/(Join|Leave)|ManagerState/(GetLogKeys|InstallLogKey|Backup)"));
+    }
+
     @Test
     void aMethodWithoutRolesHasNone() {
         assertThat(MethodRoles.of("grpc.health.v1.Health/Check")).isEmpty();

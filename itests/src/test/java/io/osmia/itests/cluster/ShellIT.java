@@ -122,6 +122,12 @@ class ShellIT {
     }
 
     @Test
+    void theManagerRedactsItsAnswersForAViewer() throws Exception {
+        assertThat(ssh("operator", "cluster ls --format json").out()).contains("SWMTKN");
+        assertThat(ssh("viewer", "cluster ls --format json").out()).contains("default").doesNotContain("SWMTKN");
+    }
+
+    @Test
     void nothingButAKnownKeyLetsIn() throws Exception {
         assertThat(ssh("stranger", "version").err()).contains("Permission denied (publickey)");
         Distribution.Result password = Distribution.run(Map.of(), command(

@@ -11,15 +11,14 @@ public final class ClusterCommands {
             "cluster",
             "Look at the cluster, change its settings and keys, back it up.",
             List.of(
-                    // As JSON, both show the join tokens.
-                    Entry.command("ls", ClusterLs::new).forOperators(),
-                    Entry.command("inspect", ClusterInspect::new).forOperators(),
-                    Entry.command("status", ClusterStatus::new).forViewers(),
-                    Entry.command("leader", ClusterLeader::new).forViewers(),
-                    Entry.command("update", ClusterUpdate::new).forOperators(),
-                    Entry.command("join-token", ClusterJoinToken::new).forOperators(),
-                    Entry.command("unlock-key", ClusterUnlockKey::new).forOperators(),
-                    Entry.command("backup", ClusterBackup::new).forOperators(),
+                    Entry.command("ls", ClusterLs::new).calling("Control/ListClusters"),
+                    Entry.command("inspect", ClusterInspect::new).calling("Control/GetCluster"),
+                    Entry.command("status", ClusterStatus::new).calling("ManagerState/GetManagerStatus"),
+                    Entry.command("leader", ClusterLeader::new).calling("Control/ListNodes"),
+                    Entry.command("update", ClusterUpdate::new).calling("Control/UpdateCluster"),
+                    Entry.command("join-token", ClusterJoinToken::new).calling("Control/UpdateCluster"),
+                    Entry.command("unlock-key", ClusterUnlockKey::new).calling("CA/GetUnlockKey"),
+                    Entry.command("backup", ClusterBackup::new).calling("ManagerState/Backup"),
                     Entry.command("certificate", ClusterCertificate::new),
                     Entry.command("restore", session -> new OfflineCommands.Restore()),
                     Entry.command("recover", session -> new OfflineCommands.Recover())));

@@ -31,7 +31,7 @@ import picocli.CommandLine.Command;
 @Command(name = "status", description = "Show managers, nodes, services and what needs attention.")
 public final class StatusCommand extends SessionCommand {
 
-    public static final Entry ENTRY = Entry.command("status", StatusCommand::new).forViewers();
+    public static final Entry ENTRY = Entry.command("status", StatusCommand::new).calling("Control/ListServices");
 
     /** So many fit on a screen. */
     private static final int MOST_TROUBLES = 10;

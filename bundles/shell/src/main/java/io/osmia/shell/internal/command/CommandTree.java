@@ -18,6 +18,7 @@ import io.osmia.shell.internal.service.ServiceCommands;
 import io.osmia.shell.internal.task.TaskCommands;
 import io.osmia.shell.internal.volume.VolumeCommands;
 import io.osmia.shell.internal.why.TaskWhy;
+import io.osmia.wire.ClientRole;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
@@ -39,7 +40,7 @@ public final class CommandTree {
             List.of("--socket", "--tls", "--host", "--certificates", "--version");
 
     private final CommandLine root;
-    private final Map<CommandSpec, Role> roles = new IdentityHashMap<>();
+    private final Map<CommandSpec, ClientRole> roles = new IdentityHashMap<>();
     private final NodeConnection session;
     private final Set<String> given;
     private final boolean all;
@@ -87,7 +88,7 @@ public final class CommandTree {
                 AuditCommand.ENTRY,
                 Entry.command("quickstart", QuickstartCommand::new),
                 Entry.command("shell", ShellCommand::new),
-                Entry.command("version", VersionCommand::new).forViewers()));
+                Entry.command("version", VersionCommand::new).callingNothing()));
         entries.addAll(standing.more());
         return entries;
     }
@@ -101,7 +102,7 @@ public final class CommandTree {
     }
 
     /** Who may give the command in a shell of the node; absent when nobody may. */
-    public @Nullable Role role(CommandSpec command) {
+    public @Nullable ClientRole role(CommandSpec command) {
         return roles.get(command);
     }
 
@@ -128,7 +129,7 @@ public final class CommandTree {
         if (spec.userObject() instanceof OfflineCommands) {
             withoutFlagsOfNodes(spec);
         }
-        Role role = entry.isGroup() ? Role.VIEWER : entry.role();
+        ClientRole role = inNode ? entry.role() : null; // the command line need not load the table of rights
         if (role != null) {
             roles.put(spec, role);
         } else if (inNode) {

@@ -1,5 +1,7 @@
 package io.osmia.shell.internal.command;
 
+import io.osmia.wire.ClientRole;
+import io.osmia.wire.MethodRoles;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -13,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param footer a line below the help of a group; may be empty
  * @param builder makes the command; not used for groups
  * @param children what is in the group; empty for commands
- * @param role who may give the command in a shell of the node; nobody when it is absent. Not used for groups
+ * @param method see {@link #calling}; empty for a command that calls nothing, null for a command that only the command line has
  */
 public record Entry(
         String name,
@@ -22,7 +24,7 @@ public record Entry(
         String footer,
         Function<NodeConnection, Object> builder,
         List<Entry> children,
-        @Nullable Role role) {
+        @Nullable String method) {
 
     public Entry {
         aliases = List.copyOf(aliases);
@@ -44,21 +46,43 @@ public record Entry(
     }
 
     public Entry withFooter(String line) {
-        return new Entry(name, aliases, description, line, builder, children, role);
+        return new Entry(name, aliases, description, line, builder, children, method);
     }
 
     /** A group with a further command, of another package. */
     public Entry with(Entry child) {
         List<Entry> more = Stream.concat(children.stream(), Stream.of(child)).toList();
-        return new Entry(name, aliases, description, footer, builder, more, role);
+        return new Entry(name, aliases, description, footer, builder, more, method);
     }
 
-    public Entry forViewers() {
-        return new Entry(name, aliases, description, footer, builder, children, Role.VIEWER);
+    /**
+     * Offers the command in the shells of a node, to the roles that may call this method. The listener authorizes every call; the
+     * shell checks beforehand as well, so that a viewer cannot make a command open files of the node.
+     *
+     * @param mainMethod the method that the command exists to call, without its package: {@code Control/CreateService}
+     */
+    public Entry calling(String mainMethod) {
+        return new Entry(name, aliases, description, footer, builder, children, mainMethod);
     }
 
-    public Entry forOperators() {
-        return new Entry(name, aliases, description, footer, builder, children, Role.OPERATOR);
+    /** Offers the command in the shells of a node, to all roles. It must call no method and open no file. */
+    public Entry callingNothing() {
+        return calling("");
+    }
+
+    /** The lowest role that may run the command in a shell of the node; null if only the command line has it. */
+    public @Nullable ClientRole role() {
+        if (isGroup() || "".equals(method)) {
+            return ClientRole.VIEWER;
+        }
+        if (method == null) {
+            return null;
+        }
+        MethodRoles roles = MethodRoles.of("docker.swarmkit.v1." + method)
+                .or(() -> MethodRoles.of("osmia.v1." + method))
+                .orElseThrow(
+                        () -> new IllegalStateException("command " + name + " names the unknown method " + method));
+        return roles.allows(ClientRole.VIEWER) ? ClientRole.VIEWER : ClientRole.OPERATOR;
     }
 
     boolean isGroup() {

@@ -1,5 +1,6 @@
 package io.osmia.shell.internal.command;
 
+import io.osmia.wire.ClientRole;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param more commands that only this place has
  * @param refusals told the name of each command that is refused
  */
-public record Standing(@Nullable Role role, List<Entry> more, Consumer<String> refusals) {
+public record Standing(@Nullable ClientRole role, List<Entry> more, Consumer<String> refusals) {
 
     /** Commands that a text quotes, but those that only a command line has. */
     private static final Pattern COMMANDS_HERE =
@@ -25,7 +26,7 @@ public record Standing(@Nullable Role role, List<Entry> more, Consumer<String> r
         more = List.copyOf(more);
     }
 
-    public Standing(@Nullable Role role, List<Entry> more) {
+    public Standing(@Nullable ClientRole role, List<Entry> more) {
         this(role, more, command -> {});
     }
 
@@ -43,8 +44,8 @@ public record Standing(@Nullable Role role, List<Entry> more, Consumer<String> r
      * @param needed absent for a command that was given no role
      * @throws Failure when it is not for whoever stands here
      */
-    public void check(String command, @Nullable Role needed) {
-        Role own = role;
+    public void check(String command, @Nullable ClientRole needed) {
+        ClientRole own = role;
         if (own == null || (needed != null && own.may(needed))) {
             return;
         }

@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
 @Command(name = "audit", description = "Show who changed what, ran a program in a task, or was refused.")
 public final class AuditCommand extends SessionCommand {
 
-    public static final Entry ENTRY = Entry.command("audit", AuditCommand::new).forOperators();
+    public static final Entry ENTRY = Entry.command("audit", AuditCommand::new).calling("Audit/ListAuditRecords");
 
     @Option(names = "--since", paramLabel = "TIME", description = "Only records since then, such as 2026-01-31T12:00:00Z or 10m.")
     private @Nullable String since;

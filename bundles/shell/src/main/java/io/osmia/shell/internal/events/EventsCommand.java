@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
     "Ctrl-C ends it."})
 public final class EventsCommand extends SessionCommand {
 
-    public static final Entry ENTRY = Entry.command("events", EventsCommand::new).forViewers();
+    public static final Entry ENTRY = Entry.command("events", EventsCommand::new).calling("Watch/Watch");
 
     /** Of the same length for all times, so that the columns stay below each other. */
     private static final DateTimeFormatter TIME =

@@ -7,12 +7,12 @@ import java.util.List;
 public final class Filters {
 
     public static final List<Entry> ALL = List.of(
-            Entry.command("where", Where::new).forViewers(),
-            Entry.command("get", Get::new).forViewers(),
-            Entry.command("sort", Sort::new).forViewers(),
-            Entry.command("count", Count::new).forViewers(),
-            Entry.command("grep", Grep::new).forViewers(),
-            Entry.command("head", Head::new).forViewers());
+            Entry.command("where", Where::new).callingNothing(),
+            Entry.command("get", Get::new).callingNothing(),
+            Entry.command("sort", Sort::new).callingNothing(),
+            Entry.command("count", Count::new).callingNothing(),
+            Entry.command("grep", Grep::new).callingNothing(),
+            Entry.command("head", Head::new).callingNothing());
 
     private Filters() {}
 }

@@ -1,14 +1,13 @@
 package io.osmia.shell.internal.gogo;
 
-import io.grpc.ClientInterceptor;
-import io.grpc.Metadata;
 import io.grpc.Status;
-import io.grpc.stub.MetadataUtils;
+import io.osmia.roles.ApiUser;
 import io.osmia.roles.AuditTrail;
+import io.osmia.wire.ClientRole;
 import io.osmia.wire.osmia.AuditRecord;
 
 /**
- * The user of a shell, for the audit records.
+ * The user of a shell.
  *
  * @param who name, role, way and address
  */
@@ -17,11 +16,11 @@ public record AuditedUser(AuditRecord who, AuditTrail trail) {
     /** Whoever can open the local socket. */
     static final AuditedUser LOCAL = new AuditedUser(AuditRecord.newBuilder().setWay("socket").build(), record -> {});
 
-    /** Names the user in each call. */
-    ClientInterceptor naming() {
-        Metadata headers = new Metadata();
-        headers.put(AuditTrail.USER, who);
-        return MetadataUtils.newAttachHeadersInterceptor(headers);
+    /** An operator counts as the administrator, because Gogo's language reaches every object of the node anyway. */
+    ApiUser as(ClientRole role) {
+        return role == ClientRole.OPERATOR
+                ? new ApiUser.Administrator(who.getName(), who.getWay(), who.getAddress())
+                : new ApiUser.Named(who.getName(), role, who.getWay(), who.getAddress());
     }
 
     /** Records a refusal by the shell itself. */

@@ -1,7 +1,7 @@
 package io.osmia.shell.internal.gogo;
 
 import io.osmia.shell.internal.command.CommandTree;
-import io.osmia.shell.internal.command.Role;
+import io.osmia.wire.ClientRole;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -47,7 +47,7 @@ final class Completion {
     private List<String> commands(boolean withBuiltIn) {
         Set<String> found = new TreeSet<>();
         for (GogoCommands.Command command : console.commands().all()) {
-            Role role = command.role();
+            ClientRole role = command.role();
             if (role != null && console.role().may(role)) {
                 found.add(command.function());
                 found.add(command.name());
@@ -102,7 +102,7 @@ final class Completion {
     private List<String> follow(CommandTree tree, CommandLine line, int positionals) {
         List<String> found = new ArrayList<>();
         line.getSubcommands().forEach((name, inner) -> {
-            Role role = tree.role(inner.getCommandSpec());
+            ClientRole role = tree.role(inner.getCommandSpec());
             boolean isAlias = !name.equals(inner.getCommandName());
             if (role != null && !isAlias && console.role().may(role)) {
                 found.add(name);

@@ -1,12 +1,9 @@
 package io.osmia.shell.internal.gogo;
 
-import io.grpc.Channel;
-import io.grpc.ClientInterceptors;
 import io.osmia.shell.Surroundings;
 import io.osmia.shell.internal.command.CommandRunner;
 import io.osmia.shell.internal.command.ExitCode;
 import io.osmia.shell.internal.command.Failure;
-import io.osmia.shell.internal.command.Role;
 import io.osmia.shell.internal.command.Standing;
 import io.osmia.shell.internal.filter.Filters;
 import io.osmia.shell.internal.text.AtTerminal;
@@ -15,6 +12,7 @@ import io.osmia.shell.internal.text.DockerWords;
 import io.osmia.text.Nearest;
 import io.osmia.text.Terminal;
 import io.osmia.text.VisibleText;
+import io.osmia.wire.ClientRole;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -45,7 +43,7 @@ final class Console implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Console.class);
 
     private final Within within;
-    private final Role role;
+    private final ClientRole role;
     private final Standing standing;
     private final RoleProcessor processor;
     private final CommandSessionImpl session;
@@ -57,7 +55,7 @@ final class Console implements AutoCloseable {
     private volatile int code;
 
     /** @param in what a command reads that is the first of its pipe */
-    Console(Within within, Role role, InputStream in, OutputStream out, OutputStream err) {
+    Console(Within within, ClientRole role, InputStream in, OutputStream out, OutputStream err) {
         this.within = within;
         this.role = role;
         this.standing = new Standing(role, Filters.ALL, within.user()::refused);
@@ -70,7 +68,7 @@ final class Console implements AutoCloseable {
         session.put(CommandSessionImpl.OPTION_NO_GLOB, true);
     }
 
-    Role role() {
+    ClientRole role() {
         return role;
     }
 
@@ -89,7 +87,7 @@ final class Console implements AutoCloseable {
         code = ExitCode.DONE;
         try {
             @Nullable Object result = session.execute(
-                    role == Role.OPERATOR ? line : PlainLine.parse(line, this::isCommand));
+                    role == ClientRole.OPERATOR ? line : PlainLine.parse(line, this::isCommand));
             if (result != null) {
                 out.println(session.format(result, Converter.INSPECT));
             }
@@ -241,11 +239,7 @@ final class Console implements AutoCloseable {
                 "",
                 within.clock(),
                 Console::sleep,
-                place -> restricted(within.connector().connect(place)));
-    }
-
-    private Channel restricted(Channel channel) {
-        return role == Role.OPERATOR ? channel : ClientInterceptors.intercept(channel, new ReadsOnly());
+                within.connector());
     }
 
     private static void sleep(Duration pause) {

@@ -1,6 +1,6 @@
 package io.osmia.shell.internal.gogo;
 
-import io.osmia.shell.internal.command.Role;
+import io.osmia.wire.ClientRole;
 import java.util.List;
 import java.util.Optional;
 import org.apache.felix.service.command.Function;
@@ -15,7 +15,7 @@ interface GogoCommands {
     /**
      * @param role who may give it; nobody when it is absent
      */
-    record Command(String scope, String function, Function body, @Nullable Role role) {
+    record Command(String scope, String function, Function body, @Nullable ClientRole role) {
 
         String name() {
             return scope + ":" + function;

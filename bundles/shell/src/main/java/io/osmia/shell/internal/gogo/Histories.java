@@ -1,6 +1,6 @@
 package io.osmia.shell.internal.gogo;
 
-import io.osmia.shell.internal.command.Role;
+import io.osmia.wire.ClientRole;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -20,7 +20,7 @@ record Histories(Path folder) {
     private static final Logger LOG = LoggerFactory.getLogger(Histories.class);
 
     /** The file, which exists and is the node's alone; empty when there can be none. */
-    Optional<Path> file(Role role) {
+    Optional<Path> file(ClientRole role) {
         Path file = folder.resolve("history-" + role.word());
         try {
             if (!Files.isDirectory(folder)) {

@@ -1,7 +1,6 @@
 package io.osmia.shell.internal.gogo;
 
 import io.grpc.Channel;
-import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
 import io.osmia.shell.Connector;
 import io.osmia.shell.Place;
@@ -15,12 +14,10 @@ import org.jspecify.annotations.Nullable;
 final class OwnConnection implements Connector, AutoCloseable {
 
     private final Supplier<ManagedChannel> node;
-    private final AuditedUser user;
     private @Nullable ManagedChannel open; // guarded by this
 
-    OwnConnection(Supplier<ManagedChannel> node, AuditedUser user) {
+    OwnConnection(Supplier<ManagedChannel> node) {
         this.node = node;
-        this.user = user;
     }
 
     @Override
@@ -30,7 +27,7 @@ final class OwnConnection implements Connector, AutoCloseable {
             channel = node.get();
             open = channel;
         }
-        return ClientInterceptors.intercept(channel, user.naming());
+        return channel;
     }
 
     @Override

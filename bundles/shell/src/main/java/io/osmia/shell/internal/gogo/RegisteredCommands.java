@@ -1,6 +1,6 @@
 package io.osmia.shell.internal.gogo;
 
-import io.osmia.shell.internal.command.Role;
+import io.osmia.wire.ClientRole;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -62,7 +62,7 @@ final class RegisteredCommands implements GogoCommands {
 
     private Command command(ServiceReference<?> reference, String function) {
         String scope = String.valueOf(reference.getProperty(CommandProcessor.COMMAND_SCOPE));
-        Optional<Role> role = Role.of(String.valueOf(reference.getProperty(ROLE)));
+        Optional<ClientRole> role = ClientRole.of(String.valueOf(reference.getProperty(ROLE)));
         return new Command(
                 scope.toLowerCase(Locale.ROOT),
                 function.toLowerCase(Locale.ROOT),

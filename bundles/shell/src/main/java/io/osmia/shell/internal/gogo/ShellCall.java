@@ -5,7 +5,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.osmia.shell.internal.attach.Paced;
 import io.osmia.shell.internal.command.ExitCode;
-import io.osmia.shell.internal.command.Role;
+import io.osmia.wire.ClientRole;
 import io.osmia.wire.osmia.ShellEnd;
 import io.osmia.wire.osmia.ShellInput;
 import io.osmia.wire.osmia.ShellOutput;
@@ -95,7 +95,7 @@ final class ShellCall implements StreamObserver<ShellInput> {
                 OutputStream err = new Sending(data -> ShellOutput.newBuilder().setError(data).build())) {
             int columns = start.getColumns();
             return shells.run(
-                    Role.OPERATOR,
+                    ClientRole.OPERATOR,
                     start.getLine(),
                     feed,
                     columns > 0 ? new SessionOutput(out, () -> columns) : out,
@@ -109,7 +109,7 @@ final class ShellCall implements StreamObserver<ShellInput> {
         try (LineDisciplineTerminal opened =
                 Terminals.open(start.getTerminal().getType(), size.getColumns(), size.getRows(), screen)) {
             terminal = opened;
-            return shells.atTerminal(Role.OPERATOR, opened, feed);
+            return shells.atTerminal(ClientRole.OPERATOR, opened, feed);
         }
     }
 

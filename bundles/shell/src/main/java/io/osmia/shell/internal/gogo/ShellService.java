@@ -45,7 +45,7 @@ public final class ShellService extends ShellsGrpc.ShellsImplBase {
 
     @Activate
     public ShellService(BundleContext bundles, @Reference NodeSettings settings, @Reference Endpoints endpoints) {
-        this.shells = new Shells(new RegisteredCommands(bundles), settings.listenControlApi(), endpoints::openHere,
+        this.shells = new Shells(new RegisteredCommands(bundles), settings.listenControlApi(), endpoints::openAs,
                 settings.hostname(), new Histories(settings.stateDir().resolve("shell")), AuditedUser.LOCAL);
         NAMES.forEach(name -> register(bundles, name, "viewer"));
         register(bundles, "help", "viewer");

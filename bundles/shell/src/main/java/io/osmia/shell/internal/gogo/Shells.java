@@ -1,13 +1,14 @@
 package io.osmia.shell.internal.gogo;
 
 import io.grpc.ManagedChannel;
-import io.osmia.shell.internal.command.Role;
+import io.osmia.roles.ApiUser;
+import io.osmia.wire.ClientRole;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.InstantSource;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.jline.terminal.impl.LineDisciplineTerminal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,7 +21,7 @@ public final class Shells {
 
     private final GogoCommands commands;
     private final Path socket;
-    private final Supplier<ManagedChannel> node;
+    private final Function<ApiUser, ManagedChannel> node;
     private final String nodeName;
     private final Histories histories;
     private final AuditedUser user;
@@ -33,7 +34,7 @@ public final class Shells {
     Shells(
             GogoCommands commands,
             Path socket,
-            Supplier<ManagedChannel> node,
+            Function<ApiUser, ManagedChannel> node,
             String nodeName,
             Histories histories,
             AuditedUser user) {
@@ -59,14 +60,15 @@ public final class Shells {
         }
     }
 
-    Open open(Role role, InputStream in, OutputStream out, OutputStream err) {
-        OwnConnection connection = new OwnConnection(node, user);
+    Open open(ClientRole role, InputStream in, OutputStream out, OutputStream err) {
+        OwnConnection connection = new OwnConnection(() -> node.apply(user.as(role)));
         Within within = new Within(commands, socket, connection, InstantSource.system(), user);
         return new Open(new Console(within, role, in, out, err), connection);
     }
 
     /** Runs one line, or without one each line that is read. Returns the exit code. */
-    public int run(Role role, String line, InputStream in, OutputStream out, OutputStream err) throws IOException {
+    public int run(ClientRole role, String line, InputStream in, OutputStream out, OutputStream err)
+            throws IOException {
         try (Open open = open(role, in, out, err)) {
             return line.isEmpty() ? open.console().executeAll(in) : open.console().execute(line);
         }
@@ -77,7 +79,7 @@ public final class Shells {
      *
      * @param keys what is typed; when it ends, the person is gone
      */
-    public int atTerminal(Role role, LineDisciplineTerminal terminal, InputStream keys) {
+    public int atTerminal(ClientRole role, LineDisciplineTerminal terminal, InputStream keys) {
         OutputStream screen = new SessionOutput(terminal.output(), terminal::getWidth);
         try (Open open = open(role, new TypedLines(terminal.input()), screen, screen)) {
             Console console = open.console();

@@ -1,7 +1,7 @@
 package io.osmia.shell.internal.gogo;
 
-import io.osmia.shell.internal.command.Role;
 import io.osmia.text.VisibleText;
+import io.osmia.wire.ClientRole;
 import java.io.IOError;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -69,8 +69,9 @@ public final class Terminals {
             terminal.flush();
             console.interrupt();
         });
-        String prompt = VisibleText.line(nodeName) + " osmia" + (console.role() == Role.OPERATOR ? "" : " (viewer)")
-                + "> ";
+        String prompt =
+                VisibleText.line(nodeName) + " osmia" + (console.role() == ClientRole.OPERATOR ? "" : " (viewer)")
+                        + "> ";
         int code = 0;
         while (true) {
             try {

@@ -10,12 +10,12 @@ public final class NetworkCommands {
             "network",
             "Create and look at the networks of services.",
             List.of(
-                    Entry.command("create", NetworkCreate::new).forOperators(),
-                    Entry.command("ls", NetworkLs::new).forViewers(),
-                    Entry.command("inspect", NetworkInspect::new).forViewers(),
-                    Entry.command("connect", NetworkConnect::new).forOperators(),
-                    Entry.command("disconnect", NetworkDisconnect::new).forOperators(),
-                    Entry.command("rm", NetworkRm::new, "remove").forOperators()));
+                    Entry.command("create", NetworkCreate::new).calling("Control/CreateNetwork"),
+                    Entry.command("ls", NetworkLs::new).calling("Control/ListNetworks"),
+                    Entry.command("inspect", NetworkInspect::new).calling("Control/GetNetwork"),
+                    Entry.command("connect", NetworkConnect::new).calling("Control/UpdateService"),
+                    Entry.command("disconnect", NetworkDisconnect::new).calling("Control/UpdateService"),
+                    Entry.command("rm", NetworkRm::new, "remove").calling("Control/RemoveNetwork")));
 
     private NetworkCommands() {}
 }

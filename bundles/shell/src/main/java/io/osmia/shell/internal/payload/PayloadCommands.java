@@ -22,16 +22,17 @@ public final class PayloadCommands {
             String shown,
             PayloadKind<T> kind,
             BiFunction<NodeConnection, PayloadKind<?>, PayloadCreate> create) {
+        String type = Character.toUpperCase(one.charAt(0)) + one.substring(1);
         return Entry.group(one, "Keep " + many + " for services.", List.of(
                 Entry.described("create", "Create a " + one + " and print its id.",
-                        session -> create.apply(session, kind)).forOperators(),
+                        session -> create.apply(session, kind)).calling("Control/Create" + type),
                 Entry.described("ls", "List " + many + ", the newest first.",
-                        session -> new PayloadLs<>(session, kind)).forViewers(),
+                        session -> new PayloadLs<>(session, kind)).calling("Control/List" + type + "s"),
                 Entry.described("inspect", "Show all about a " + one + ", " + shown + ".",
-                        session -> new PayloadInspect<>(session, kind)).forViewers(),
+                        session -> new PayloadInspect<>(session, kind)).calling("Control/Get" + type),
                 Entry.described("update", "Change the labels of a " + one + " and print its id.",
-                        session -> new PayloadUpdate<>(session, kind)).forOperators(),
+                        session -> new PayloadUpdate<>(session, kind)).calling("Control/Update" + type),
                 Entry.described("rm", "Remove " + many + " that no service uses.",
-                        session -> new PayloadRm<>(session, kind), "remove").forOperators()));
+                        session -> new PayloadRm<>(session, kind), "remove").calling("Control/Remove" + type)));
     }
 }

@@ -10,10 +10,10 @@ public final class ExecutorCommands {
             "executor",
             "Look at what runs tasks.",
             List.of(
-                    Entry.command("ls", ExecutorLs::new).forViewers(),
+                    Entry.command("ls", ExecutorLs::new).calling("Control/ListNodes"),
                     Entry.described("inspect", "Show all about an executor of the node.",
                             session -> new PluginInspect(session, "executor"))
-                            .forViewers()));
+                            .calling("Plugins/ListPlugins")));
 
     private ExecutorCommands() {}
 }

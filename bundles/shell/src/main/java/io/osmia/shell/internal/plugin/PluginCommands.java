@@ -10,12 +10,13 @@ public final class PluginCommands {
             "plugin",
             "Look at the plugins of a node, and change them while it runs.",
             List.of(
-                    Entry.command("ls", PluginLs::new).forViewers(),
-                    Entry.command("inspect", session -> new PluginInspect(session, "plugin")).forViewers(),
-                    Entry.command("install", PluginInstall::new).forOperators(),
-                    Entry.command("update", PluginUpdate::new).forOperators(),
-                    Entry.command("rollback", PluginRollback::new).forOperators(),
-                    Entry.command("remove", PluginRemove::new, "rm").forOperators()));
+                    Entry.command("ls", PluginLs::new).calling("Plugins/ListPlugins"),
+                    Entry.command("inspect", session -> new PluginInspect(session, "plugin"))
+                            .calling("Plugins/ListPlugins"),
+                    Entry.command("install", PluginInstall::new).calling("Plugins/InstallPlugin"),
+                    Entry.command("update", PluginUpdate::new).calling("Plugins/InstallPlugin"),
+                    Entry.command("rollback", PluginRollback::new).calling("Plugins/RollbackPlugin"),
+                    Entry.command("remove", PluginRemove::new, "rm").calling("Plugins/RemovePlugin")));
 
     private PluginCommands() {}
 }

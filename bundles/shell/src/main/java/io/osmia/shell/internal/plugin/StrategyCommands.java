@@ -10,11 +10,11 @@ public final class StrategyCommands {
             "strategy",
             "Look at what decides where tasks run.",
             List.of(
-                    Entry.command("ls", StrategyLs::new).forViewers(),
-                    Entry.command("diff", StrategyDiff::new).forViewers(),
+                    Entry.command("ls", StrategyLs::new).calling("Plugins/ListPlugins"),
+                    Entry.command("diff", StrategyDiff::new).calling("Placements/ListShadowDecisions"),
                     Entry.described("inspect", "Show all about a strategy of the node.",
                             session -> new PluginInspect(session, "strategy"))
-                            .forViewers()));
+                            .calling("Plugins/ListPlugins")));
 
     private StrategyCommands() {}
 }

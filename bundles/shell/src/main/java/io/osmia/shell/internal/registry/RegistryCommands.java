@@ -12,9 +12,9 @@ public final class RegistryCommands {
             "registry",
             "Keep credentials for private images in the cluster.",
             List.of(
-                    Entry.command("login", RegistryLogin::new).forOperators(),
-                    Entry.command("ls", RegistryLs::new).forViewers(),
-                    Entry.command("logout", RegistryLogout::new).forOperators()));
+                    Entry.command("login", RegistryLogin::new).calling("Registries/Login"),
+                    Entry.command("ls", RegistryLs::new).calling("Control/ListSecrets"),
+                    Entry.command("logout", RegistryLogout::new).calling("Control/RemoveSecret")));
 
     private RegistryCommands() {}
 

@@ -10,16 +10,16 @@ public final class ServiceCommands {
             "service",
             "Create, change and look at services.",
             List.of(
-                    Entry.command("create", ServiceCreate::new).forOperators(),
-                    Entry.command("ls", ServiceLs::new).forViewers(),
-                    Entry.command("inspect", ServiceInspect::new).forViewers(),
-                    Entry.command("update", ServiceUpdate::new).forOperators(),
-                    Entry.command("restart", ServiceRestart::new).forOperators(),
-                    Entry.command("rollback", ServiceRollback::new).forOperators(),
-                    Entry.command("scale", ServiceScale::new).forOperators(),
-                    Entry.command("ps", ServicePs::new).forViewers(),
-                    Entry.command("logs", ServiceLogs::new, "log").forViewers(),
-                    Entry.command("rm", ServiceRm::new, "remove").forOperators()),
+                    Entry.command("create", ServiceCreate::new).calling("Control/CreateService"),
+                    Entry.command("ls", ServiceLs::new).calling("Control/ListServices"),
+                    Entry.command("inspect", ServiceInspect::new).calling("Control/GetService"),
+                    Entry.command("update", ServiceUpdate::new).calling("Control/UpdateService"),
+                    Entry.command("restart", ServiceRestart::new).calling("Control/UpdateService"),
+                    Entry.command("rollback", ServiceRollback::new).calling("Control/UpdateService"),
+                    Entry.command("scale", ServiceScale::new).calling("Control/UpdateService"),
+                    Entry.command("ps", ServicePs::new).calling("Control/ListTasks"),
+                    Entry.command("logs", ServiceLogs::new, "log").calling("Logs/SubscribeLogs"),
+                    Entry.command("rm", ServiceRm::new, "remove").calling("Control/RemoveService")),
             "svc");
 
     private ServiceCommands() {}

@@ -1,7 +1,7 @@
 package io.osmia.shell.internal.ssh;
 
-import io.osmia.shell.internal.command.Role;
 import io.osmia.text.TextFile;
+import io.osmia.wire.ClientRole;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +35,7 @@ record AuthorizedKeys(List<Key> keys) {
             EnumSet.of(PosixFilePermission.GROUP_WRITE, PosixFilePermission.OTHERS_WRITE);
 
     /** @param comment what the line says at its end, to recognize it by */
-    record Key(PublicKey key, Role role, String comment) {}
+    record Key(PublicKey key, ClientRole role, String comment) {}
 
     AuthorizedKeys {
         keys = List.copyOf(keys);
@@ -62,7 +62,7 @@ record AuthorizedKeys(List<Key> keys) {
         try {
             AuthorizedKeyEntry entry = AuthorizedKeyEntry.parseAuthorizedKeyEntry(line);
             Map<String, String> options = entry.getLoginOptions();
-            Role role = Role.of(options.getOrDefault(ROLE, ""))
+            ClientRole role = ClientRole.of(options.getOrDefault(ROLE, ""))
                     .orElseThrow(() -> new IOException(
                             where + ": says no role; it begins with " + ROLE + "=\"viewer\" or " + ROLE
                                     + "=\"operator\""));

@@ -1,9 +1,9 @@
 package io.osmia.shell.internal.ssh;
 
 import io.osmia.shell.internal.command.ExitCode;
-import io.osmia.shell.internal.command.Role;
 import io.osmia.shell.internal.gogo.Shells;
 import io.osmia.shell.internal.gogo.Terminals;
+import io.osmia.wire.ClientRole;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -25,7 +25,7 @@ final class SshConsole implements Command {
     private static final Logger LOG = LoggerFactory.getLogger(SshConsole.class);
 
     private final Shells shells;
-    private final Role role;
+    private final ClientRole role;
     private final String line;
     private @Nullable InputStream in;
     private @Nullable OutputStream out;
@@ -34,7 +34,7 @@ final class SshConsole implements Command {
     private @Nullable Thread runner;
 
     /** @param line empty for a session */
-    SshConsole(Shells shells, Role role, String line) {
+    SshConsole(Shells shells, ClientRole role, String line) {
         this.shells = shells;
         this.role = role;
         this.line = line;

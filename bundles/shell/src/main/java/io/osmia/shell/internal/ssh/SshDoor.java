@@ -1,10 +1,10 @@
 package io.osmia.shell.internal.ssh;
 
 import io.osmia.roles.AuditTrail;
-import io.osmia.shell.internal.command.Role;
 import io.osmia.shell.internal.gogo.AuditedUser;
 import io.osmia.shell.internal.gogo.Shells;
 import io.osmia.text.HostPort;
+import io.osmia.wire.ClientRole;
 import io.osmia.wire.osmia.AuditRecord;
 import java.io.IOException;
 import java.net.BindException;
@@ -164,7 +164,7 @@ final class SshDoor implements SessionListener, AutoCloseable {
         return text.replaceAll("\\p{Cntrl}", "?");
     }
 
-    private static Role role(ChannelSession channel) {
+    private static ClientRole role(ChannelSession channel) {
         return key(channel.getServerSession()).role();
     }
 

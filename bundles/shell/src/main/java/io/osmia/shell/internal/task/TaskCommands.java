@@ -10,11 +10,11 @@ public final class TaskCommands {
             "task",
             "Look at tasks.",
             List.of(
-                    Entry.command("ls", TaskLs::new).forViewers(),
-                    Entry.command("inspect", TaskInspect::new).forViewers(),
-                    Entry.command("logs", TaskLogs::new, "log").forViewers(),
-                    Entry.command("exec", TaskExec::new).forOperators(),
-                    Entry.command("rm", TaskRm::new, "remove").forOperators()));
+                    Entry.command("ls", TaskLs::new).calling("Control/ListTasks"),
+                    Entry.command("inspect", TaskInspect::new).calling("Control/GetTask"),
+                    Entry.command("logs", TaskLogs::new, "log").calling("Logs/SubscribeLogs"),
+                    Entry.command("exec", TaskExec::new).calling("TaskExecs/Exec"),
+                    Entry.command("rm", TaskRm::new, "remove").calling("Control/RemoveTask")));
 
     private TaskCommands() {}
 }

@@ -10,11 +10,11 @@ public final class VolumeCommands {
             "volume",
             "Create and look at the volumes that services share.",
             List.of(
-                    Entry.command("create", VolumeCreate::new).forOperators(),
-                    Entry.command("ls", VolumeLs::new).forViewers(),
-                    Entry.command("inspect", VolumeInspect::new).forViewers(),
-                    Entry.command("update", VolumeUpdate::new).forOperators(),
-                    Entry.command("rm", VolumeRm::new, "remove").forOperators()));
+                    Entry.command("create", VolumeCreate::new).calling("Control/CreateVolume"),
+                    Entry.command("ls", VolumeLs::new).calling("Control/ListVolumes"),
+                    Entry.command("inspect", VolumeInspect::new).calling("Control/GetVolume"),
+                    Entry.command("update", VolumeUpdate::new).calling("Control/UpdateVolume"),
+                    Entry.command("rm", VolumeRm::new, "remove").calling("Control/RemoveVolume")));
 
     private VolumeCommands() {}
 }

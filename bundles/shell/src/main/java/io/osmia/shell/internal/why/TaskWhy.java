@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "why", description = "Tell for each node why a task does not run there.")
 public final class TaskWhy extends InspectCommand<ListObjectionsResponse> {
 
-    public static final Entry ENTRY = Entry.command("why", TaskWhy::new).forViewers();
+    public static final Entry ENTRY = Entry.command("why", TaskWhy::new).calling("Placements/ListObjections");
 
     @Parameters(paramLabel = "TASK", description = "Id, start of an id, or service.slot.")
     private String given = "";

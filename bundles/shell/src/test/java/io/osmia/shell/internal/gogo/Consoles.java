@@ -2,7 +2,7 @@ package io.osmia.shell.internal.gogo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.grpc.inprocess.InProcessChannelBuilder;
-import io.osmia.shell.internal.command.Role;
+import io.osmia.wire.ClientRole;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -41,32 +41,32 @@ public final class Consoles {
     /** A command of somebody else, that says it was called and returns its words. */
     public Consoles with(String scope, String name, String role) {
         others.add(new GogoCommands.Command(scope, name, (session, words) -> "called with " + words,
-                Role.of(role).orElse(null)));
+                ClientRole.of(role).orElse(null)));
         return this;
     }
 
     private Shells shells() {
-        return new Shells(this::commands, socket, () -> InProcessChannelBuilder.forName(socket.toString()).build(),
+        return new Shells(this::commands, socket, user -> InProcessChannelBuilder.forName(socket.toString()).build(),
                 "node-1", new Histories(socket.resolveSibling("shell")), AuditedUser.LOCAL);
     }
 
     private List<GogoCommands.Command> commands() {
         Stream<GogoCommands.Command> own = Stream.concat(ShellService.NAMES.stream(), Stream.of("help"))
-                .map(name -> new GogoCommands.Command("osmia", name, new TreeCommand(name), Role.VIEWER));
+                .map(name -> new GogoCommands.Command("osmia", name, new TreeCommand(name), ClientRole.VIEWER));
         Stream<GogoCommands.Command> nobodys = ShellService.FOR_NOBODY.stream()
                 .map(name -> new GogoCommands.Command("osmia", name, new TreeCommand(name), null));
         Stream<GogoCommands.Command> language = Language.NAMES.stream()
                 .map(name -> new GogoCommands.Command(Language.SCOPE, name,
                         (session, words) -> ((CommandSessionImpl) session).invoke(new Language(), name, words),
-                        Role.OPERATOR));
+                        ClientRole.OPERATOR));
         return Stream.of(own, nobodys, language, others.stream()).flatMap(some -> some).toList();
     }
 
-    public Result run(Role role, String line) throws IOException {
+    public Result run(ClientRole role, String line) throws IOException {
         return run(role, line, "");
     }
 
-    public Result run(Role role, String line, String input) throws IOException {
+    public Result run(ClientRole role, String line, String input) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         InputStream in = new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8));
@@ -75,14 +75,14 @@ public final class Consoles {
     }
 
     /** What a line prints on a terminal of 80 columns. */
-    public String shown(Role role, String line) throws IOException {
+    public String shown(ClientRole role, String line) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         shells().run(role, line, InputStream.nullInputStream(), new SessionOutput(out, () -> 80), out);
         return out.toString(StandardCharsets.UTF_8);
     }
 
     /** One command that is interrupted while it prints, and then the line. */
-    public Result interrupted(Role role, String line) throws InterruptedException {
+    public Result interrupted(ClientRole role, String line) throws InterruptedException {
         CountDownLatch waits = new CountDownLatch(1);
         others.add(new GogoCommands.Command("test", "wait", (session, words) -> {
             Process.Utils.current().out().println("waits");
@@ -109,7 +109,7 @@ public final class Consoles {
     }
 
     /** The line, which is interrupted at this moment. */
-    public Result interruptedAt(CountDownLatch moment, Role role, String line) throws InterruptedException {
+    public Result interruptedAt(CountDownLatch moment, ClientRole role, String line) throws InterruptedException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         AtomicInteger code = new AtomicInteger(-1);
@@ -123,7 +123,7 @@ public final class Consoles {
     }
 
     /** All that a terminal shows when somebody types the line, Ctrl-C once this is shown, and exit after that. */
-    public String interruptedAtTerminal(String shown, Role role, String line) throws Exception {
+    public String interruptedAtTerminal(String shown, ClientRole role, String line) throws Exception {
         Screen screen = new Screen();
         try (PipedOutputStream keys = new PipedOutputStream();
                 InputStream typed = new PipedInputStream(keys);
@@ -145,7 +145,7 @@ public final class Consoles {
         try (PipedOutputStream keys = new PipedOutputStream();
                 InputStream typed = new PipedInputStream(keys);
                 LineDisciplineTerminal terminal = Terminals.open("dumb", 200, 24, screen)) {
-            Thread session = Thread.startVirtualThread(() -> shells().atTerminal(Role.OPERATOR, terminal, typed));
+            Thread session = Thread.startVirtualThread(() -> shells().atTerminal(ClientRole.OPERATOR, terminal, typed));
             screen.awaitPrompt();
             type(keys, line + "\r");
             screen.await(shown);
@@ -158,7 +158,7 @@ public final class Consoles {
     }
 
     /** A session at a terminal in which somebody types these lines, each at a prompt. Returns all that was on the screen. */
-    public String typed(Role role, String... lines) throws IOException {
+    public String typed(ClientRole role, String... lines) throws IOException {
         Screen screen = new Screen();
         try (LineDisciplineTerminal terminal = Terminals.open("ansi", 100, 30, screen)) {
             shells().atTerminal(role, terminal, new Typist(screen, lines));
@@ -239,7 +239,7 @@ public final class Consoles {
     }
 
     /** What may follow; the last word is the one that is being written, empty after a blank. */
-    public List<String> complete(Role role, String... words) {
+    public List<String> complete(ClientRole role, String... words) {
         List<String> before = List.of(words).subList(0, words.length - 1);
         ByteArrayOutputStream none = new ByteArrayOutputStream();
         try (Shells.Open open = shells().open(role, InputStream.nullInputStream(), none, none)) {

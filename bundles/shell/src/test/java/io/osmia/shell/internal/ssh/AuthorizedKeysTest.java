@@ -2,7 +2,7 @@ package io.osmia.shell.internal.ssh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import io.osmia.shell.internal.command.Role;
+import io.osmia.wire.ClientRole;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -43,9 +43,11 @@ class AuthorizedKeysTest {
                 + "osmia-role=\"viewer\" " + PublicKeyEntry.toString(looks.getPublic()) + " anna@desk\n"
                 + "osmia-role=\"operator\" " + PublicKeyEntry.toString(turns.getPublic()) + "\n"));
 
-        assertThat(keys.find(looks.getPublic())).get().extracting(AuthorizedKeys.Key::role).isEqualTo(Role.VIEWER);
+        assertThat(keys.find(looks.getPublic())).get().extracting(AuthorizedKeys.Key::role)
+                .isEqualTo(ClientRole.VIEWER);
         assertThat(keys.find(looks.getPublic())).get().extracting(AuthorizedKeys.Key::comment).isEqualTo("anna@desk");
-        assertThat(keys.find(turns.getPublic())).get().extracting(AuthorizedKeys.Key::role).isEqualTo(Role.OPERATOR);
+        assertThat(keys.find(turns.getPublic())).get().extracting(AuthorizedKeys.Key::role)
+                .isEqualTo(ClientRole.OPERATOR);
         assertThat(keys.find(pair().getPublic())).isEmpty();
     }
 

@@ -1,0 +1,43 @@
+package io.osmia.roles;
+
+import io.osmia.wire.ClientRole;
+import java.security.cert.X509Certificate;
+import java.util.List;
+
+/** A user that a front, such as SSH or an HTTP server, has authenticated, and for whom it calls the API. */
+public sealed interface ApiUser {
+
+    /** Anybody who can open a unix socket of the node. */
+    ApiUser LOCAL = new Administrator("", "socket", "");
+
+    /** The name of the front in audit records, such as {@code ssh}. */
+    String way();
+
+    /** The user's host:port; empty on a unix socket. */
+    String address();
+
+    /**
+     * Has all rights and no quota, as on the control socket.
+     *
+     * @param name for audit records, which show a named administrator as an operator; may be empty
+     */
+    record Administrator(String name, String way, String address) implements ApiUser {}
+
+    /**
+     * Is treated like a gRPC connection with the same certificate: its calls end when the certificate expires or is revoked.
+     *
+     * @param chain leaf first, verified by a TLS handshake with {@link Credentials#renewalTrustManager}; empty if the
+     *     user presented no certificate
+     */
+    record Certified(List<X509Certificate> chain, String way, String address) implements ApiUser {
+        public Certified {
+            chain = List.copyOf(chain);
+        }
+    }
+
+    /**
+     * Has the rights and the quota of a client certificate with this role. The name is unrelated to the names of
+     * certificates, so the front has to revoke access itself, by shutting the channel down.
+     */
+    record Named(String name, ClientRole role, String way, String address) implements ApiUser {}
+}
