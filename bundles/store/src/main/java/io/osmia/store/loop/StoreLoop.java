@@ -18,7 +18,7 @@ public final class StoreLoop implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(StoreLoop.class);
     private static final Duration IDLE = Duration.ofMinutes(1);
-    private static final Duration BREATH = Duration.ofSeconds(1);
+    static final Duration RESTART_PAUSE = Duration.ofSeconds(1);
     /** After this time without a failure, a problem counts as solved. */
     private static final Duration OVER_AFTER = Duration.ofSeconds(10);
     private static final int CAPACITY = 4096;
@@ -83,7 +83,7 @@ public final class StoreLoop implements AutoCloseable {
                     return;
                 }
                 failed(e);
-                LockSupport.parkNanos(BREATH.toNanos());
+                LockSupport.parkNanos(RESTART_PAUSE.toNanos());
                 // The reactor's state may be inconsistent, so it starts again from the current view. Queued commits may
                 // be older than that; reactors tolerate seeing them again.
                 from = store.view();

@@ -18,15 +18,12 @@ import io.osmia.roles.Registration;
 import io.osmia.scheduler.internal.Scheduler;
 import io.osmia.scheduler.internal.plugin.Attempts;
 import io.osmia.store.Store;
-import io.osmia.store.StoreException;
-import io.osmia.store.Subscription;
-import io.osmia.store.loop.Reactor;
+import io.osmia.store.loop.LoopRunner;
 import io.osmia.store.loop.Reconciler;
 import io.osmia.store.loop.Reconciliation;
+import io.osmia.store.loop.SteppedLoop;
 import io.osmia.volumes.internal.VolumePlan;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -34,22 +31,18 @@ import org.jspecify.annotations.Nullable;
 /** The control loops of one leadership. Each sees the commits when it is its turn, and not before. */
 final class Leader implements AutoCloseable {
 
-    /** After so long a loop that failed begins anew. */
-    private static final Duration BREATH = Duration.ofSeconds(1);
-
-    private static final int CAPACITY = 1 << 16;
-
     private final SimulatedCluster cluster;
     private final long term;
     private final Store mortal;
-    private final List<Loop> loops = new ArrayList<>();
+    private final LoopRunner loops;
     private final Dispatching dispatching;
-    private final Loop dispatcher;
+    private final SteppedLoop dispatcher;
     private boolean alive = true;
 
     Leader(SimulatedCluster cluster, long term) {
         this.cluster = cluster;
         this.term = term;
+        this.loops = new LoopRunner(cluster.store(), cluster.clock());
         Store store = new MortalStore(cluster.store(), () -> alive && cluster.leaderDies());
         this.mortal = store;
         Placement placement = cluster.placement();
@@ -79,7 +72,7 @@ final class Leader implements AutoCloseable {
                 SecretValues.NONE,
                 writer,
                 cluster.clock());
-        dispatcher = add("dispatcher", dispatching);
+        dispatcher = loops.addUnstarted("dispatcher", dispatching);
         if (cluster.hasJobs()) {
             runJobs();
         }
@@ -114,13 +107,7 @@ final class Leader implements AutoCloseable {
     }
 
     private void add(String name, Store store, Reconciler reconciler) {
-        add(name, new Reconciliation(store, term, reconciler));
-    }
-
-    private Loop add(String name, Reactor reactor) {
-        Loop loop = new Loop(name, reactor, cluster.store().subscribe(name, CAPACITY));
-        loops.add(loop);
-        return loop;
+        loops.addUnstarted(name, new Reconciliation(store, term, reconciler));
     }
 
     long term() {
@@ -131,7 +118,7 @@ final class Leader implements AutoCloseable {
     void tell(Consumer<Dispatching> message) {
         if (alive) {
             guard(() -> message.accept(dispatching));
-            dispatcher.touched = true;
+            dispatcher.wake();
         }
     }
 
@@ -148,114 +135,29 @@ final class Leader implements AutoCloseable {
 
     /** Runs one of the loops that have something to do; false when none has. */
     boolean step() {
-        List<Loop> due = new ArrayList<>();
-        for (Loop loop : loops) {
-            if (loop.due()) {
-                due.add(loop);
-            }
-        }
+        List<SteppedLoop> due = loops.due();
         if (due.isEmpty()) {
             return false;
         }
-        Loop next = cluster.chance().of(due);
-        guard(next::run);
+        SteppedLoop next = cluster.chance().of(due);
+        try {
+            guard(next::step);
+        } catch (RuntimeException e) {
+            throw new BrokenRule("a loop never fails: " + next.name(), e);
+        }
         return true;
     }
 
     /** When one of the loops wants to act without being told; null for never. */
     @Nullable
     Instant deadline() {
-        Instant first = null;
-        for (Loop loop : loops) {
-            Instant next = loop.deadline();
-            first = first == null || (next != null && next.isBefore(first)) ? next : first;
-        }
-        return first;
+        return loops.deadline().orElse(null);
     }
 
     /** Ends it without a word to anybody. */
     @Override
     public void close() {
         alive = false;
-        loops.forEach(loop -> loop.subscription.close());
-    }
-
-    private final class Loop {
-
-        private final String name;
-        private final Reactor reactor;
-        private final Subscription subscription;
-        private long seen;
-        private boolean touched = true;
-        private boolean begun;
-        private @Nullable Instant again;
-
-        /** What the reactor said when it had done its work; nothing else changes it. */
-        private @Nullable Instant deadline;
-
-        Loop(String name, Reactor reactor, Subscription subscription) {
-            this.name = name;
-            this.reactor = reactor;
-            this.subscription = subscription;
-            this.seen = subscription.start().version();
-        }
-
-        @Nullable
-        Instant deadline() {
-            return again != null ? again : deadline;
-        }
-
-        boolean due() {
-            if (again == null && (touched || seen != cluster.view().version())) {
-                return true;
-            }
-            Instant next = deadline();
-            return next != null && !next.isAfter(cluster.now());
-        }
-
-        void run() {
-            touched = false;
-            try {
-                if (again != null || !begun) {
-                    reactor.start(begun ? cluster.store().view() : subscription.start(), cluster.now());
-                    begun = true;
-                    again = null;
-                }
-                deliver();
-                reactor.tick(cluster.now());
-                deadline = reactor.deadline();
-            } catch (StoreException e) {
-                again = cluster.now().plus(BREATH);
-            } catch (RuntimeException e) {
-                throw new BrokenRule("a loop never fails: " + name, e);
-            }
-        }
-
-        private void deliver() {
-            for (Subscription.Delivery next = poll(); next != null; next = poll()) {
-                switch (next) {
-                    case Subscription.Committed(var commit) -> {
-                        seen = commit.version();
-                        reactor.commit(commit, cluster.now());
-                    }
-                    case Subscription.Resync(var view) -> {
-                        seen = view.version();
-                        reactor.start(view, cluster.now());
-                    }
-                    case Subscription.Closed() -> {
-                        return;
-                    }
-                }
-            }
-        }
-
-        private Subscription.@Nullable Delivery poll() {
-            try {
-                return subscription.poll(Duration.ZERO);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new IllegalStateException(e);
-            }
-        }
+        loops.stop();
     }
 }

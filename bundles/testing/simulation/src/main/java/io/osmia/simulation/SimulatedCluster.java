@@ -1,10 +1,11 @@
 package io.osmia.simulation;
 
-import io.osmia.roles.Clock;
 import io.osmia.roles.Ids;
+import io.osmia.store.ForkedStore;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.CountingIds;
+import io.osmia.store.loop.VirtualClock;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Task;
 import java.time.Duration;
@@ -29,16 +30,17 @@ final class SimulatedCluster {
     /** Steps at one instant after which something surely turns in circles. */
     private static final int PATIENCE = 100_000;
 
-    private final Timeline timeline = new Timeline(START);
+    private final VirtualClock clock = new VirtualClock(START);
+    private final Timeline timeline = new Timeline(clock);
     private final Chance chance;
-    private final MemoryStore store;
+    private final ForkedStore store;
     private final Ids ids = new CountingIds();
     private final Placement placement = new Placement();
     private final SortedMap<String, Agent> agents = new TreeMap<>();
     private final History history = new History(timeline::now);
     private final Storage storage = new Storage(this);
     private final Rules rules;
-    private Duration ahead = Duration.ZERO;
+
     private @Nullable Leader leader;
     private long term;
     private Faults faults = Faults.NONE;
@@ -47,7 +49,7 @@ final class SimulatedCluster {
 
     SimulatedCluster(long seed) {
         this.chance = new Chance(seed);
-        this.store = new MemoryStore(clock());
+        this.store = new ForkedStore(clock());
         store.update(0, tx -> tx.create(Table.CLUSTERS, cluster()));
         this.rules = new Rules(this);
         lead();
@@ -64,7 +66,7 @@ final class SimulatedCluster {
         return chance;
     }
 
-    MemoryStore store() {
+    ForkedStore store() {
         return store;
     }
 
@@ -90,24 +92,14 @@ final class SimulatedCluster {
     }
 
     /** The time of day; somebody may set it. */
-    Clock clock() {
-        return new Clock() {
-            @Override
-            public Instant now() {
-                return timeline.now().plus(ahead);
-            }
-
-            @Override
-            public Clock steady() {
-                return timeline::now;
-            }
-        };
+    VirtualClock clock() {
+        return clock;
     }
 
     /** Sets the managers' and nodes' time of day. */
     void setClock(Duration forward) {
         history.add("the clock is set by %s", forward);
-        ahead = ahead.plus(forward);
+        clock.shiftWallClock(forward);
     }
 
     void faults(Faults now) {
@@ -238,12 +230,12 @@ final class SimulatedCluster {
         settle();
         for (Instant next = next(); next != null && !next.isAfter(until); next = next()) {
             boolean late = !next.isAfter(now());
-            timeline.moveTo(next);
+            clock.advanceTo(next);
             if (!settle() && late) {
                 throw new BrokenRule("a loop acts when its time has come: none does at " + next);
             }
         }
-        timeline.moveTo(until);
+        clock.advanceTo(until);
     }
 
     private @Nullable Instant next() {

@@ -1,5 +1,6 @@
 package io.osmia.simulation;
 
+import io.osmia.store.loop.VirtualClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.PriorityQueue;
@@ -9,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 final class Timeline {
 
     private final PriorityQueue<Entry> entries = new PriorityQueue<>();
-    private Instant now;
+    private final VirtualClock clock;
     private long number;
 
     private record Entry(Instant at, long number, Runnable what) implements Comparable<Entry> {
@@ -21,22 +22,22 @@ final class Timeline {
         }
     }
 
-    Timeline(Instant start) {
-        this.now = start;
+    Timeline(VirtualClock clock) {
+        this.clock = clock;
     }
 
     /** A steady time: nobody sets it. */
     Instant now() {
-        return now;
+        return clock.steady().now();
     }
 
     void after(Duration time, Runnable what) {
-        at(now.plus(time), what);
+        at(now().plus(time), what);
     }
 
     /** What lies in the past happens now. */
     void at(Instant time, Runnable what) {
-        entries.add(new Entry(time.isBefore(now) ? now : time, number++, what));
+        entries.add(new Entry(time.isBefore(now()) ? now() : time, number++, what));
     }
 
     /** When the next thing is due; null when there is none. */
@@ -45,15 +46,9 @@ final class Timeline {
         return entries.isEmpty() ? null : entries.element().at();
     }
 
-    void moveTo(Instant time) {
-        if (time.isAfter(now)) {
-            now = time;
-        }
-    }
-
     /** Does one thing that is due; false when none is. */
     boolean doNext() {
-        if (entries.isEmpty() || entries.element().at().isAfter(now)) {
+        if (entries.isEmpty() || entries.element().at().isAfter(now())) {
             return false;
         }
         entries.remove().what().run();

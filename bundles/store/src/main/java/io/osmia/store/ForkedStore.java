@@ -1,39 +1,51 @@
-package io.osmia.simulation;
+package io.osmia.store;
 
 import io.osmia.roles.Clock;
-import io.osmia.store.Batches;
-import io.osmia.store.Commit;
-import io.osmia.store.Store;
-import io.osmia.store.StoreException;
 import io.osmia.store.StoreException.Reason;
-import io.osmia.store.StoreLimits;
-import io.osmia.store.Subscription;
-import io.osmia.store.Tx;
-import io.osmia.store.View;
 import io.osmia.store.internal.Draft;
 import io.osmia.store.internal.Publisher;
 import io.osmia.store.internal.State;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The store without a log: commits at once, and spends nothing on encoding and digests that nobody reads. Not thread-safe. */
-final class MemoryStore implements Store {
+/**
+ * A store that continues from a view of another store, for plans and simulations. Forking copies nothing, because both share
+ * the immutable trees, and neither store sees the other's later writes. Commits at once, without a log entry and without a
+ * digest. Not thread-safe.
+ */
+public final class ForkedStore implements Store {
 
     private final Clock clock;
     private final StoreLimits limits = StoreLimits.ofThisProcess();
     private final Publisher publisher = new Publisher();
-    private long term;
+    private OptionalLong term = OptionalLong.empty();
 
-    MemoryStore(Clock clock) {
-        this.clock = clock;
+    /** An empty store. */
+    public ForkedStore(Clock clock) {
+        this(State.EMPTY, clock);
     }
 
-    /** From now on another term is refused. */
-    void requireTerm(long required) {
-        term = required;
+    /**
+     * @param origin a committed state: from {@link Store#view}, a {@link Commit} or a {@link Subscription}
+     * @param clock gives the time stamps of written objects
+     * @throws IllegalArgumentException for another view, such as a transaction
+     */
+    public ForkedStore(View origin, Clock clock) {
+        if (!(origin instanceof State state)) {
+            throw new IllegalArgumentException(
+                    "only a committed state can be forked, not " + origin.getClass().getName());
+        }
+        this.clock = clock;
+        publisher.replace(state);
+    }
+
+    /** From now on writes with another term are refused. Until the first call any term is accepted. */
+    public void requireTerm(long required) {
+        term = OptionalLong.of(required);
     }
 
     @Override
@@ -48,7 +60,7 @@ final class MemoryStore implements Store {
 
     @Override
     public <R> R update(long whose, Function<Tx, R> body) {
-        if (whose != term) {
+        if (whose != term.orElse(whose)) {
             throw new StoreException(Reason.LOST_LEADERSHIP);
         }
         State before = publisher.committed();
