@@ -1,12 +1,8 @@
 package io.osmia.scheduler;
 
-import io.osmia.api.NodeFacts;
-import io.osmia.api.scheduling.ConstraintEvaluator;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Placement;
-import io.osmia.wire.swarmkit.Task;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * What placement constraints say of a node (rule 3.10), by the evaluators that are installed now. An OSGi service on every
@@ -40,25 +36,6 @@ public interface PlacementRules {
     default Optional<String> objection(String constraint) {
         return Optional.empty();
     }
-
-    /**
-     * What the node does not have that the task needs: an executor, a platform, networks, a plugin of its engine. For people.
-     */
-    default Optional<String> lack(Task task, Node node) {
-        return Optional.empty();
-    }
-
-    /**
-     * Makes another call of an installed evaluator, with the same time limit.
-     *
-     * @throws IllegalStateException when the evaluator is set aside
-     */
-    default <R> R guarded(ConstraintEvaluator evaluator, Supplier<R> call) {
-        return call.get();
-    }
-
-    /** What plugins may know of the node. */
-    NodeFacts facts(Node node);
 
     /** Calls the listener, on a thread that must not be blocked, after evaluators came or went; close to end it. */
     AutoCloseable onChange(Runnable listener);

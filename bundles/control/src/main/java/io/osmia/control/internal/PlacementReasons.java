@@ -2,55 +2,42 @@ package io.osmia.control.internal;
 
 import io.grpc.BindableService;
 import io.grpc.stub.StreamObserver;
-import io.osmia.api.scheduling.ConstraintEvaluator;
-import io.osmia.control.internal.placement.ConstraintReasons;
-import io.osmia.control.internal.placement.Objections;
+import io.osmia.control.internal.rules.Refusal;
 import io.osmia.roles.ManagerRole;
-import io.osmia.scheduler.PlacementRules;
+import io.osmia.scheduler.Objection;
 import io.osmia.scheduler.ShadowDecisions;
+import io.osmia.scheduler.TaskObjections;
 import io.osmia.store.Store;
+import io.osmia.store.Table;
+import io.osmia.store.View;
 import io.osmia.wire.osmia.ListObjectionsRequest;
 import io.osmia.wire.osmia.ListObjectionsResponse;
 import io.osmia.wire.osmia.ListShadowDecisionsRequest;
 import io.osmia.wire.osmia.ListShadowDecisionsResponse;
 import io.osmia.wire.osmia.PlacementsGrpc;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
+import io.osmia.wire.swarmkit.Task;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
-import org.osgi.service.component.annotations.ReferenceCardinality;
-import org.osgi.service.component.annotations.ReferencePolicy;
-import org.osgi.service.component.annotations.ReferencePolicyOption;
 
 /** {@code osmia.v1.Placements}, on every manager: answered from its own copy of the state. */
 @Component(service = BindableService.class)
 public final class PlacementReasons extends PlacementsGrpc.PlacementsImplBase {
 
-    private final PlacementRules rules;
+    private final TaskObjections objections;
     private final Store store;
     private final ShadowDecisions shadows;
-    private final List<ConstraintEvaluator> evaluators = new CopyOnWriteArrayList<>();
 
     /** @param manager only its presence counts */
     @Activate
     public PlacementReasons(
             @Reference ManagerRole manager,
-            @Reference PlacementRules rules,
+            @Reference TaskObjections objections,
             @Reference Store store,
             @Reference ShadowDecisions shadows) {
-        this.rules = rules;
+        this.objections = objections;
         this.store = store;
         this.shadows = shadows;
-    }
-
-    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY)
-    void addEvaluator(ConstraintEvaluator evaluator) {
-        evaluators.add(evaluator);
-    }
-
-    void removeEvaluator(ConstraintEvaluator evaluator) {
-        evaluators.remove(evaluator);
     }
 
     @Override
@@ -61,7 +48,19 @@ public final class PlacementReasons extends PlacementsGrpc.PlacementsImplBase {
 
     @Override
     public void listObjections(ListObjectionsRequest request, StreamObserver<ListObjectionsResponse> answer) {
-        Answers.unary(
-                request, new Objections(store.view(), rules, new ConstraintReasons(evaluators))::list, answer);
+        Answers.unary(request, this::objections, answer);
+    }
+
+    private ListObjectionsResponse objections(ListObjectionsRequest request) {
+        View view = store.view();
+        Task task = view.get(Table.TASKS, request.getTaskId());
+        if (task == null) {
+            throw Refusal.notFound(Table.TASKS.kind(), request.getTaskId()).exception();
+        }
+        ListObjectionsResponse.Builder answer = ListObjectionsResponse.newBuilder();
+        objections.byNode(view, task).forEach((node, found) -> answer.addNodesBuilder()
+                .setNodeId(node)
+                .addAllReasons(found.stream().map(Objection::text).toList()));
+        return answer.build();
     }
 }

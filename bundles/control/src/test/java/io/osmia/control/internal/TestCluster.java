@@ -9,7 +9,6 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.StatusRuntimeException;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
-import io.osmia.api.NodeFacts;
 import io.osmia.control.internal.calls.AttachmentCalls;
 import io.osmia.control.internal.calls.StockNodes;
 import io.osmia.control.internal.calls.StoreAccess;
@@ -184,11 +183,6 @@ public final class TestCluster implements AutoCloseable {
         @Override
         public Optional<String> objection(String constraint) {
             return constraint.contains("nonsense") ? Optional.of("'nonsense' is no condition") : Optional.empty();
-        }
-
-        @Override
-        public NodeFacts facts(Node node) {
-            throw new UnsupportedOperationException("nobody here asks for facts");
         }
 
         @Override

@@ -1,7 +1,6 @@
 package io.osmia.orchestrator.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.api.NodeFacts;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Leadership;
 import io.osmia.scheduler.PlacementRules;
@@ -86,11 +85,6 @@ class LoopsTest {
         @Override
         public Match check(Placement placement, Node node) {
             return Match.YES;
-        }
-
-        @Override
-        public NodeFacts facts(Node node) {
-            throw new UnsupportedOperationException("no plugin here");
         }
 
         @Override

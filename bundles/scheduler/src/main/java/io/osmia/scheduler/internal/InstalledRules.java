@@ -1,25 +1,25 @@
 package io.osmia.scheduler.internal;
 
 import io.osmia.api.NodeFacts;
-import io.osmia.api.scheduling.ConstraintEvaluator;
+import io.osmia.scheduler.Objection;
 import io.osmia.scheduler.PlacementRules;
-import io.osmia.scheduler.internal.cluster.Accounting;
+import io.osmia.scheduler.TaskObjections;
 import io.osmia.scheduler.internal.cluster.Facts;
-import io.osmia.scheduler.internal.filter.Pipeline;
-import io.osmia.scheduler.internal.plugin.ConstraintCompiler;
-import io.osmia.scheduler.internal.plugin.InstalledPlugin;
+import io.osmia.scheduler.internal.plugin.Containment;
 import io.osmia.scheduler.internal.plugin.Lifeline;
 import io.osmia.scheduler.internal.plugin.PluginFault;
 import io.osmia.scheduler.internal.plugin.WatchedAttempts;
+import io.osmia.store.View;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Placement;
 import io.osmia.wire.swarmkit.Task;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -28,9 +28,9 @@ import org.osgi.service.component.annotations.Reference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The rules by the evaluators that are installed. */
+/** Answers other bundles' questions about placement with the installed plugins, with a time limit for each call of one. */
 @Component
-public final class InstalledRules implements PlacementRules {
+public final class InstalledRules implements PlacementRules, TaskObjections {
 
     private static final int REMEMBERED = 10_000;
 
@@ -39,6 +39,7 @@ public final class InstalledRules implements PlacementRules {
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
     private final WatchedAttempts attempts = new WatchedAttempts("constraint-plugins", PATIENCE);
+    private final Containment blockedFilters = new Containment();
     private final PlacementPlugins plugins;
     private final Map<String, Known> known = new ConcurrentHashMap<>();
 
@@ -66,27 +67,18 @@ public final class InstalledRules implements PlacementRules {
     }
 
     @Override
-    public <R> R guarded(ConstraintEvaluator evaluator, Supplier<R> call) {
-        ConstraintCompiler current = plugins.current();
-        InstalledPlugin<ConstraintEvaluator> installed = current.plugins().evaluators().values().stream()
-                .filter(each -> each.plugin() == evaluator)
-                .findFirst()
-                .orElseThrow(() -> new IllegalStateException("it is being replaced"));
-        return watched(lifeline -> {
-            current.blocked().trouble(installed.serviceId()).ifPresent(trouble -> {
-                throw new IllegalStateException(trouble);
-            });
-            return lifeline.call(installed, call);
-        });
+    public SortedMap<String, List<Objection>> byNode(View view, Task task) {
+        return watched(lifeline -> Explainer.byNode(view, task, plugins.current(), blockedFilters, lifeline));
     }
 
-    /** Repeats the attempt without each evaluator that blocks. */
+    /** Repeats the attempt without each evaluator and filter that blocks. */
     private <R> R watched(Function<Lifeline, R> attempt) {
         while (true) {
             try {
                 return attempts.run(attempt);
             } catch (PluginFault fault) {
                 plugins.current().blocked().note(fault);
+                blockedFilters.count(fault);
                 LOG.error("{}, is set aside until it is replaced", fault.getMessage());
             }
         }
@@ -97,15 +89,7 @@ public final class InstalledRules implements PlacementRules {
         attempts.close();
     }
 
-    @Override
-    public Optional<String> lack(Task task, Node node) {
-        Accounting alone = new Accounting();
-        alone.put(node);
-        return alone.trial().nodes().stream().findFirst().flatMap(state -> Pipeline.lack(task, state));
-    }
-
-    @Override
-    public NodeFacts facts(Node node) {
+    NodeFacts facts(Node node) {
         @Nullable Known last = known.get(node.getId());
         if (last != null && last.node() == node) {
             return last.facts();

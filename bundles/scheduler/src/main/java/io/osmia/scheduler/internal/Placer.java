@@ -8,7 +8,6 @@ import io.osmia.scheduler.internal.cluster.NodeState;
 import io.osmia.scheduler.internal.cluster.Ranking;
 import io.osmia.scheduler.internal.cluster.Shortlist;
 import io.osmia.scheduler.internal.cluster.Trial;
-import io.osmia.scheduler.internal.filter.Obstacle;
 import io.osmia.scheduler.internal.filter.Pipeline;
 import io.osmia.scheduler.internal.filter.Refusals;
 import io.osmia.scheduler.internal.filter.VolumeFilter;
@@ -378,7 +377,7 @@ final class Placer {
         Optional<VolumeFilter> volume = use.filter(task);
         Pipeline conditions = plugins.pipeline(group, each -> group.candidate(each, failures, now), lifeline);
         String explanation =
-                Obstacle.text(volume.map(conditions::and).orElse(conditions).obstacles(List.of(node)));
+                volume.map(conditions::and).orElse(conditions).summary(List.of(node));
         plugins.worked(null);
         Task supplied = explanation.isEmpty() && volume.isPresent() ? volume.get().attached(task, node) : task;
         Optional<Decision> decision = confirm(trial, supplied, node, explanation);

@@ -2,9 +2,11 @@ package io.osmia.scheduler.internal;
 
 import static io.osmia.scheduler.internal.FiltersTest.plugins;
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.scheduler.Objection;
 import io.osmia.wire.ExecutorClaims;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Task;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -76,16 +78,20 @@ class NodeExecutorsTest {
 
     @Test
     void aSingleNodeSaysWhatItLacks() {
-        Node.Builder node = Node.newBuilder().setId("n1");
-        plugins("Executor/docker@1.0.0").accept(node);
+        scene.node("n1", plugins("Executor/docker@1.0.0"));
         Task.Builder task = Task.newBuilder();
         image("osmia/host").accept(task);
-        InstalledRules rules = new InstalledRules(new PlacementPlugins());
-        assertThat(rules.lack(task.build(), node.build())).hasValue("no executor for image osmia/host");
+        assertThat(reasons(task)).containsExactly("no executor for image osmia/host");
         image("alpine").accept(task);
-        assertThat(rules.lack(task.build(), node.build())).isEmpty();
+        assertThat(reasons(task)).isEmpty();
         task.addNetworksBuilder();
-        assertThat(rules.lack(task.build(), node.build())).hasValue("its executor cannot join networks");
+        assertThat(reasons(task)).containsExactly("its executor cannot join networks");
+    }
+
+    private List<String> reasons(Task.Builder task) {
+        InstalledRules rules = new InstalledRules(new PlacementPlugins());
+        return rules.byNode(scene.simulation.store().view(), task.build()).get("n1").stream().map(Objection::text)
+                .toList();
     }
 
     private static Consumer<Node.Builder> claims(ExecutorClaims claims) {

@@ -1,18 +1,23 @@
 package io.osmia.scheduler.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.osmia.api.scheduling.Candidate;
 import io.osmia.api.scheduling.ConstraintEvaluator;
+import io.osmia.api.scheduling.NodeFilter;
 import io.osmia.api.scheduling.NodePredicate;
 import io.osmia.api.scheduling.SchedulingStrategy;
 import io.osmia.api.scheduling.TaskGroup;
+import io.osmia.scheduler.Objection;
 import io.osmia.scheduler.PlacementRules.Match;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Placement;
+import io.osmia.wire.swarmkit.Task;
 import java.lang.reflect.Proxy;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.osgi.framework.Bundle;
@@ -106,12 +111,46 @@ class PlacementPluginsTest {
         assertThat(rules.objection("colour==red")).isEmpty();
         plugins.addStrategy(strategy("spread"), reference("1.0.0"));
         assertThat(rules.check(placement, node)).isEqualTo(Match.UNKNOWN);
-        assertThatThrownBy(() -> rules.guarded(blocking, () -> "called")).hasMessageContaining("did not return");
+        Task.Builder task = Task.newBuilder();
+        task.getSpecBuilder().setPlacement(placement);
+        assertThat(reasons(rules, task.build())).singleElement().asString().contains("colour==red", "did not return");
         assertThat(blocking.blockedCalls).hasValue(1);
 
         plugins.addEvaluator(evaluator(true), reference("1.0.1"));
         assertThat(rules.check(placement, node)).isEqualTo(Match.YES);
         rules.close();
+    }
+
+    @Test
+    void aFilterThatBlocksCostsExplanationsOneThread() {
+        InstalledRules rules = new InstalledRules(plugins);
+        AtomicInteger calls = new AtomicInteger();
+        Semaphore release = new Semaphore(0);
+        plugins.addFilter(new NodeFilter() {
+            @Override
+            public String name() {
+                return "stuck";
+            }
+
+            @Override
+            public Optional<Veto> veto(TaskGroup group, Candidate candidate) {
+                calls.incrementAndGet();
+                release.acquireUninterruptibly();
+                return Optional.of(new Veto("too late", false));
+            }
+        }, reference("1.0.0"));
+
+        assertThat(reasons(rules, Task.getDefaultInstance())).isEmpty();
+        release.release(2);
+        assertThat(reasons(rules, Task.getDefaultInstance())).isEmpty();
+        assertThat(calls).hasValue(1);
+        rules.close();
+    }
+
+    private static List<String> reasons(InstalledRules rules, Task task) {
+        Scene scene = new Scene();
+        scene.node("n1");
+        return rules.byNode(scene.simulation.store().view(), task).get("n1").stream().map(Objection::text).toList();
     }
 
     @Test

@@ -42,6 +42,11 @@ record ConstraintFilter(Constraints constraints, boolean changing, Lifeline life
     }
 
     @Override
+    public List<String> reasons(NodeState failing, List<Task> tasks) {
+        return constraints.reasons(failing, lifeline);
+    }
+
+    @Override
     public Scope scope() {
         return constraints.common() ? Scope.KIND : Scope.NODE;
     }

@@ -2,6 +2,7 @@ package io.osmia.scheduler.internal.filter;
 
 import io.osmia.scheduler.internal.cluster.Label;
 import io.osmia.scheduler.internal.cluster.NodeState;
+import io.osmia.wire.swarmkit.Task;
 import java.util.List;
 import java.util.Set;
 
@@ -16,9 +17,13 @@ public interface Filter {
     /** What users read when these nodes, at least one, met all earlier conditions but not this one. */
     String explain(List<NodeState> failing);
 
-    /** The same of a single node, which the reader knows. */
-    default String explain(NodeState failing) {
-        return explain(List.of(failing)).replace(" on 1 node", "");
+    /**
+     * The reasons why a single node fails this filter, with its amounts and values. Not called while tasks are placed.
+     *
+     * @param tasks the tasks that are accounted to the node
+     */
+    default List<String> reasons(NodeState failing, List<Task> tasks) {
+        return List.of(explain(List.of(failing)).replace(" on 1 node", ""));
     }
 
     /** Whether a task of the group that the node gets may change the answer. */

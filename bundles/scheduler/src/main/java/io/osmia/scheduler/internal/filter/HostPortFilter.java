@@ -4,6 +4,7 @@ import io.osmia.scheduler.internal.cluster.NodeState;
 import io.osmia.scheduler.internal.cluster.TakenPort;
 import io.osmia.wire.swarmkit.Task;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** The ports that the task publishes on its host must be free there (rule 4.3, 6). */
@@ -27,6 +28,16 @@ record HostPortFilter(List<TakenPort> ports) implements Filter {
     @Override
     public String explain(List<NodeState> failing) {
         return Filter.on("host-mode port already in use", failing);
+    }
+
+    @Override
+    public List<String> reasons(NodeState failing, List<Task> tasks) {
+        return tasks.stream()
+                .flatMap(other -> TakenPort.of(other).stream()
+                        .filter(ports::contains)
+                        .map(port -> "port " + port.port() + "/" + port.protocol().name().toLowerCase(Locale.ROOT)
+                                + " is taken by a task of " + other.getServiceAnnotations().getName()))
+                .toList();
     }
 
     @Override

@@ -30,6 +30,12 @@ record MaxReplicasFilter(String serviceId, long most) implements Filter {
     }
 
     @Override
+    public List<String> reasons(NodeState failing, List<Task> tasks) {
+        return List.of("the service has " + failing.activeTasks(serviceId) + " of at most "
+                + Long.toUnsignedString(most) + " replicas there");
+    }
+
+    @Override
     public boolean changing() {
         return true;
     }

@@ -45,6 +45,12 @@ record NetworkFilter(ExecutorNeed need, boolean encrypted) implements Filter {
                         + reason(plain, NetworkLabels.KEY_OFF, " (install wireguard-tools)");
     }
 
+    @Override
+    public List<String> reasons(NodeState failing, List<Task> tasks) {
+        // ExecutorFilter already reports a node without an executor for the task.
+        return failing.executors().take(need) ? Filter.super.reasons(failing, tasks) : List.of();
+    }
+
     /** The reason that the first of the nodes gives in one of its labels. */
     static String reason(List<NodeState> nodes, String label, String otherwise) {
         String reason = nodes.getFirst().node().getDescription().getEngine().getLabelsOrDefault(label, "");

@@ -3,6 +3,7 @@ package io.osmia.scheduler.internal.filter;
 import io.osmia.api.scheduling.Candidate;
 import io.osmia.api.scheduling.NodeFilter;
 import io.osmia.api.scheduling.TaskGroup;
+import io.osmia.scheduler.Objection;
 import io.osmia.scheduler.internal.cluster.Label;
 import io.osmia.scheduler.internal.cluster.NodeState;
 import io.osmia.scheduler.internal.cluster.Shortlist;
@@ -12,6 +13,7 @@ import io.osmia.scheduler.internal.plugin.Constraints;
 import io.osmia.scheduler.internal.plugin.Containment;
 import io.osmia.scheduler.internal.plugin.InstalledPlugin;
 import io.osmia.scheduler.internal.plugin.Lifeline;
+import io.osmia.scheduler.internal.plugin.PluginFault;
 import io.osmia.wire.ExecutorNeed;
 import io.osmia.wire.swarmkit.Resources;
 import io.osmia.wire.swarmkit.Task;
@@ -20,11 +22,10 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** The conditions for a group of equal tasks, in the order of rule 4.3; what is not asked for is left out. */
 public final class Pipeline {
@@ -80,16 +81,24 @@ public final class Pipeline {
         return new Pipeline(filters);
     }
 
-    /** What a node does not have that the task needs, whatever else runs there; constraints and resources are left out. */
-    public static Optional<String> lack(Task task, NodeState node) {
-        ExecutorNeed need = ExecutorNeed.of(task.getSpec());
-        return Stream.of(
-                PluginFilter.of(task), ExecutorFilter.of(task, need), NetworkFilter.of(task, need),
-                FeatureFilter.of(task), PlatformFilter.of(task))
-                .flatMap(Optional::stream)
-                .filter(filter -> !filter.passes(node))
-                .findFirst()
-                .map(filter -> filter.explain(node));
+    /**
+     * The reasons of every filter that the node fails. The failure of a plugin's filter is such a reason.
+     *
+     * @param tasks the tasks that are accounted to the node
+     */
+    public List<Objection> objections(NodeState node, List<Task> tasks) {
+        return filters.stream()
+                .flatMap(
+                        filter -> reasons(filter, node, tasks).stream().map(text -> new Objection(filter.name(), text)))
+                .toList();
+    }
+
+    private static List<String> reasons(Filter filter, NodeState node, List<Task> tasks) {
+        try {
+            return filter.passes(node) ? List.of() : filter.reasons(node, tasks);
+        } catch (PluginFault fault) {
+            return List.of("filter " + fault.getMessage());
+        }
     }
 
     /** The same with a further condition. */
@@ -180,15 +189,15 @@ public final class Pipeline {
     }
 
     /**
-     * Why the nodes get nothing: each counts for the first condition that it fails, the most frequent ones stand first (rule
-     * 4.3.1). Empty when there are no nodes or one of them passes.
+     * One line that says why no node passes: each node counts for the first filter that it fails, and the most frequent filters
+     * come first (rule 4.3.1). Empty when there are no nodes or one of them passes.
      */
-    public List<Obstacle> obstacles(Collection<NodeState> nodes) {
+    public String summary(Collection<NodeState> nodes) {
         List<List<NodeState>> failing = filters.stream().<List<NodeState>>map(filter -> new ArrayList<>()).toList();
         for (NodeState node : nodes) {
             int first = firstFailing(node);
             if (first == filters.size()) {
-                return List.of();
+                return "";
             }
             failing.get(first).add(node);
         }
@@ -196,16 +205,8 @@ public final class Pipeline {
                 .boxed()
                 .filter(index -> !failing.get(index).isEmpty())
                 .sorted(Comparator.comparing(index -> -failing.get(index).size()))
-                .map(index -> obstacle(filters.get(index), failing.get(index)))
-                .toList();
-    }
-
-    private static Obstacle obstacle(Filter filter, List<NodeState> failing) {
-        return new Obstacle(
-                filter.name(),
-                filter.explain(failing),
-                !filter.changing(),
-                failing.stream().map(NodeState::id).toList());
+                .map(index -> filters.get(index).explain(failing.get(index)))
+                .collect(Collectors.joining("; "));
     }
 
     private int firstFailing(NodeState node) {

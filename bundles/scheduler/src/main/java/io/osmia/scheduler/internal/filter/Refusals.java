@@ -34,7 +34,7 @@ public final class Refusals {
         if (known != null) {
             return known;
         }
-        String reason = Obstacle.text(conditions.obstacles(trial.nodes()));
+        String reason = conditions.summary(trial.nodes());
         if (!reason.isEmpty() && conditions.dependsOnNodesAlone()) {
             reasons.put(conditions.filters(), reason);
         }

@@ -46,11 +46,13 @@ public final class VolumeFilter implements Filter {
     }
 
     private final VolumeUse use;
+    private final String taskId;
     private final List<Mount> mounts;
     private final Map<String, List<Volume>> bySource = new HashMap<>();
     private final Map<String, List<Task>> users = new HashMap<>();
 
-    VolumeFilter(VolumeUse use, List<Mount> mounts) {
+    VolumeFilter(VolumeUse use, String taskId, List<Mount> mounts) {
+        this.taskId = taskId;
         this.use = use;
         this.mounts = mounts;
     }
@@ -68,6 +70,11 @@ public final class VolumeFilter implements Filter {
     @Override
     public String explain(List<NodeState> failing) {
         return Filter.on("cannot fulfill requested CSI volume mounts", failing) + ": " + cause(failing.getFirst());
+    }
+
+    @Override
+    public List<String> reasons(NodeState failing, List<Task> tasks) {
+        return List.of(cause(failing));
     }
 
     /** Of the first mount for which the node has no volume. */
@@ -130,7 +137,7 @@ public final class VolumeFilter implements Filter {
 
     /** Rule 4.6.2. */
     private Optional<Hindrance> hindrance(Volume volume, Mount mount, NodeState node) {
-        List<Task> others = users.computeIfAbsent(volume.getId(), use::users);
+        List<Task> others = users.computeIfAbsent(volume.getId(), id -> use.users(id, taskId));
         return state(volume)
                 .or(() -> sharing(volume, mount, others))
                 .or(() -> volume.getSpec().getAccessMode().getScope() == VolumeAccessMode.Scope.SINGLE_NODE

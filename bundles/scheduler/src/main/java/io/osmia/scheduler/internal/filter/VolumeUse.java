@@ -40,13 +40,13 @@ public record VolumeUse(View view, List<Task> given) {
         List<Mount> mounts = task.getSpec().getContainer().getMountsList().stream()
                 .filter(mount -> mount.getType() == Mount.Type.CLUSTER)
                 .toList();
-        return mounts.isEmpty() ? Optional.empty() : Optional.of(new VolumeFilter(this, mounts));
+        return mounts.isEmpty() ? Optional.empty() : Optional.of(new VolumeFilter(this, task.getId(), mounts));
     }
 
-    /** Tasks that have the volume, or are about to get it. */
-    List<Task> users(String volumeId) {
+    /** The tasks that have the volume or are about to get it, except for one. */
+    List<Task> users(String volumeId, String exceptTaskId) {
         return Stream.concat(view.find(Table.TASKS, new By.VolumeAttachment(volumeId)).stream(), given.stream())
-                .filter(Rejections::isOnNode)
+                .filter(task -> Rejections.isOnNode(task) && !task.getId().equals(exceptTaskId))
                 .filter(task -> task.getVolumesList().stream().anyMatch(volume -> volume.getId().equals(volumeId)))
                 .toList();
     }

@@ -109,9 +109,12 @@ public final class ConstraintCompiler {
     private Constraints.Test compileOne(ConstraintExpression expression, Lifeline lifeline) {
         Optional<InstalledPlugin<ConstraintEvaluator>> owner = plugins.owner(expression.key());
         if (owner.isEmpty()) {
-            return new Constraints.Unjudged("no evaluator for " + expression.key() + " is installed");
+            return new Constraints.Unjudged("no evaluator for " + expression.key() + " is installed",
+                    expression + ": no installed plugin knows the key " + expression.key());
         }
-        return blocked.trouble(owner.get().serviceId()).<Constraints.Test>map(Constraints.Unjudged::new)
+        return blocked
+                .trouble(owner.get().serviceId()).<Constraints.Test>map(
+                        trouble -> new Constraints.Unjudged(trouble, Constraints.failure(expression, trouble)))
                 .orElseGet(() -> lifeline.call(owner.get(), () -> test(owner.get(), expression)));
     }
 
@@ -119,10 +122,12 @@ public final class ConstraintCompiler {
         try {
             @Nullable NodePredicate predicate = compile(owner, expression);
             return predicate != null
-                    ? new Constraints.Compiled(predicate, owner, blocked)
-                    : new Constraints.Unjudged(owner.label() + " gave no answer to " + expression);
+                    ? new Constraints.Compiled(expression, predicate, owner, blocked)
+                    : new Constraints.Unjudged(owner.label() + " gave no answer to " + expression,
+                            expression + ": its plugin gives no answer");
         } catch (RuntimeException | LinkageError | StackOverflowError e) {
-            return new Constraints.Unjudged(owner.label() + " refused " + expression + ": " + e.getMessage());
+            return new Constraints.Unjudged(owner.label() + " refused " + expression + ": " + e.getMessage(),
+                    Constraints.failure(expression, e.getMessage()));
         }
     }
 }

@@ -2,6 +2,7 @@ package io.osmia.scheduler.internal.plugin;
 
 import io.osmia.api.NodeFacts;
 import io.osmia.api.scheduling.AffinityPredicate;
+import io.osmia.api.scheduling.ConstraintExpression;
 import io.osmia.api.scheduling.NodePredicate;
 import io.osmia.scheduler.PlacementRules.Match;
 import io.osmia.scheduler.internal.cluster.Label;
@@ -55,6 +56,11 @@ public record Constraints(List<Test> tests, boolean common, Set<Label> labels, L
         return match;
     }
 
+    /** One reason for each constraint that the node does not meet or that cannot be evaluated. */
+    public List<String> reasons(NodeState node, Lifeline lifeline) {
+        return tests.stream().flatMap(test -> test.reason(node, lifeline).stream()).toList();
+    }
+
     /** How many of the preferences the node does not satisfy. */
     public int missed(NodeState node, Lifeline lifeline) {
         int missed = 0;
@@ -82,10 +88,14 @@ public record Constraints(List<Test> tests, boolean common, Set<Label> labels, L
         Match check(NodeFacts node, @Nullable NodeState place, Lifeline lifeline);
 
         Optional<String> obstacle();
+
+        /** Why the node does not meet the expression; empty when it does. */
+        Optional<String> reason(NodeState node, Lifeline lifeline);
     }
 
     /** An expression that an evaluator gave a meaning. */
-    record Compiled(NodePredicate predicate, InstalledPlugin<?> owner, BlockedEvaluators blocked) implements Test {
+    record Compiled(ConstraintExpression expression, NodePredicate predicate, InstalledPlugin<?> owner,
+            BlockedEvaluators blocked) implements Test {
 
         @Override
         public Optional<String> obstacle() {
@@ -108,6 +118,27 @@ public record Constraints(List<Test> tests, boolean common, Set<Label> labels, L
             }
         }
 
+        @Override
+        public Optional<String> reason(NodeState node, Lifeline lifeline) {
+            return obstacle().map(trouble -> failure(expression, trouble))
+                    .or(() -> lifeline.call(owner, () -> explain(node)));
+        }
+
+        private Optional<String> explain(NodeState node) {
+            try {
+                if (isMet(node.facts(), node)) {
+                    return Optional.empty();
+                }
+                @Nullable String actual = predicate instanceof AffinityPredicate affinity
+                        ? affinity.explain(node.facts(), node.tasks())
+                        : predicate.explain(node.facts());
+                return Optional
+                        .of(expression + (actual == null || actual.isEmpty() ? " is not met" : ", but " + actual));
+            } catch (RuntimeException | LinkageError | StackOverflowError e) {
+                return Optional.of(failure(expression, e.getMessage()));
+            }
+        }
+
         private boolean isMet(NodeFacts node, @Nullable NodeState place) {
             if (place != null && predicate instanceof AffinityPredicate affinity) {
                 return affinity.test(node, place.tasks());
@@ -116,12 +147,26 @@ public record Constraints(List<Test> tests, boolean common, Set<Label> labels, L
         }
     }
 
-    /** An expression that has no meaning now. */
-    record Unjudged(String reason) implements Test {
+    static String failure(ConstraintExpression expression, @Nullable String cause) {
+        return expression + ": its plugin fails: " + cause;
+    }
+
+    /**
+     * An expression whose evaluator is missing, is set aside, or refuses it.
+     *
+     * @param summary the cause, for the status of the task
+     * @param reason the cause together with the expression, for a single node
+     */
+    record Unjudged(String summary, String reason) implements Test {
+
+        @Override
+        public Optional<String> reason(NodeState node, Lifeline lifeline) {
+            return Optional.of(reason);
+        }
 
         @Override
         public Optional<String> obstacle() {
-            return Optional.of(reason);
+            return Optional.of(summary);
         }
 
         @Override

@@ -2,18 +2,16 @@ package io.osmia.scheduler.internal.plugin;
 
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Remembers how plugins behave. One that fails {@value #PATIENCE} times in a row is set aside until it is replaced. Used by
- * one thread, except for {@link #trouble}.
+ * Remembers how plugins behave. One that fails {@value #PATIENCE} times in a row is set aside until it is replaced. Thread-safe.
  */
 public final class Containment {
 
     public static final int PATIENCE = 3;
 
-    private final Map<Long, Integer> faults = new TreeMap<>();
+    private final Map<Long, Integer> faults = new ConcurrentHashMap<>();
     private final Map<Long, String> troubles = new ConcurrentHashMap<>();
 
     /** Whether the plugin is not called any more. */

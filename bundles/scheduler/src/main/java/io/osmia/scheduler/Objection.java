@@ -1,0 +1,9 @@
+package io.osmia.scheduler;
+
+/**
+ * One reason why a node cannot take a task.
+ *
+ * @param filter name of the filter that rejects the node, such as {@code resources} or the name of a plugin's filter
+ * @param text the reason for users, with the amounts and values of that node
+ */
+public record Objection(String filter, String text) {}

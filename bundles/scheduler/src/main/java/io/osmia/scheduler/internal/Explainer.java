@@ -1,0 +1,61 @@
+package io.osmia.scheduler.internal;
+
+import io.osmia.scheduler.Objection;
+import io.osmia.scheduler.internal.cluster.Accounting;
+import io.osmia.scheduler.internal.cluster.FailureMemory;
+import io.osmia.scheduler.internal.cluster.NodeState;
+import io.osmia.scheduler.internal.filter.Pipeline;
+import io.osmia.scheduler.internal.filter.VolumeUse;
+import io.osmia.scheduler.internal.plugin.ConstraintCompiler;
+import io.osmia.scheduler.internal.plugin.Containment;
+import io.osmia.scheduler.internal.plugin.Lifeline;
+import io.osmia.store.By;
+import io.osmia.store.Table;
+import io.osmia.store.View;
+import io.osmia.wire.ExecutorNeed;
+import io.osmia.wire.Rejections;
+import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Runs the filters for one task on every node of a view. It does not use the scheduler's state, so a follower can run it. */
+final class Explainer {
+
+    private Explainer() {}
+
+    /** See {@link io.osmia.scheduler.TaskObjections#byNode}. */
+    static SortedMap<String, List<Objection>> byNode(
+            View view, Task task, ConstraintCompiler plugins, Containment containment, Lifeline lifeline) {
+        Group group = Group.of(view, List.of(task));
+        // Only the running scheduler knows recent failures; the filters of plugins see none here.
+        FailureMemory failures = new FailureMemory();
+        Pipeline common = Pipeline.of(task, ExecutorNeed.of(task.getSpec()), group.forPlugins(), plugins, containment,
+                node -> group.candidate(node, failures, Instant.EPOCH), lifeline);
+        Pipeline pipeline = VolumeUse.of(view).filter(task).map(common::and).orElse(common);
+
+        SortedMap<String, List<Objection>> objections = new TreeMap<>();
+        for (Node node : view.find(Table.NODES, By.ALL)) {
+            List<Task> others = view.find(Table.TASKS, By.node(node.getId())).stream()
+                    .filter(other -> !other.getId().equals(task.getId()) && isAccounted(other))
+                    .toList();
+            objections.put(node.getId(), pipeline.objections(state(node, others), others));
+        }
+        return objections;
+    }
+
+    private static boolean isAccounted(Task task) {
+        return task.getStatus().getStateValue() >= TaskState.ASSIGNED_VALUE && !Rejections.isOver(task);
+    }
+
+    private static NodeState state(Node node, List<Task> tasks) {
+        Accounting accounting = new Accounting();
+        accounting.put(node);
+        tasks.forEach(accounting::place);
+        return Objects.requireNonNull(accounting.trial().node(node.getId()));
+    }
+}
