@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The steps from the README for a new user. */
+/** The steps from {@code doc/getting-started.md}. */
 class QuickstartIT {
 
     @TempDir(factory = OnDisk.class)
