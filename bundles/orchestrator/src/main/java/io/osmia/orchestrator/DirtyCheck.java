@@ -1,5 +1,6 @@
 package io.osmia.orchestrator;
 
+import io.osmia.wire.DockerSocket;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Placement;
@@ -36,6 +37,9 @@ public final class DirtyCheck {
                 && task.hasSpecVersion()
                 && service.getSpecVersion().equals(task.getSpecVersion())) {
             return false;
+        }
+        if (DockerSocket.of(service.getSpec()) != DockerSocket.of(task)) {
+            return true; // a label of the service decides the source of this mount
         }
         TaskSpec wanted = service.getSpec().getTask();
         TaskSpec actual = task.getSpec();

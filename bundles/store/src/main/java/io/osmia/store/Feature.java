@@ -1,5 +1,6 @@
 package io.osmia.store;
 
+import io.osmia.wire.DockerSocket;
 import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.PredefinedNetworks;
 import io.osmia.wire.RegistryAuth;
@@ -20,6 +21,7 @@ import java.util.Set;
  * constants are sorted by level, the highest first, so the first of a set decides which nodes are too old for it.
  */
 public enum Feature {
+    DOCKER_SOCKET(3, "a Docker socket with swarm routes in a task"),
     REGISTRY_LOGIN(2, "a stored login to a registry"),
     ADOPTED_STORAGE(2, "a volume with existing storage"),
     PREDEFINED_NETWORK(2, "the network host or bridge"),
@@ -49,6 +51,9 @@ public enum Feature {
     /** What the managers need for a service. */
     public static Set<Feature> of(ServiceSpec spec) {
         Set<Feature> used = EnumSet.noneOf(Feature.class);
+        if (DockerSocket.of(spec).isServed()) {
+            used.add(DOCKER_SOCKET);
+        }
         if (NetworkUse.named(spec).stream().anyMatch(network -> PredefinedNetworks.is(network.getTarget()))) {
             used.add(PREDEFINED_NETWORK);
         }
@@ -63,9 +68,14 @@ public enum Feature {
 
     /** What the node of a task needs. The predefined networks are not among it: nodes report them as plugins. */
     public static Set<Feature> of(Task task) {
-        return PredefinedNetworks.overlays(task).isEmpty()
-                ? Set.of()
-                : withNetworks(task.getSpec(), task.getEndpoint().getPortsList());
+        Set<Feature> used = EnumSet.noneOf(Feature.class);
+        if (DockerSocket.of(task).isServed()) {
+            used.add(DOCKER_SOCKET);
+        }
+        if (!PredefinedNetworks.overlays(task).isEmpty()) {
+            used.addAll(withNetworks(task.getSpec(), task.getEndpoint().getPortsList()));
+        }
+        return used;
     }
 
     private static Set<Feature> withNetworks(TaskSpec task, List<PortConfig> ports) {

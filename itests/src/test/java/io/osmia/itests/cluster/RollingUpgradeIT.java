@@ -7,8 +7,8 @@ import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.harness.Services;
+import io.osmia.wire.DockerSocket;
 import io.osmia.wire.FeatureLevel;
-import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.swarmkit.Task;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,8 +51,8 @@ class RollingUpgradeIT {
                 assertThat(cluster.leader()).as("the leader is not upgraded yet").isNotSameAs(first);
                 assertThat(first.cli("node", "ls").out())
                         .containsPattern("m1 .*\\(level " + FeatureLevel.CURRENT + "\\)")
-                        .containsPattern("m2 .*\\(level 1\\)");
-                assertThat(useFeature(first).err()).contains("needs feature level 2", "m2 (", "m3 (")
+                        .containsPattern("m2 .*\\(level [12]\\)");
+                assertThat(useFeature(first).err()).contains("needs feature level 3", "m2 (", "m3 (")
                         .doesNotContain("m1 (");
                 upgrade(cluster, managers.get(1), writes);
                 upgrade(cluster, managers.get(2), writes);
@@ -98,7 +98,8 @@ class RollingUpgradeIT {
     /** The released build would accept this label, and ignore it. */
     private static Distribution.Result useFeature(Node manager) throws Exception {
         return manager.cli("service", "create", "--name", "listed", "--image", "osmia/host", "--command", "true",
-                "--replicas", "0", "--label", NetworkLabels.LIST_STARTING + "=true");
+                "--replicas", "0", "--label", DockerSocket.LABEL + "=viewer",
+                "--mount", "type=bind,source=" + DockerSocket.PATH + ",target=/s");
     }
 
     private void theReleasedBuildRefuses(Node node) throws Exception {

@@ -56,8 +56,8 @@ class StateDirectoryIT {
     @Test
     void oneOfANewerFormatIsRefusedWithBothNumbers() throws Exception {
         Path state = copy("newer", false);
-        Files.writeString(state.resolve("format"), "3\n");
-        assertThat(refusal(state)).contains(state.resolve("format").toString(), "of format 3,", "up to 2;");
+        Files.writeString(state.resolve("format"), "4\n");
+        assertThat(refusal(state)).contains(state.resolve("format").toString(), "of format 4,", "up to 3;");
     }
 
     @Test

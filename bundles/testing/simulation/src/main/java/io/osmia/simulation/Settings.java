@@ -1,5 +1,6 @@
 package io.osmia.simulation;
 
+import io.osmia.wire.DockerSocket;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.DiscreteGenericResource;
 import io.osmia.wire.swarmkit.GenericResource;
@@ -69,6 +70,11 @@ final class Settings {
             case "global-job" -> spec.clearUpdate().getGlobalJobBuilder();
             case "replicas" -> spec.getReplicatedBuilder().setReplicas(Long.parseLong(value));
             case "label" -> spec.getAnnotationsBuilder().putLabels(value, "yes");
+            case "docker-socket" -> {
+                spec.getAnnotationsBuilder().putLabels(DockerSocket.LABEL, value);
+                spec.getTaskBuilder().getContainerBuilder().clearMounts().addMountsBuilder()
+                        .setSource(DockerSocket.PATH).setTarget(DockerSocket.PATH);
+            }
             case "port" -> port(spec, PortConfig.PublishMode.HOST, value);
             case "publish" -> port(spec, PortConfig.PublishMode.INGRESS, value);
             default -> {

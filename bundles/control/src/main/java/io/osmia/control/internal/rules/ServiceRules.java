@@ -16,7 +16,8 @@ public final class ServiceRules {
                 () -> TaskRules.check(spec.getAnnotations(), spec.getTask()),
                 () -> mode(spec),
                 () -> updates(spec),
-                () -> EndpointRules.check(spec));
+                () -> EndpointRules.check(spec),
+                () -> DockerSocketRules.check(spec));
     }
 
     /** Rule 1.4.9; counts are unsigned on the wire and a peer may have put a negative number there. */

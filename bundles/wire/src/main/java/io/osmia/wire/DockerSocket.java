@@ -1,0 +1,95 @@
+package io.osmia.wire;
+
+import io.osmia.wire.swarmkit.Annotations;
+import io.osmia.wire.swarmkit.Mount;
+import io.osmia.wire.swarmkit.ServiceSpec;
+import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskSpec;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * The socket that a task gets for a bind mount of {@code /var/run/docker.sock}. The service label {@link #LABEL} chooses it.
+ * Without the label, services in Docker's formats get {@link #SWARM}, and others {@link #AS_WRITTEN}. Fronts for Docker's
+ * formats therefore {@link #mark} each spec that they submit, and {@link #unmark} each spec that they show.
+ */
+public enum DockerSocket {
+    /** An ordinary bind mount, or no such mount. */
+    AS_WRITTEN,
+    /** The socket of the node's container engine, wherever it is. */
+    ENGINE,
+    /** The reads of a viewer, on any node. */
+    VIEWER,
+    /** The socket of an engine in swarm mode: swarm routes on managers, and the other routes of the node's engine. */
+    SWARM;
+
+    public static final String LABEL = "osmia.docker-socket";
+
+    /** The service label that {@link #mark} adds. {@link #LABEL} overrides it. */
+    public static final String MARK = "osmia.docker-socket.default";
+
+    public static final String PATH = "/var/run/docker.sock";
+
+    private static final Pattern SOURCE = Pattern.compile("(/+var)?/+run/+docker\\.sock/*");
+
+    /** The socket for a value of the label. */
+    public static Optional<DockerSocket> named(String value) {
+        return switch (value) {
+            case "engine" -> Optional.of(ENGINE);
+            case "viewer" -> Optional.of(VIEWER);
+            case "swarm" -> Optional.of(SWARM);
+            default -> Optional.empty();
+        };
+    }
+
+    public static DockerSocket of(ServiceSpec spec) {
+        return of(spec.getAnnotations(), spec.getTask());
+    }
+
+    public static DockerSocket of(Task task) {
+        return of(task.getServiceAnnotations(), task.getSpec());
+    }
+
+    private static DockerSocket of(Annotations service, TaskSpec task) {
+        String value = service.getLabelsOrDefault(LABEL, service.getLabelsOrDefault(MARK, ""));
+        return value.isEmpty() || !isMounted(task) ? AS_WRITTEN : named(value).orElse(AS_WRITTEN);
+    }
+
+    /** Whether the node serves this socket itself. */
+    public boolean isServed() {
+        return this == VIEWER || this == SWARM;
+    }
+
+    /** Whether the source of a bind mount is Docker's socket. */
+    public static boolean isSource(String source) {
+        return SOURCE.matcher(source).matches();
+    }
+
+    public static boolean isMounted(TaskSpec task) {
+        return task.getContainer().getMountsList().stream()
+                .anyMatch(mount -> mount.getType() == Mount.Type.BIND && isSource(mount.getSource()));
+    }
+
+    /** The spec to submit for a new service in one of Docker's formats. Unchanged if it does not mount the socket. */
+    public static ServiceSpec mark(ServiceSpec spec) {
+        if (!isMounted(spec.getTask())) {
+            return unmark(spec);
+        }
+        return spec.toBuilder().setAnnotations(spec.getAnnotations().toBuilder().putLabels(MARK, "swarm")).build();
+    }
+
+    /**
+     * The spec to submit for an update. A service that mounts the socket without the mark stays so: otherwise
+     * {@code docker service scale} would replace its tasks and give them the rights of a manager.
+     */
+    public static ServiceSpec mark(ServiceSpec spec, ServiceSpec stored) {
+        return isMounted(stored.getTask()) && !stored.getAnnotations().containsLabels(MARK) ? unmark(spec) : mark(spec);
+    }
+
+    /** The spec as its author wrote it. */
+    public static ServiceSpec unmark(ServiceSpec spec) {
+        return spec.getAnnotations().containsLabels(MARK)
+                ? spec.toBuilder().setAnnotations(spec.getAnnotations().toBuilder().removeLabels(MARK)).build()
+                : spec;
+    }
+}
