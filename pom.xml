@@ -40,6 +40,7 @@
     <module>bundles/allocator</module>
     <module>bundles/ca</module>
     <module>bundles/listener</module>
+    <module>bundles/client</module>
     <module>bundles/control</module>
     <module>bundles/dispatcher</module>
     <module>bundles/metrics</module>
@@ -176,6 +177,7 @@
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-agent</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-allocator</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-ca</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.osmia</groupId><artifactId>osmia-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-constraint-engine</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-constraint-expression</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-constraint-node</artifactId><version>${project.version}</version></dependency>

@@ -26,6 +26,7 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-allocator</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-api</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-ca</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-client</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-constraint-engine</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-constraint-expression</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-constraint-node</artifactId><scope>test</scope></dependency>

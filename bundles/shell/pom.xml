@@ -15,6 +15,7 @@
   <description>The command classes: the osmia command line, and the shells inside a node.</description>
 
   <dependencies>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-client</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-wire</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-lib-grpc</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-roles</artifactId></dependency>

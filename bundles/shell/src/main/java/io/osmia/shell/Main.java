@@ -1,6 +1,6 @@
 package io.osmia.shell;
 
-import io.osmia.shell.internal.connect.Connections;
+import io.osmia.client.connect.Connections;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.shell.internal.text.AtTerminal.Screen;
 import io.osmia.text.Terminal;
@@ -26,7 +26,7 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] args) {
-        Connections.quickenNetty();
+        configureNetty();
         // Libraries have nothing to tell someone at a terminal.
         Logger.getLogger("").setLevel(Level.OFF);
         PrintStream out = stream(FileDescriptor.out, 1);
@@ -48,6 +48,17 @@ public final class Main {
         err.flush();
         // Nothing is left to be done in order: an orderly exit would only wait for the event loop, and is that of a signal.
         Runtime.getRuntime().halt(code);
+    }
+
+    /** Turns off features of netty that cost start time and are of no use to a process of half a second. */
+    private static void configureNetty() {
+        // Without a machine id, netty inspects all network interfaces to derive one.
+        System.setProperty("io.netty.machineId", "00:00:00:00:00:00:00:01");
+        System.setProperty("io.netty.processId", "1");
+        System.setProperty("io.netty.allocator.type", "unpooled");
+        System.setProperty("io.netty.leakDetection.level", "disabled");
+        System.setProperty("io.netty.eventLoopThreads", "1");
+        System.setProperty("io.netty.noPreferDirect", "true");
     }
 
     /** After Ctrl-C the cursor stands behind {@code ^C}, and the prompt would follow there. */

@@ -1,5 +1,6 @@
 package io.osmia.shell;
 
+import io.osmia.client.connect.Connector;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.netty.handler.ssl.SslContext;
-import io.osmia.shell.internal.connect.Connections;
+import io.osmia.client.connect.Connections;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.wire.osmia.InstallPluginRequest;
 import io.osmia.wire.osmia.ListPluginsRequest;

@@ -1,6 +1,7 @@
 package io.osmia.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.client.connect.NotReachableException;
 import io.osmia.shell.internal.command.CommandTree;
 import io.osmia.shell.internal.command.Entry;
 import io.osmia.shell.internal.command.Standing;
@@ -96,7 +97,7 @@ class CommandRolesTest {
         CommandTree tree = CommandTree.of(
                 new Surroundings(InputStream.nullInputStream(), System.out, System.err, Map.of(), "",
                         InstantSource.system(), pause -> {}, place -> {
-                            throw new NotReachable("not asked");
+                            throw new NotReachableException("not asked");
                         }),
                 STANDING, "--help");
         assertThat(commands(tree.root())

@@ -1,6 +1,7 @@
 package io.osmia.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.client.connect.NotReachableException;
 import io.osmia.shell.internal.command.CommandTree;
 import io.osmia.shell.internal.command.Standing;
 import java.io.IOException;
@@ -32,7 +33,7 @@ class HelpTest {
         collect(CommandTree.of(
                 new Surroundings(System.in, System.out, System.err, cli.environment, "", cli::now, pause -> {},
                         place -> {
-                            throw new NotReachable("not asked");
+                            throw new NotReachableException("not asked");
                         }),
                 Standing.COMMAND_LINE,
                 "--help").root(), names);

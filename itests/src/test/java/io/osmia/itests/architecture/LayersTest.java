@@ -60,7 +60,8 @@ class LayersTest {
             // The launcher locks the state directory before the framework exists, and has commands for the directory of
             // a stopped node and for its machine.
             Map.entry("launcher", Set.of("ca", "network", "raft", "roles", "text", "wire")),
-            Map.entry("shell", Set.of("text", "transport", "wire", "roles")),
+            Map.entry("client", Set.of("text", "transport", "wire")),
+            Map.entry("shell", Set.of("client", "text", "transport", "wire", "roles")),
             // Container engines and a storage driver for tests: on the class path here, but not shipped.
             Map.entry("engines", Set.of("wire")),
             Map.entry("executor.shared", Set.of("api")),
@@ -162,6 +163,19 @@ class LayersTest {
                 .should().onlyDependOnClassesThat().resideInAnyPackage(
                         "java..", "io.osmia.api..", "org.jspecify..", "org.osgi.annotation..",
                         "org.osgi.service.component.annotations..", "org.osgi.service.metatype.annotations..")
+                .check(OsmiaClasses.ALL);
+    }
+
+    @Test
+    void theClientKnowsNoCommandLineNoTerminalAndNoFramework() {
+        classes().that().resideInAPackage("io.osmia.client..")
+                .should().onlyDependOnClassesThat().resideInAnyPackage(
+                        "java..", "javax.net..", "javax.security..", "org.jspecify..", "org.osgi.annotation..",
+                        "io.grpc..", "io.netty..", "com.google.protobuf..",
+                        "io.osmia.client..", "io.osmia.text..", "io.osmia.transport..", "io.osmia.wire..")
+                .check(OsmiaClasses.ALL);
+        noClasses().that().resideInAPackage("io.osmia.client..")
+                .should().dependOnClassesThat().belongToAnyOf(java.io.PrintStream.class, io.osmia.text.Terminal.class)
                 .check(OsmiaClasses.ALL);
     }
 

@@ -2,6 +2,7 @@ package io.osmia.itests.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.client.connect.Connections;
 import io.osmia.engines.BusyboxRoot;
 import io.osmia.engines.PrivateDocker;
 import io.osmia.engines.PrivateEngine;
@@ -16,7 +17,6 @@ import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.shell.Shell;
 import io.osmia.shell.Surroundings;
-import io.osmia.shell.internal.connect.Connections;
 import io.osmia.wire.swarmkit.Task;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

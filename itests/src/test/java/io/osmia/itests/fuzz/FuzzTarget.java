@@ -6,12 +6,12 @@ import io.osmia.api.ResourceAmounts;
 import io.osmia.api.scheduling.ConstraintEvaluator;
 import io.osmia.api.scheduling.ConstraintExpression;
 import io.osmia.api.scheduling.NodePredicate;
+import io.osmia.client.connect.Connector;
+import io.osmia.client.connect.NotReachableException;
 import io.osmia.constraint.engine.EngineLabelConstraints;
 import io.osmia.constraint.expression.ClassicConstraints;
 import io.osmia.constraint.expression.WhereConstraints;
 import io.osmia.constraint.node.NodeConstraints;
-import io.osmia.shell.Connector;
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.Shell;
 import io.osmia.shell.Surroundings;
 import io.osmia.templates.ContainerTemplates;
@@ -153,7 +153,7 @@ public enum FuzzTarget {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);
         Connector nowhere = place -> {
-            throw new NotReachable("no node");
+            throw new NotReachableException("no node");
         };
         new Shell(new Surroundings(
                 InputStream.nullInputStream(), out, out, Map.of(), "", InstantSource.system(), pause -> {}, nowhere))

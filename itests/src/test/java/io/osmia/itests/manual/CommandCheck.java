@@ -1,7 +1,7 @@
 package io.osmia.itests.manual;
 
 import io.osmia.itests.harness.Distribution;
-import io.osmia.shell.NotReachable;
+import io.osmia.client.connect.NotReachableException;
 import io.osmia.shell.Surroundings;
 import io.osmia.shell.internal.command.CommandTree;
 import io.osmia.shell.internal.command.Standing;
@@ -37,7 +37,7 @@ final class CommandCheck {
     CommandCheck() throws IOException, InterruptedException {
         Surroundings none = new Surroundings(InputStream.nullInputStream(), System.out, System.err, Map.of(), "",
                 InstantSource.system(), pause -> {}, place -> {
-                    throw new NotReachable("this test asks no node");
+                    throw new NotReachableException("this test asks no node");
                 });
         root = CommandTree.of(none, Standing.COMMAND_LINE, "--help").root().getCommandSpec();
         nodeFlags = flags(Distribution.osmia("node", "--help").out()).toList();

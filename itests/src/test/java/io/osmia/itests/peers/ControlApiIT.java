@@ -1,10 +1,10 @@
 package io.osmia.itests.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.client.connect.Connections;
+import io.osmia.client.connect.ManagerAddress;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.OnDisk;
-import io.osmia.shell.Place;
-import io.osmia.shell.internal.connect.Connections;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +41,7 @@ class ControlApiIT {
                 Dockerd dockerd = Dockerd.start(dockerDir, one.apart());
                 Node node = new Node(osmiaDir.resolve("n")).by(other.apart()).start();
                 Connections connections = new Connections()) {
-            Peer swarmkit = new Peer(connections.connect(new Place.Socket(dockerd.controlSocket(), true)));
+            Peer swarmkit = new Peer(connections.connect(new ManagerAddress.Socket(dockerd.controlSocket(), true)));
             Peer osmia = new Peer(node.channel());
             int engine = swarmkit.engineVersion();
             for (Question question : questions) {

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
+import io.osmia.client.connect.Connections;
+import io.osmia.client.connect.ManagerAddress;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.RawCalls;
-import io.osmia.shell.Place;
-import io.osmia.shell.internal.connect.Connections;
 import io.osmia.wire.NonNullable;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,7 +73,8 @@ class SwarmKitPeerIT {
         if (dockerd == null) {
             dockerd = Dockerd.start(dir);
             samples = Samples
-                    .take(new RawCalls(new Connections().connect(new Place.Socket(dockerd.controlSocket(), true))));
+                    .take(new RawCalls(
+                            new Connections().connect(new ManagerAddress.Socket(dockerd.controlSocket(), true))));
         }
     }
 

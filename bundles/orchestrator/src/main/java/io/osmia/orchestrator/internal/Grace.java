@@ -1,5 +1,6 @@
 package io.osmia.orchestrator.internal;
 
+import io.osmia.wire.ServiceDefaults;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.Task;
 import java.time.Duration;
@@ -7,9 +8,6 @@ import java.util.Collection;
 
 /** The time that a task gets to end by itself before it is killed. */
 final class Grace {
-
-    /** What agents give a task that names none (rule 1.4.20). */
-    private static final Duration DEFAULT = Duration.ofSeconds(10);
 
     /** For what follows a kill: the end is seen, reported and stored. */
     private static final Duration AFTERWARDS = Duration.ofSeconds(10);
@@ -19,7 +17,7 @@ final class Grace {
     static Duration of(Task task) {
         return task.getSpec().getContainer().hasStopGracePeriod()
                 ? Times.of(task.getSpec().getContainer().getStopGracePeriod())
-                : DEFAULT;
+                : ServiceDefaults.STOP_GRACE_PERIOD;
     }
 
     /** When all of the tasks must have ended, counted from the order to stop; not before the given time. */

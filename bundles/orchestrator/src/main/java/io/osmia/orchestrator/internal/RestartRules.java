@@ -1,5 +1,6 @@
 package io.osmia.orchestrator.internal;
 
+import io.osmia.wire.ServiceDefaults;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.RestartPolicy;
 import io.osmia.wire.swarmkit.Service;
@@ -10,8 +11,6 @@ import java.time.Instant;
 
 /** What the restart policy of a task says (rules 3.4.2 and 12.7). */
 final class RestartRules {
-
-    static final Duration DEFAULT_DELAY = Duration.ofSeconds(5);
 
     private final RestartHistory history;
 
@@ -54,6 +53,6 @@ final class RestartRules {
     /** How long a replacement waits (rules 3.4.4 and 12.7: 5 s when the policy names none). */
     static Duration delay(Task task) {
         RestartPolicy policy = task.getSpec().getRestart();
-        return policy.hasDelay() ? Times.of(policy.getDelay()) : DEFAULT_DELAY;
+        return policy.hasDelay() ? Times.of(policy.getDelay()) : ServiceDefaults.RESTART_DELAY;
     }
 }

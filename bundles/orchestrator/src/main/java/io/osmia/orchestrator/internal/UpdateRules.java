@@ -1,6 +1,7 @@
 package io.osmia.orchestrator.internal;
 
 import io.osmia.wire.HostPorts;
+import io.osmia.wire.ServiceDefaults;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.UpdateConfig;
@@ -27,7 +28,6 @@ record UpdateRules(
         float maxFailureRatio,
         boolean startFirst) {
 
-    private static final Duration DEFAULT_MONITOR = Duration.ofSeconds(5);
     private static final UpdateConfig DEFAULT =
             UpdateConfig.newBuilder().setParallelism(1).build();
 
@@ -39,7 +39,7 @@ record UpdateRules(
                 config.getParallelism(),
                 Times.of(config.getDelay()),
                 config.getFailureAction(),
-                config.hasMonitor() ? Times.of(config.getMonitor()) : DEFAULT_MONITOR,
+                config.hasMonitor() ? Times.of(config.getMonitor()) : ServiceDefaults.MONITOR,
                 config.getMaxFailureRatio(),
                 config.getOrder() == UpdateConfig.UpdateOrder.START_FIRST && !takesPlace(service));
     }

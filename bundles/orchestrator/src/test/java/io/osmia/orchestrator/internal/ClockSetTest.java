@@ -4,6 +4,7 @@ import static io.osmia.orchestrator.internal.Scene.image;
 import static io.osmia.orchestrator.internal.Scene.policy;
 import static io.osmia.orchestrator.internal.Scene.restart;
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.wire.ServiceDefaults;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.RestartPolicy.RestartCondition;
 import io.osmia.wire.swarmkit.TaskState;
@@ -60,7 +61,7 @@ class ClockSetTest {
         scene.sim.set(Duration.ofHours(hours));
         scene.stored("next", web, 1, "a", TaskState.READY, TaskState.READY);
         scene.replicated();
-        scene.sim.advance(RestartRules.DEFAULT_DELAY);
+        scene.sim.advance(ServiceDefaults.RESTART_DELAY);
         assertThat(scene.task("next").getDesiredState()).isEqualTo(TaskState.RUNNING);
     }
 

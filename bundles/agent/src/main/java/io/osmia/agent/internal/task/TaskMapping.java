@@ -10,6 +10,7 @@ import io.osmia.api.executor.Port;
 import io.osmia.api.executor.TaskResources;
 import io.osmia.api.executor.Workload;
 import io.osmia.templates.TaskData;
+import io.osmia.wire.ServiceDefaults;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.GenericResource;
 import io.osmia.wire.swarmkit.PortConfig;
@@ -34,8 +35,6 @@ import java.util.OptionalLong;
  * descriptor, so that none is forgotten.
  */
 public final class TaskMapping {
-
-    private static final Duration GRACE = Duration.ofSeconds(10);
 
     private TaskMapping() {}
 
@@ -152,7 +151,8 @@ public final class TaskMapping {
     }
 
     static Workload workload(String genericKind, ContainerSpec spec) {
-        Duration grace = spec.hasStopGracePeriod() ? ContainerParts.duration(spec.getStopGracePeriod()) : GRACE;
+        Duration grace = spec.hasStopGracePeriod() ? ContainerParts.duration(spec.getStopGracePeriod())
+                : ServiceDefaults.STOP_GRACE_PERIOD;
         List<Workload.Ulimit> ulimits = new ArrayList<>();
         for (ContainerSpec.Ulimit limit : spec.getUlimitsList()) {
             ulimits.add(new Workload.Ulimit(limit.getName(), limit.getSoft(), limit.getHard()));

@@ -13,6 +13,7 @@ import io.osmia.store.Names;
 import io.osmia.store.StoreException;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
+import io.osmia.wire.ServiceDefaults;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
 import io.osmia.wire.swarmkit.CreateServiceResponse;
 import io.osmia.wire.swarmkit.GetServiceRequest;

@@ -1,6 +1,5 @@
 package io.osmia.shell.internal.attach;
 
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.wire.osmia.ShellStart;
@@ -33,7 +32,7 @@ public final class ShellCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws NotReachable, IOException, InterruptedException {
+    public Integer call() throws IOException, InterruptedException {
         String line = String.join(" ", words);
         Attached attached = new Attached(session.surroundings());
         PrintStream out = session.surroundings().out();

@@ -1,8 +1,8 @@
 package io.osmia.shell.internal.cluster;
 
 import com.google.protobuf.ByteString;
-import io.osmia.shell.internal.connect.FileTrouble;
-import io.osmia.shell.internal.text.GoDuration;
+import io.osmia.client.text.GoDuration;
+import io.osmia.text.FileErrors;
 import io.osmia.wire.swarmkit.CAConfig;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,7 +68,7 @@ final class AuthorityFlags {
         try {
             return ByteString.copyFrom(Files.readAllBytes(file));
         } catch (IOException e) {
-            throw new IllegalArgumentException(FileTrouble.text(file, e));
+            throw new IllegalArgumentException(FileErrors.text(file, e));
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.osmia.shell.internal.cluster;
 
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
@@ -38,7 +37,7 @@ final class ClusterBackup extends SessionCommand {
     }
 
     @Override
-    protected void run() throws NotReachable, IOException {
+    protected void run() throws IOException {
         Path target = file.toAbsolutePath().normalize();
         if (Files.exists(target) && !force) {
             throw Failure.refused(file + " is there already; give another name, or --force to replace it");
@@ -61,7 +60,7 @@ final class ClusterBackup extends SessionCommand {
         }
     }
 
-    private long write(Path part) throws NotReachable, IOException {
+    private long write(Path part) throws IOException {
         Iterator<BackupChunk> chunks = session.backups().backup(BackupRequest.getDefaultInstance());
         long bytes = 0;
         try (FileChannel out = FileChannel.open(

@@ -2,12 +2,11 @@ package io.osmia.shell.internal.cluster;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Timestamp;
-import io.osmia.shell.NotReachable;
+import io.osmia.client.text.GoDuration;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.OutputOptions;
 import io.osmia.shell.internal.command.SessionCommand;
-import io.osmia.shell.internal.text.GoDuration;
 import io.osmia.shell.internal.text.TextTable;
 import io.osmia.shell.internal.text.Words;
 import io.osmia.wire.Times;
@@ -83,7 +82,7 @@ final class ClusterCertificate extends SessionCommand {
     }
 
     @Override
-    protected void run() throws IOException, NotReachable, GeneralSecurityException {
+    protected void run() throws IOException, GeneralSecurityException {
         Path given = folder;
         if (name.isEmpty() && given == null && !revoke) {
             list();
@@ -108,7 +107,7 @@ final class ClusterCertificate extends SessionCommand {
         issue(given);
     }
 
-    private void list() throws NotReachable {
+    private void list() {
         List<IssuedCertificate> all = session.clientCertificates()
                 .listClientCertificates(ListClientCertificatesRequest.getDefaultInstance())
                 .getCertificatesList();
@@ -128,7 +127,7 @@ final class ClusterCertificate extends SessionCommand {
         return time.getSeconds() == 0 ? "" : Instant.ofEpochSecond(time.getSeconds()).toString();
     }
 
-    private void issue(Path given) throws IOException, NotReachable, GeneralSecurityException {
+    private void issue(Path given) throws IOException, GeneralSecurityException {
         Instant end = end();
         Path made = make(given);
         KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");

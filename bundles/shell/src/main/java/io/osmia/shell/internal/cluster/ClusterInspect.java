@@ -1,11 +1,9 @@
 package io.osmia.shell.internal.cluster;
 
-import io.osmia.shell.NotReachable;
+import io.osmia.client.text.GoDuration;
 import io.osmia.shell.internal.command.InspectCommand;
-import io.osmia.shell.internal.command.Lookup;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.text.AtTerminal;
-import io.osmia.shell.internal.text.GoDuration;
 import io.osmia.shell.internal.text.Summary;
 import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.swarmkit.Cluster;
@@ -29,8 +27,8 @@ final class ClusterInspect extends InspectCommand<Cluster> {
     }
 
     @Override
-    protected Cluster find() throws NotReachable {
-        return new Lookup(session).cluster(cluster);
+    protected Cluster find() {
+        return session.client().clusters().get(cluster);
     }
 
     @Override

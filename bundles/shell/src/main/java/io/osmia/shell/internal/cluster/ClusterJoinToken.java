@@ -1,6 +1,5 @@
 package io.osmia.shell.internal.cluster;
 
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
@@ -37,7 +36,7 @@ final class ClusterJoinToken extends SessionCommand {
     }
 
     @Override
-    protected void run() throws NotReachable {
+    protected void run() {
         if (rotate) {
             Clusters.rotate(session, KeyRotation.newBuilder()
                     .setWorkerJoinToken(role == Role.WORKER)
@@ -65,7 +64,7 @@ final class ClusterJoinToken extends SessionCommand {
     }
 
     /** Fresh: a token that was just rotated away would be of no use. */
-    private String token() throws NotReachable {
+    private String token() {
         JoinTokens tokens = session.upToDateControl().listClusters(ListClustersRequest.getDefaultInstance())
                 .getClustersList()
                 .stream()
@@ -79,7 +78,7 @@ final class ClusterJoinToken extends SessionCommand {
         return role == Role.WORKER ? tokens.getWorker() : tokens.getManager();
     }
 
-    private String address() throws NotReachable {
+    private String address() {
         return ManagerNodes.address(session)
                 .orElseThrow(() -> Failure.refused(
                         "no manager is reachable, so there is no address to join at; 'osmia node ls' shows them"));

@@ -1,9 +1,7 @@
 package io.osmia.shell.internal.cluster;
 
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.ChangeOutput;
 import io.osmia.shell.internal.command.Failure;
-import io.osmia.shell.internal.command.Lookup;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.wire.osmia.TransferLeadershipRequest;
@@ -38,7 +36,7 @@ final class ClusterLeader extends SessionCommand {
     }
 
     @Override
-    protected void run() throws NotReachable {
+    protected void run() {
         if (move && node != null) {
             throw Failure.usage("--move takes any manager and " + node + " is one; give one of them");
         }
@@ -60,8 +58,8 @@ final class ClusterLeader extends SessionCommand {
         output.print(session, leader, leader, (node == null ? leader : node) + " leads");
     }
 
-    private String wanted(String given) throws NotReachable {
-        Node found = new Lookup(session).node(given);
+    private String wanted(String given) {
+        Node found = session.client().nodes().get(given);
         if (!found.hasManagerStatus() && found.getSpec().getDesiredRole() == NodeRole.MANAGER) {
             throw Failure
                     .refused("node " + given + " becomes a manager and is not yet one of those that vote; try again");
@@ -73,7 +71,7 @@ final class ClusterLeader extends SessionCommand {
     }
 
     /** The manager that is asked may hear of it a moment later than the call returns. */
-    private String awaitOther(Optional<String> former, String wanted) throws NotReachable {
+    private String awaitOther(Optional<String> former, String wanted) {
         Instant end = session.now().plus(BOUND);
         while (true) {
             Optional<String> now = leader();
@@ -89,7 +87,7 @@ final class ClusterLeader extends SessionCommand {
         }
     }
 
-    private Optional<String> leader() throws NotReachable {
+    private Optional<String> leader() {
         return ManagerNodes.ask(session).stream()
                 .filter(ManagerNodes::isLeader)
                 .map(Node::getId)

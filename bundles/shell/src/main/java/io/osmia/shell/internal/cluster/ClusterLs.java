@@ -1,6 +1,5 @@
 package io.osmia.shell.internal.cluster;
 
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.ListCommand;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.text.TextTable;
@@ -17,7 +16,7 @@ final class ClusterLs extends ListCommand<Cluster> {
     }
 
     @Override
-    protected List<Cluster> ask() throws NotReachable {
+    protected List<Cluster> ask() {
         return session.control().listClusters(ListClustersRequest.getDefaultInstance()).getClustersList();
     }
 

@@ -2,7 +2,6 @@ package io.osmia.shell.internal.cluster;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.ListCommand;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.NodeNames;
@@ -28,7 +27,7 @@ final class ClusterStatus extends ListCommand<ManagerStatus> {
     }
 
     @Override
-    protected List<ManagerStatus> ask() throws NotReachable {
+    protected List<ManagerStatus> ask() {
         List<ManagerStatus> all = new ArrayList<>();
         for (Node manager : ManagerNodes.ask(session)) {
             all.add(status(manager));
@@ -36,7 +35,7 @@ final class ClusterStatus extends ListCommand<ManagerStatus> {
         return all;
     }
 
-    private ManagerStatus status(Node manager) throws NotReachable {
+    private ManagerStatus status(Node manager) {
         ManagerMember known = ManagerMember.newBuilder()
                 .setRaftId(manager.getManagerStatus().getRaftId())
                 .setNodeId(manager.getId())
@@ -75,7 +74,7 @@ final class ClusterStatus extends ListCommand<ManagerStatus> {
     }
 
     @Override
-    protected void print(List<ManagerStatus> all) throws NotReachable {
+    protected void print(List<ManagerStatus> all) {
         NodeNames names = NodeNames.ask(session);
         boolean troubled = all.stream().anyMatch(status -> !status.getTrouble().isEmpty());
         TextTable table = new TextTable(columns(

@@ -1,6 +1,5 @@
 package io.osmia.shell.internal.cluster;
 
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
@@ -22,7 +21,7 @@ final class ClusterUnlockKey extends SessionCommand {
     }
 
     @Override
-    protected void run() throws NotReachable {
+    protected void run() {
         // Before the rotation: there is nothing to rotate where nothing is locked.
         String former = key();
         if (rotate) {
@@ -36,7 +35,7 @@ final class ClusterUnlockKey extends SessionCommand {
         }
     }
 
-    private String key() throws NotReachable {
+    private String key() {
         return Clusters.unlockKey(session)
                 .orElseThrow(() -> Failure.refused("the managers are not locked, so there is no unlock key; "
                         + "'osmia cluster update --autolock=true' locks them"));

@@ -1,13 +1,12 @@
 package io.osmia.shell.internal.cluster;
 
-import io.osmia.shell.NotReachable;
+import io.osmia.client.text.GoDuration;
 import io.osmia.shell.internal.command.ChangeOutput;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.LabelFlags;
 import io.osmia.shell.internal.command.LogDriverFlags;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
-import io.osmia.shell.internal.text.GoDuration;
 import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.swarmkit.ClusterSpec;
 import io.osmia.wire.swarmkit.KeyRotation;
@@ -67,7 +66,7 @@ final class ClusterUpdate extends SessionCommand {
     }
 
     @Override
-    protected void run() throws NotReachable {
+    protected void run() {
         if (snapshotInterval != null && snapshotInterval < 0) {
             throw Failure.usage("--snapshot-interval is a number of log entries, not " + snapshotInterval);
         }

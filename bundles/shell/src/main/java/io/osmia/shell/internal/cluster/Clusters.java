@@ -1,10 +1,8 @@
 package io.osmia.shell.internal.cluster;
 
-import io.osmia.shell.NotReachable;
+import io.osmia.client.OptimisticUpdate;
 import io.osmia.shell.internal.command.Failure;
-import io.osmia.shell.internal.command.Lookup;
 import io.osmia.shell.internal.command.NodeConnection;
-import io.osmia.shell.internal.command.ReadAndWrite;
 import io.osmia.wire.UnlockKey;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.ClusterSpec;
@@ -24,10 +22,9 @@ final class Clusters {
 
     /** Changes the specification, rotates what is to be rotated, and returns the id. */
     static String update(NodeConnection session, String given, Consumer<ClusterSpec.Builder> change,
-            KeyRotation rotation)
-            throws NotReachable {
-        return ReadAndWrite.of(() -> {
-            Cluster found = new Lookup(session).cluster(given);
+            KeyRotation rotation) {
+        return OptimisticUpdate.of(() -> {
+            Cluster found = session.client().clusters().get(given);
             ClusterSpec.Builder spec = found.getSpec().toBuilder();
             change.accept(spec);
             if (spec.build().equals(found.getSpec()) && rotation.equals(KeyRotation.getDefaultInstance())) {
@@ -45,12 +42,12 @@ final class Clusters {
     }
 
     /** Changes no setting. */
-    static void rotate(NodeConnection session, KeyRotation rotation) throws NotReachable {
+    static void rotate(NodeConnection session, KeyRotation rotation) {
         update(session, NAME, spec -> {}, rotation);
     }
 
     /** As users see it; empty when the managers are not locked. */
-    static Optional<String> unlockKey(NodeConnection session) throws NotReachable {
+    static Optional<String> unlockKey(NodeConnection session) {
         byte[] key = session.upToDateCa()
                 .getUnlockKey(GetUnlockKeyRequest.getDefaultInstance())
                 .getUnlockKey()

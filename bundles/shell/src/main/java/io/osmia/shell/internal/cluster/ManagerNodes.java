@@ -1,8 +1,7 @@
 package io.osmia.shell.internal.cluster;
 
-import io.osmia.shell.NotReachable;
+import io.osmia.client.NodeName;
 import io.osmia.shell.internal.command.NodeConnection;
-import io.osmia.shell.internal.command.NodeNames;
 import io.osmia.wire.swarmkit.ListNodesRequest;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.RaftMemberStatus;
@@ -16,17 +15,17 @@ final class ManagerNodes {
     private ManagerNodes() {}
 
     /** The leader first, then by name. */
-    static List<Node> ask(NodeConnection session) throws NotReachable {
+    static List<Node> ask(NodeConnection session) {
         return session.control().listNodes(ListNodesRequest.getDefaultInstance()).getNodesList().stream()
                 .filter(Node::hasManagerStatus)
                 .sorted(Comparator.comparing((Node node) -> !isLeader(node))
-                        .thenComparing(NodeNames::name)
+                        .thenComparing(NodeName::of)
                         .thenComparing(Node::getId))
                 .toList();
     }
 
     /** Where the first manager that is reachable serves the cluster, as {@code HOST:PORT}. */
-    static Optional<String> address(NodeConnection session) throws NotReachable {
+    static Optional<String> address(NodeConnection session) {
         return ask(session).stream()
                 .filter(ManagerNodes::isReachable)
                 .map(node -> node.getManagerStatus().getAddr())

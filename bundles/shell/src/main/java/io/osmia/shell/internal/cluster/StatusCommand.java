@@ -1,15 +1,14 @@
 package io.osmia.shell.internal.cluster;
 
-import io.osmia.shell.NotReachable;
+import io.osmia.client.NodeName;
 import io.osmia.shell.internal.command.Entry;
 import io.osmia.shell.internal.command.NodeConnection;
-import io.osmia.shell.internal.command.NodeNames;
 import io.osmia.shell.internal.command.SessionCommand;
-import io.osmia.shell.internal.command.TaskTexts;
 import io.osmia.shell.internal.service.ServiceTroubles;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.shell.internal.text.Words;
 import io.osmia.text.VisibleText;
+import io.osmia.wire.TaskFacts;
 import io.osmia.wire.swarmkit.ListNodesRequest;
 import io.osmia.wire.swarmkit.ListServicesRequest;
 import io.osmia.wire.swarmkit.ListTasksRequest;
@@ -41,9 +40,9 @@ public final class StatusCommand extends SessionCommand {
     }
 
     @Override
-    protected void run() throws NotReachable {
+    protected void run() {
         List<Node> nodes = session.control().listNodes(ListNodesRequest.getDefaultInstance()).getNodesList().stream()
-                .sorted(Comparator.comparing(NodeNames::name))
+                .sorted(Comparator.comparing(NodeName::of))
                 .toList();
         List<Service> services = session.control().listServices(ListServicesRequest.getDefaultInstance())
                 .getServicesList().stream()
@@ -62,7 +61,7 @@ public final class StatusCommand extends SessionCommand {
                 services.size() + ", with " + running + (running == 1 ? " running task" : " running tasks"));
         List<String> troubles = nodeTroubles(nodes, managers);
         Map<String, List<Task>> byService =
-                tasks.stream().sorted(TaskTexts.BY_SLOT).collect(Collectors.groupingBy(Task::getServiceId));
+                tasks.stream().sorted(TaskFacts.BY_SLOT).collect(Collectors.groupingBy(Task::getServiceId));
         for (Service service : services) {
             troubles.addAll(ServiceTroubles.of(service, byService.getOrDefault(service.getId(), List.of()), down));
         }
@@ -111,7 +110,7 @@ public final class StatusCommand extends SessionCommand {
     }
 
     private static String name(Node node) {
-        return NodeNames.name(node).isEmpty() ? node.getId() : NodeNames.name(node);
+        return NodeName.of(node).isEmpty() ? node.getId() : NodeName.of(node);
     }
 
     private void print(List<String> troubles) {

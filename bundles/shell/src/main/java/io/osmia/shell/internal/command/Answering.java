@@ -2,7 +2,6 @@ package io.osmia.shell.internal.command;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.osmia.shell.NotReachable;
 import io.osmia.wire.osmia.GetManagerStatusRequest;
 import io.osmia.wire.osmia.ListEvidenceRequest;
 import io.osmia.wire.osmia.ListVolumeTroublesRequest;
@@ -24,13 +23,13 @@ public final class Answering {
             Status.Code.DEADLINE_EXCEEDED);
 
     private interface Question<T> {
-        T ask() throws NotReachable;
+        T ask();
     }
 
     private Answering() {}
 
     /** Id of the node that answers; empty if it does not say. */
-    public static String nodeId(NodeConnection session) throws NotReachable {
+    public static String nodeId(NodeConnection session) {
         return told(() -> session.managerState()
                 .getManagerStatus(GetManagerStatusRequest.getDefaultInstance())
                 .getStatus()
@@ -40,7 +39,7 @@ public final class Answering {
     }
 
     /** Why the leader says of a node what it says. */
-    public static Optional<NodeEvidence> evidence(NodeConnection session, String nodeId) throws NotReachable {
+    public static Optional<NodeEvidence> evidence(NodeConnection session, String nodeId) {
         ListEvidenceRequest request =
                 ListEvidenceRequest.newBuilder().addNodeIds(nodeId).build();
         return told(() -> session.nodes().listEvidence(request).getNodesList()).stream()
@@ -50,7 +49,7 @@ public final class Answering {
     }
 
     /** What hinders the leader with a volume; empty when nothing does. */
-    public static String trouble(NodeConnection session, String volumeId) throws NotReachable {
+    public static String trouble(NodeConnection session, String volumeId) {
         ListVolumeTroublesRequest request =
                 ListVolumeTroublesRequest.newBuilder().addVolumeIds(volumeId).build();
         return told(() -> session.volumes().listVolumeTroubles(request).getVolumesList()).stream()
@@ -59,7 +58,7 @@ public final class Answering {
                 .collect(Collectors.joining("; "));
     }
 
-    private static <T> Optional<T> told(Question<T> question) throws NotReachable {
+    private static <T> Optional<T> told(Question<T> question) {
         try {
             return Optional.of(question.ask());
         } catch (StatusRuntimeException e) {

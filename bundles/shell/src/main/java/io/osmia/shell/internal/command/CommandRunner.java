@@ -1,7 +1,7 @@
 package io.osmia.shell.internal.command;
 
 import io.grpc.StatusRuntimeException;
-import io.osmia.shell.NotReachable;
+import io.osmia.client.connect.NotReachableException;
 import io.osmia.shell.Surroundings;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.text.Terminal;
@@ -80,7 +80,8 @@ public final class CommandRunner {
     private int failed(Exception e, NodeConnection session) {
         return switch (e) {
             case Failure failure -> failed(failure, session);
-            case NotReachable unreachable -> say(String.valueOf(unreachable.getMessage()), ExitCode.UNREACHABLE);
+            case NotReachableException unreachable ->
+                say(String.valueOf(unreachable.getMessage()), ExitCode.UNREACHABLE);
             case StatusRuntimeException status -> failed(Failure.of(status), session);
             case InvalidPathException path -> say("this locale has no letters for '" + path.getInput()
                     + "'; set LC_ALL=C.UTF-8", ExitCode.USAGE);

@@ -2,7 +2,6 @@ package io.osmia.shell.internal.command;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.osmia.shell.NotReachable;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -12,13 +11,13 @@ public final class EachOf {
     /** What is done to one of them, by the word that names it. */
     @FunctionalInterface
     public interface Act {
-        void on(String given) throws NotReachable;
+        void on(String given);
     }
 
     private EachOf() {}
 
     /** Fails in the end if any did, with what each of those said. */
-    public static void these(List<String> given, Act act) throws NotReachable {
+    public static void these(List<String> given, Act act) {
         List<String> refusals = new ArrayList<>();
         for (String word : given) {
             try {

@@ -2,6 +2,8 @@ package io.osmia.shell.internal.command;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.osmia.client.LookupException;
+import io.osmia.text.Nearest;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -44,6 +46,15 @@ public final class Failure extends RuntimeException {
     public static Failure of(StatusRuntimeException e) {
         Status status = e.getStatus();
         String text = worded(status);
+        if (e instanceof LookupException lookup) {
+            return switch (lookup.reason()) {
+                case EMPTY -> usage(text);
+                case AMBIGUOUS -> refused(text);
+                case NOT_FOUND -> refused(text
+                        + Nearest.withHint(lookup.suggestion(),
+                                "'osmia " + lookup.kind() + " ls' shows what there is"));
+            };
+        }
         return switch (status.getCode()) {
             case UNAVAILABLE -> new Failure(
                     ExitCode.UNREACHABLE,

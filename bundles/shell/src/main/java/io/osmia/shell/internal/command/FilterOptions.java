@@ -1,9 +1,8 @@
 package io.osmia.shell.internal.command;
 
 import com.google.protobuf.Message;
-import io.osmia.shell.NotReachable;
-import io.osmia.shell.internal.text.Pairs;
-import io.osmia.shell.internal.text.Pairs.Pair;
+import io.osmia.client.text.Pairs;
+import io.osmia.client.text.Pairs.Pair;
 import io.osmia.shell.internal.text.Wildcards;
 import io.osmia.text.Nearest;
 import java.util.ArrayList;
@@ -22,7 +21,7 @@ public final class FilterOptions {
     private List<String> given = new ArrayList<>();
 
     /** Keeps the order. */
-    <T extends Message> List<T> of(List<T> objects, NodeConnection session) throws NotReachable {
+    <T extends Message> List<T> of(List<T> objects, NodeConnection session) {
         if (given.isEmpty()) {
             return objects;
         }

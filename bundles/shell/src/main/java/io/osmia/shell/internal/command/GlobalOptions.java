@@ -1,7 +1,7 @@
 package io.osmia.shell.internal.command;
 
-import io.osmia.shell.Place;
-import io.osmia.shell.internal.connect.SocketPath;
+import io.osmia.client.connect.ManagerAddress;
+import io.osmia.client.connect.SocketPath;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -104,13 +104,13 @@ public final class GlobalOptions implements Runnable {
     }
 
     /** Where the commands are to be sent. */
-    Place place(Map<String, String> environment) {
+    ManagerAddress place(Map<String, String> environment) {
         if (host == null && certificates != null) {
             throw Failure
                     .usage("--certificates says who asks at a manager's remote API; name it with --host HOST:PORT");
         }
         if (host == null) {
-            return new Place.Socket(SocketPath.chosen(socket, environment), tls);
+            return new ManagerAddress.Socket(SocketPath.chosen(socket, environment), tls);
         }
         if (socket != null) {
             throw Failure.usage("--host and --socket name two places; give one of them");
@@ -120,7 +120,7 @@ public final class GlobalOptions implements Runnable {
                     "--host needs --certificates DIR, a folder that 'osmia cluster certificate' has made, or the folder"
                             + " 'certificates' of a manager's state directory");
         }
-        return new Place.Remote(host, certificates);
+        return new ManagerAddress.Remote(host, certificates);
     }
 
     /** The socket if it was found without being named, elsewhere than where a node usually has it. */

@@ -1,7 +1,6 @@
 package io.osmia.shell.internal.command;
 
 import com.google.protobuf.Message;
-import io.osmia.shell.NotReachable;
 import picocli.CommandLine.Mixin;
 
 /** The shape of every look at one object: JSON, or what people read. */
@@ -14,12 +13,12 @@ public abstract class InspectCommand<T extends Message> extends SessionCommand {
         super(session);
     }
 
-    protected abstract T find() throws NotReachable;
+    protected abstract T find();
 
-    protected abstract void print(T object) throws NotReachable;
+    protected abstract void print(T object);
 
     @Override
-    protected final void run() throws NotReachable {
+    protected final void run() {
         T found = find();
         if (!output.printedJson(session.out(), found)) {
             print(found);

@@ -1,6 +1,6 @@
 package io.osmia.shell.internal.command;
 
-import io.osmia.shell.internal.text.Pairs;
+import io.osmia.client.text.Pairs;
 import io.osmia.wire.swarmkit.Annotations;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,6 @@
 package io.osmia.shell.internal.command;
 
 import com.google.protobuf.Message;
-import io.osmia.shell.NotReachable;
 import java.util.List;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -23,19 +22,19 @@ public abstract class ListCommand<T extends Message> extends SessionCommand {
     }
 
     /** What is to be listed, in the order of the list. */
-    protected abstract List<T> ask() throws NotReachable;
+    protected abstract List<T> ask();
 
     protected abstract String id(T object);
 
-    protected abstract void print(List<T> objects) throws NotReachable;
+    protected abstract void print(List<T> objects);
 
     /** Those of further objects that the filters let through. */
-    protected final List<T> filtered(List<T> more) throws NotReachable {
+    protected final List<T> filtered(List<T> more) {
         return filter.of(more, session);
     }
 
     @Override
-    protected final void run() throws NotReachable {
+    protected final void run() {
         List<T> objects = filtered(ask());
         if (quiet) {
             objects.forEach(object -> session.out().println(id(object)));

@@ -1,7 +1,9 @@
 package io.osmia.shell.internal.command;
 
 import io.grpc.StatusRuntimeException;
-import io.osmia.shell.NotReachable;
+import io.osmia.client.NodeName;
+import io.osmia.client.OsmiaClient;
+import io.osmia.client.connect.NotReachableException;
 import io.osmia.wire.swarmkit.Task;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,20 +32,20 @@ final class NamedObjects {
         try {
             String name = ask(kind, id);
             return name.isEmpty() ? id : name;
-        } catch (StatusRuntimeException | NotReachable | Failure e) {
+        } catch (StatusRuntimeException | NotReachableException e) {
             return id; // removed, or nobody can tell now
         }
     }
 
-    private String ask(String kind, String id) throws NotReachable {
-        Lookup lookup = new Lookup(session);
+    private String ask(String kind, String id) {
+        OsmiaClient client = session.client();
         return switch (kind) {
-            case "service" -> lookup.service(id).getSpec().getAnnotations().getName();
-            case "network" -> lookup.network(id).getSpec().getAnnotations().getName();
-            case "volume" -> lookup.volume(id).getSpec().getAnnotations().getName();
-            case "node" -> NodeNames.name(lookup.node(id));
+            case "service" -> client.services().get(id).getSpec().getAnnotations().getName();
+            case "network" -> client.networks().get(id).getSpec().getAnnotations().getName();
+            case "volume" -> client.volumes().get(id).getSpec().getAnnotations().getName();
+            case "node" -> NodeName.of(client.nodes().get(id));
             default -> {
-                Task task = lookup.task(id);
+                Task task = client.tasks().get(id);
                 yield new Slots(session).name(task, NodeNames.ask(session).get(task.getNodeId()));
             }
         };

@@ -1,6 +1,5 @@
 package io.osmia.shell.internal.command;
 
-import io.osmia.shell.NotReachable;
 import io.osmia.wire.swarmkit.IPAMOptions;
 import io.osmia.wire.swarmkit.ListNetworksRequest;
 import io.osmia.wire.swarmkit.Network;
@@ -19,7 +18,7 @@ public final class NetworkTexts {
     private NetworkTexts() {}
 
     /** Names of networks by their ids; none when ids are wanted. */
-    public static Map<String, String> names(NodeConnection session) throws NotReachable {
+    public static Map<String, String> names(NodeConnection session) {
         Map<String, String> names = new TreeMap<>();
         if (session.showsNames()) {
             session.control().listNetworks(ListNetworksRequest.getDefaultInstance()).getNetworksList()

@@ -1,11 +1,13 @@
 package io.osmia.shell.internal.command;
 
+import io.grpc.CallOptions;
 import io.grpc.Channel;
-import io.grpc.ClientInterceptors;
+import io.grpc.ClientCall;
+import io.grpc.MethodDescriptor;
 import io.grpc.stub.AbstractStub;
-import io.osmia.shell.NotReachable;
+import io.osmia.client.OsmiaClient;
+import io.osmia.client.connect.SocketPath;
 import io.osmia.shell.Surroundings;
-import io.osmia.shell.internal.connect.SocketPath;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.wire.osmia.AuditGrpc;
 import io.osmia.wire.osmia.ClientCertificatesGrpc;
@@ -18,11 +20,9 @@ import io.osmia.wire.osmia.PluginsGrpc;
 import io.osmia.wire.osmia.RegistriesGrpc;
 import io.osmia.wire.osmia.ShellsGrpc;
 import io.osmia.wire.osmia.TaskExecsGrpc;
-import io.osmia.wire.osmia.TaskLogsGrpc;
 import io.osmia.wire.osmia.VolumesGrpc;
 import io.osmia.wire.swarmkit.CAGrpc;
 import io.osmia.wire.swarmkit.ControlGrpc;
-import io.osmia.wire.swarmkit.LogsGrpc;
 import io.osmia.wire.swarmkit.ResourceAllocatorGrpc;
 import io.osmia.wire.swarmkit.WatchGrpc;
 import java.io.PrintStream;
@@ -35,7 +35,6 @@ import org.jspecify.annotations.Nullable;
 /** One command's connection to a node, opened at its first call. Not for several threads. */
 public final class NodeConnection {
 
-    private static final Duration CALL_BOUND = Duration.ofSeconds(30);
     private static final Duration PLUGIN_BOUND = Duration.ofMinutes(2);
     private static final Duration BACKUP_BOUND = Duration.ofMinutes(10);
 
@@ -89,117 +88,123 @@ public final class NodeConnection {
                         .orElse("");
     }
 
-    public ControlGrpc.ControlBlockingStub control() throws NotReachable {
+    /** The client connects at its first call, so wrong usage is reported even if no node runs. */
+    public OsmiaClient client() {
+        Channel lazy = new Channel() {
+            @Override
+            public <Q, A> ClientCall<Q, A> newCall(MethodDescriptor<Q, A> method, CallOptions call) {
+                return channel().newCall(method, call);
+            }
+
+            @Override
+            public String authority() {
+                return channel().authority();
+            }
+        };
+        return OsmiaClient.over(lazy).withClock(surroundings.clock(), surroundings.pause());
+    }
+
+    public ControlGrpc.ControlBlockingStub control() {
         return bounded(ControlGrpc.newBlockingStub(channel()));
     }
 
     /** Reads see all that was acknowledged before, whatever the options say. */
-    public ControlGrpc.ControlBlockingStub upToDateControl() throws NotReachable {
-        return control().withInterceptors(Reads.linearizable());
+    public ControlGrpc.ControlBlockingStub upToDateControl() {
+        return client().linearizable().control();
     }
 
     /** As {@link #upToDateControl()}: what was just changed is there. */
-    public CAGrpc.CABlockingStub upToDateCa() throws NotReachable {
-        return bounded(CAGrpc.newBlockingStub(channel())).withInterceptors(Reads.linearizable());
+    public CAGrpc.CABlockingStub upToDateCa() {
+        return bounded(CAGrpc.newBlockingStub(client().linearizable().channel()));
     }
 
-    public PluginsGrpc.PluginsBlockingStub plugins() throws NotReachable {
+    public PluginsGrpc.PluginsBlockingStub plugins() {
         return bounded(PluginsGrpc.newBlockingStub(channel()));
     }
 
     /** With time for a plugin that does not start. */
-    public PluginsGrpc.PluginsBlockingStub pluginChanges() throws NotReachable {
+    public PluginsGrpc.PluginsBlockingStub pluginChanges() {
         return PluginsGrpc.newBlockingStub(channel()).withDeadlineAfter(PLUGIN_BOUND.toSeconds(), TimeUnit.SECONDS);
     }
 
     /** The same, for a jar. */
-    public PluginsGrpc.PluginsStub pluginUploads() throws NotReachable {
+    public PluginsGrpc.PluginsStub pluginUploads() {
         return PluginsGrpc.newStub(channel()).withDeadlineAfter(PLUGIN_BOUND.toSeconds(), TimeUnit.SECONDS);
     }
 
     /** The same, for any node of the cluster. */
-    public NodePluginsGrpc.NodePluginsStub nodePlugins() throws NotReachable {
+    public NodePluginsGrpc.NodePluginsStub nodePlugins() {
         return NodePluginsGrpc.newStub(channel()).withDeadlineAfter(PLUGIN_BOUND.toSeconds(), TimeUnit.SECONDS);
     }
 
-    public ManagersGrpc.ManagersBlockingStub managers() throws NotReachable {
+    public ManagersGrpc.ManagersBlockingStub managers() {
         return bounded(ManagersGrpc.newBlockingStub(channel()));
     }
 
-    public ManagerStateGrpc.ManagerStateBlockingStub managerState() throws NotReachable {
+    public ManagerStateGrpc.ManagerStateBlockingStub managerState() {
         return bounded(ManagerStateGrpc.newBlockingStub(channel()));
     }
 
     /** With time for a state of some size. */
-    public ManagerStateGrpc.ManagerStateBlockingStub backups() throws NotReachable {
+    public ManagerStateGrpc.ManagerStateBlockingStub backups() {
         return ManagerStateGrpc.newBlockingStub(channel())
                 .withDeadlineAfter(BACKUP_BOUND.toSeconds(), TimeUnit.SECONDS);
     }
 
-    public ClientCertificatesGrpc.ClientCertificatesBlockingStub clientCertificates() throws NotReachable {
+    public ClientCertificatesGrpc.ClientCertificatesBlockingStub clientCertificates() {
         return bounded(ClientCertificatesGrpc.newBlockingStub(channel()));
     }
 
-    public AuditGrpc.AuditBlockingStub audit() throws NotReachable {
+    public AuditGrpc.AuditBlockingStub audit() {
         return bounded(AuditGrpc.newBlockingStub(channel()));
     }
 
-    public PlacementsGrpc.PlacementsBlockingStub placements() throws NotReachable {
+    public PlacementsGrpc.PlacementsBlockingStub placements() {
         return bounded(PlacementsGrpc.newBlockingStub(channel()));
     }
 
-    public NodesGrpc.NodesBlockingStub nodes() throws NotReachable {
+    public NodesGrpc.NodesBlockingStub nodes() {
         return bounded(NodesGrpc.newBlockingStub(channel()));
     }
 
-    public RegistriesGrpc.RegistriesBlockingStub registries() throws NotReachable {
+    public RegistriesGrpc.RegistriesBlockingStub registries() {
         return bounded(RegistriesGrpc.newBlockingStub(channel()));
     }
 
-    public VolumesGrpc.VolumesBlockingStub volumes() throws NotReachable {
+    public VolumesGrpc.VolumesBlockingStub volumes() {
         return bounded(VolumesGrpc.newBlockingStub(channel()));
     }
 
-    /** Without deadline: output may be followed for days. */
-    public LogsGrpc.LogsBlockingStub logBroker() throws NotReachable {
-        return LogsGrpc.newBlockingStub(channel());
-    }
-
-    /** The same, for the tasks of the manager that is asked. */
-    public TaskLogsGrpc.TaskLogsBlockingStub logs() throws NotReachable {
-        return TaskLogsGrpc.newBlockingStub(channel());
-    }
-
     /** Without deadline: changes come at any time. */
-    public WatchGrpc.WatchBlockingStub watch() throws NotReachable {
+    public WatchGrpc.WatchBlockingStub watch() {
         return WatchGrpc.newBlockingStub(channel());
     }
 
     /** Without deadline: somebody sits there. */
-    public ShellsGrpc.ShellsStub shells() throws NotReachable {
+    public ShellsGrpc.ShellsStub shells() {
         return ShellsGrpc.newStub(channel());
     }
 
     /** Without deadline: a program takes as long as it takes. */
-    public TaskExecsGrpc.TaskExecsStub taskExecs() throws NotReachable {
+    public TaskExecsGrpc.TaskExecsStub taskExecs() {
         return TaskExecsGrpc.newStub(channel());
     }
 
     /** In the name of the node that is asked. */
-    public ResourceAllocatorGrpc.ResourceAllocatorBlockingStub attachments() throws NotReachable {
+    public ResourceAllocatorGrpc.ResourceAllocatorBlockingStub attachments() {
         return bounded(ResourceAllocatorGrpc.newBlockingStub(channel()));
     }
 
     private static <S extends AbstractStub<S>> S bounded(S stub) {
-        return stub.withDeadlineAfter(CALL_BOUND.toSeconds(), TimeUnit.SECONDS);
+        return stub.withDeadlineAfter(OsmiaClient.CALL_TIMEOUT);
     }
 
-    private Channel channel() throws NotReachable {
+    private Channel channel() {
         Channel open = channel;
         if (open == null) {
             open = surroundings.connector().connect(options.place(surroundings.environment()));
             if (options.linearizable()) {
-                open = ClientInterceptors.intercept(open, Reads.linearizable());
+                open = OsmiaClient.over(open).linearizable().channel();
             }
             channel = open;
         }

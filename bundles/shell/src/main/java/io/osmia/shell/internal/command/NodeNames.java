@@ -1,7 +1,6 @@
 package io.osmia.shell.internal.command;
 
-import io.osmia.shell.NotReachable;
-import io.osmia.wire.swarmkit.ListNodesRequest;
+import io.osmia.client.NodeName;
 import io.osmia.wire.swarmkit.Node;
 import java.util.List;
 import java.util.Map;
@@ -15,22 +14,16 @@ public final class NodeNames {
     private NodeNames() {}
 
     /** Asks for them, unless ids are wanted. */
-    public static NodeNames ask(NodeConnection session) throws NotReachable {
+    public static NodeNames ask(NodeConnection session) {
         return session.showsNames()
-                ? of(session.control().listNodes(ListNodesRequest.getDefaultInstance()).getNodesList())
+                ? of(session.client().nodes().list())
                 : new NodeNames();
     }
 
     public static NodeNames of(List<Node> nodes) {
         NodeNames known = new NodeNames();
-        nodes.forEach(node -> known.names.put(node.getId(), name(node)));
+        nodes.forEach(node -> known.names.put(node.getId(), NodeName.of(node)));
         return known;
-    }
-
-    /** The name it was given, else that of the machine. */
-    public static String name(Node node) {
-        String given = node.getSpec().getAnnotations().getName();
-        return given.isEmpty() ? node.getDescription().getHostname() : given;
     }
 
     public String get(String id) {

@@ -1,7 +1,6 @@
 package io.osmia.shell.internal.command;
 
 import io.grpc.StatusRuntimeException;
-import io.osmia.shell.NotReachable;
 import io.osmia.wire.swarmkit.GetServiceRequest;
 import io.osmia.wire.swarmkit.Task;
 import java.util.HashMap;
@@ -20,16 +19,16 @@ public final class Slots {
         this.session = session;
     }
 
-    public boolean has(Task task) throws NotReachable {
+    public boolean has(Task task) {
         return task.getSlot() != 0 || isOfReplicatedJob(task);
     }
 
     /** Service and slot; the given node takes the slot's place where there are no slots. */
-    public String name(Task task, String node) throws NotReachable {
+    public String name(Task task, String node) {
         return TaskTexts.name(task, has(task) ? "" : node);
     }
 
-    private boolean isOfReplicatedJob(Task task) throws NotReachable {
+    private boolean isOfReplicatedJob(Task task) {
         if (!task.hasJobIteration()) {
             return false;
         }
@@ -40,7 +39,7 @@ public final class Slots {
         return replicatedJobs.getOrDefault(service, false);
     }
 
-    private boolean ask(String service) throws NotReachable {
+    private boolean ask(String service) {
         try {
             return session.control()
                     .getService(GetServiceRequest.newBuilder().setServiceId(service).build())

@@ -1,6 +1,5 @@
 package io.osmia.shell.internal.command;
 
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.text.ImageText;
 import io.osmia.shell.internal.text.TextTable;
 import io.osmia.wire.swarmkit.Task;
@@ -19,11 +18,11 @@ public final class TaskTable {
     }
 
     private interface Cells {
-        List<String> of(Task task) throws NotReachable;
+        List<String> of(Task task);
     }
 
     /** The long one below a summary (rule 10.5). */
-    public void printDetailed(List<Task> tasks) throws NotReachable {
+    public void printDetailed(List<Task> tasks) {
         NodeNames nodes = NodeNames.ask(session);
         print(tasks,
                 List.of("Task ID", "Service", "Slot", "Image", "Desired State", "Last State", "Node"),
@@ -38,7 +37,7 @@ public final class TaskTable {
     }
 
     /** The short one (rule 10.4.1). */
-    public void print(List<Task> tasks) throws NotReachable {
+    public void print(List<Task> tasks) {
         NodeNames nodes = NodeNames.ask(session);
         print(tasks,
                 List.of("ID", "Service", "Desired State", "Last State", "Node"),
@@ -51,7 +50,7 @@ public final class TaskTable {
     }
 
     /** The one below a network. */
-    public void printAddresses(String networkId, List<Task> tasks) throws NotReachable {
+    public void printAddresses(String networkId, List<Task> tasks) {
         NodeNames nodes = NodeNames.ask(session);
         print(tasks,
                 List.of("Task", "Address", "Last State", "Node"),
@@ -63,7 +62,7 @@ public final class TaskTable {
     }
 
     /** What went wrong stands in a last column if anything did. */
-    private void print(List<Task> tasks, List<String> header, Cells cells) throws NotReachable {
+    private void print(List<Task> tasks, List<String> header, Cells cells) {
         boolean withErrors = tasks.stream().anyMatch(task -> !TaskTexts.why(task).isEmpty());
         TextTable table = new TextTable(row(header, "Error", withErrors));
         for (Task task : tasks) {
@@ -77,7 +76,7 @@ public final class TaskTable {
         return Stream.concat(cells.stream(), last).toArray(String[]::new);
     }
 
-    private String name(Task task, NodeNames nodes) throws NotReachable {
+    private String name(Task task, NodeNames nodes) {
         Task shown = session.showsNames() ? task : task.toBuilder().clearServiceAnnotations().build();
         return slots.name(shown, nodes.get(task.getNodeId()));
     }

@@ -2,32 +2,14 @@ package io.osmia.shell.internal.command;
 
 import io.osmia.shell.internal.text.Age;
 import io.osmia.text.VisibleText;
-import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
-import io.osmia.wire.swarmkit.TaskState;
 import java.time.Instant;
-import java.util.Comparator;
 
 /** What is told about tasks in several places. */
 public final class TaskTexts {
 
-    /** By slot, then the newest first (rule 10.5). */
-    public static final Comparator<Task> BY_SLOT = Comparator.<Task, String>comparing(
-            task -> task.getServiceAnnotations().getName())
-            .thenComparing(Task::getSlot, Long::compareUnsigned)
-            .thenComparing(task -> task.getSlot() == 0 ? task.getNodeId() : "")
-            .thenComparing(
-                    task -> Times.of(task.getMeta().getCreatedAt()),
-                    Comparator.reverseOrder())
-            .thenComparing(Task::getId);
-
     private TaskTexts() {}
-
-    /** Whether it is meant to run, or to have run to its end if it is of a job, rather than kept as history. */
-    public static boolean isWanted(Task task) {
-        return task.getDesiredState().getNumber() <= TaskState.COMPLETE_VALUE;
-    }
 
     /** Of a task of this service. */
     public static String name(Task task, Service service) {

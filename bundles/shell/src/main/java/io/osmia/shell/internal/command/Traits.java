@@ -2,7 +2,7 @@ package io.osmia.shell.internal.command;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import io.osmia.shell.NotReachable;
+import io.osmia.client.NodeName;
 import io.osmia.shell.internal.text.ImageText;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.Cluster;
@@ -37,7 +37,7 @@ final class Traits {
         this.slots = new Slots(session);
     }
 
-    Map<String, List<String>> of(Message object) throws NotReachable {
+    Map<String, List<String>> of(Message object) {
         return switch (object) {
             case Service service -> of(service);
             case Node node -> of(node);
@@ -83,7 +83,7 @@ final class Traits {
 
     private static Map<String, List<String>> of(Node node) {
         Map<String, List<String>> traits = named(node.getId(), node.getSpec().getAnnotations());
-        traits.put("name", List.of(NodeNames.name(node)));
+        traits.put("name", List.of(NodeName.of(node)));
         traits.put("role", List.of(node.getSpec().getDesiredRole() == NodeRole.MANAGER ? "manager" : "worker"));
         traits.put("availability", List.of(node.getSpec().getAvailability().name()));
         traits.put("membership", List.of(node.getSpec().getMembership().name()));
@@ -91,7 +91,7 @@ final class Traits {
         return traits;
     }
 
-    private Map<String, List<String>> of(Task task) throws NotReachable {
+    private Map<String, List<String>> of(Task task) {
         NodeNames names = nodes == null ? NodeNames.ask(session) : nodes;
         nodes = names;
         Annotations service = task.getServiceAnnotations();

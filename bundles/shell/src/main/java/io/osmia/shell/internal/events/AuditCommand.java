@@ -1,12 +1,11 @@
 package io.osmia.shell.internal.events;
 
-import io.osmia.shell.NotReachable;
+import io.osmia.client.text.PointInTime;
 import io.osmia.shell.internal.command.Entry;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.OutputOptions;
 import io.osmia.shell.internal.command.SessionCommand;
-import io.osmia.shell.internal.task.PointInTime;
 import io.osmia.shell.internal.text.TextTable;
 import io.osmia.shell.internal.text.Words;
 import io.osmia.wire.Times;
@@ -47,7 +46,7 @@ public final class AuditCommand extends SessionCommand {
     }
 
     @Override
-    protected void run() throws NotReachable {
+    protected void run() {
         ListAuditRecordsRequest request = request();
         ListAuditRecordsResponse answer = session.audit().listAuditRecords(request);
         if (!output.printedJson(session.out(), answer.getRecordsList())) {

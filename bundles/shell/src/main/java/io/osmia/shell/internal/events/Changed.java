@@ -1,9 +1,8 @@
 package io.osmia.shell.internal.events;
 
-import io.osmia.shell.NotReachable;
-import io.osmia.shell.internal.command.NodeNames;
+import io.osmia.client.NodeName;
 import io.osmia.shell.internal.command.Slots;
-import io.osmia.shell.internal.command.TaskTexts;
+import io.osmia.wire.TaskFacts;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.Meta;
 import io.osmia.wire.swarmkit.Node;
@@ -21,12 +20,12 @@ import io.osmia.wire.swarmkit.TaskState;
  */
 record Changed(String kind, String name, String id, Meta meta, String state) {
 
-    static Changed of(Object object, SeenNodes nodes, Slots slots) throws NotReachable {
+    static Changed of(Object object, SeenNodes nodes, Slots slots) {
         return switch (object.getObjectCase()) {
             case NODE -> {
                 Node node = object.getNode();
                 nodes.see(node);
-                yield new Changed("node", NodeNames.name(node), node.getId(), node.getMeta(), state(node));
+                yield new Changed("node", NodeName.of(node), node.getId(), node.getMeta(), state(node));
             }
             case SERVICE -> {
                 Service service = object.getService();
@@ -89,7 +88,7 @@ record Changed(String kind, String name, String id, Meta meta, String state) {
 
     private static String state(Task task, String node) {
         TaskState state = task.getStatus().getState();
-        boolean shallEnd = !TaskTexts.isWanted(task) && state.compareTo(task.getDesiredState()) < 0;
+        boolean shallEnd = !TaskFacts.isWanted(task) && state.compareTo(task.getDesiredState()) < 0;
         return state
                 + (node.isEmpty() ? "" : " on " + node)
                 + (shallEnd ? ", desired " + task.getDesiredState() : "")

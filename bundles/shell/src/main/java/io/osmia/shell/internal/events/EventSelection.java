@@ -1,9 +1,8 @@
 package io.osmia.shell.internal.events;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import io.osmia.shell.NotReachable;
+import io.osmia.client.OsmiaClient;
 import io.osmia.shell.internal.command.Failure;
-import io.osmia.shell.internal.command.Lookup;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.wire.swarmkit.Object;
 import io.osmia.wire.swarmkit.SelectBy;
@@ -41,11 +40,11 @@ final class EventSelection {
     private List<String> filters = new ArrayList<>();
 
     /** What the Watch API is asked for; empty if all changes are wanted. Services and nodes have to exist. */
-    List<WatchEntry> entries(NodeConnection session) throws NotReachable {
+    List<WatchEntry> entries(NodeConnection session) {
         if (filters.isEmpty()) {
             return List.of();
         }
-        Map<String, List<String>> wanted = byKey(new Lookup(session));
+        Map<String, List<String>> wanted = byKey(session.client());
         int actions = wanted.getOrDefault(EVENT, List.copyOf(ACTIONS.keySet())).stream()
                 .mapToInt(EventSelection::action)
                 .reduce(0, (some, more) -> some | more);
@@ -68,7 +67,7 @@ final class EventSelection {
         return entries;
     }
 
-    private Map<String, List<String>> byKey(Lookup lookup) throws NotReachable {
+    private Map<String, List<String>> byKey(OsmiaClient client) {
         Map<String, List<String>> wanted = new TreeMap<>();
         for (String filter : filters) {
             int at = filter.indexOf('=');
@@ -79,8 +78,8 @@ final class EventSelection {
                         + String.join(", ", KEYS));
             }
             wanted.computeIfAbsent(key, none -> new ArrayList<>()).add(switch (key) {
-                case SERVICE -> lookup.service(value).getId();
-                case NODE -> lookup.node(value).getId();
+                case SERVICE -> client.services().get(value).getId();
+                case NODE -> client.nodes().get(value).getId();
                 default -> value;
             });
         }

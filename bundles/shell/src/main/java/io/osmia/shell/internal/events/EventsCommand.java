@@ -3,7 +3,6 @@ package io.osmia.shell.internal.events;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.Entry;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
@@ -100,7 +99,7 @@ public final class EventsCommand extends SessionCommand {
         };
     }
 
-    private void follow(WatchRequest request) throws NotReachable {
+    private void follow(WatchRequest request) {
         Iterator<WatchMessage> messages = session.watch().watch(request);
         // Lines are shown as they come; and who is not read any more, as by head, need not go on.
         while (messages.hasNext() && !session.out().checkError()) {
@@ -128,7 +127,7 @@ public final class EventsCommand extends SessionCommand {
         return shown.build();
     }
 
-    private void print(WatchMessage alone) throws NotReachable {
+    private void print(WatchMessage alone) {
         if (output.printedLine(session.out(), alone)) {
             return;
         }

@@ -1,9 +1,8 @@
 package io.osmia.shell.internal.events;
 
 import io.grpc.StatusRuntimeException;
-import io.osmia.shell.NotReachable;
+import io.osmia.client.NodeName;
 import io.osmia.shell.internal.command.NodeConnection;
-import io.osmia.shell.internal.command.NodeNames;
 import io.osmia.wire.swarmkit.GetNodeRequest;
 import io.osmia.wire.swarmkit.Node;
 import java.util.HashMap;
@@ -20,11 +19,11 @@ final class SeenNodes {
     }
 
     void see(Node node) {
-        names.put(node.getId(), NodeNames.name(node));
+        names.put(node.getId(), NodeName.of(node));
     }
 
     /** The id if there is no name, or if ids are wanted. */
-    String name(String id) throws NotReachable {
+    String name(String id) {
         if (id.isEmpty() || !session.showsNames()) {
             return id;
         }
@@ -35,7 +34,7 @@ final class SeenNodes {
         return name.isEmpty() ? id : name;
     }
 
-    private void ask(String id) throws NotReachable {
+    private void ask(String id) {
         try {
             see(session.control().getNode(GetNodeRequest.newBuilder().setNodeId(id).build()).getNode());
         } catch (StatusRuntimeException e) {

@@ -1,11 +1,13 @@
 package io.osmia.shell.internal.gogo;
 
 import io.grpc.StatusRuntimeException;
-import io.osmia.shell.NotReachable;
-import io.osmia.shell.Place;
+import io.osmia.client.NodeName;
+import io.osmia.client.connect.ManagerAddress;
+import io.osmia.client.connect.NotReachableException;
 import io.osmia.shell.Surroundings;
 import io.osmia.shell.internal.command.NodeNames;
 import io.osmia.shell.internal.command.TaskTexts;
+import io.osmia.wire.TaskFacts;
 import io.osmia.wire.osmia.ListPluginsRequest;
 import io.osmia.wire.osmia.PluginsGrpc;
 import io.osmia.wire.swarmkit.ControlGrpc;
@@ -47,7 +49,7 @@ final class ObjectNames {
                 case "PLUGIN" -> names(plugins());
                 default -> List.of();
             };
-        } catch (NotReachable | StatusRuntimeException e) {
+        } catch (NotReachableException | StatusRuntimeException e) {
             return List.of(); // the command itself will say so
         }
     }
@@ -56,17 +58,17 @@ final class ObjectNames {
         return names.filter(name -> !name.isEmpty()).sorted().distinct().toList();
     }
 
-    private Stream<String> services() throws NotReachable {
+    private Stream<String> services() {
         return control().listServices(ListServicesRequest.getDefaultInstance()).getServicesList().stream()
                 .map(service -> service.getSpec().getAnnotations().getName());
     }
 
-    private Stream<String> nodes() throws NotReachable {
+    private Stream<String> nodes() {
         return control().listNodes(ListNodesRequest.getDefaultInstance()).getNodesList().stream()
-                .map(NodeNames::name);
+                .map(NodeName::of);
     }
 
-    private Stream<String> tasks() throws NotReachable {
+    private Stream<String> tasks() {
         NodeNames nodes = NodeNames.of(
                 control().listNodes(ListNodesRequest.getDefaultInstance()).getNodesList());
         Set<String> replicatedJobs =
@@ -75,23 +77,23 @@ final class ObjectNames {
                         .map(Service::getId)
                         .collect(Collectors.toSet());
         return control().listTasks(ListTasksRequest.getDefaultInstance()).getTasksList().stream()
-                .filter(TaskTexts::isWanted)
+                .filter(TaskFacts::isWanted)
                 .map(task -> TaskTexts.name(
                         task, replicatedJobs.contains(task.getServiceId()) ? "" : nodes.get(task.getNodeId())));
     }
 
-    private Stream<String> networks() throws NotReachable {
+    private Stream<String> networks() {
         return control().listNetworks(ListNetworksRequest.getDefaultInstance()).getNetworksList().stream()
                 .map(network -> network.getSpec().getAnnotations().getName());
     }
 
-    private Stream<String> volumes() throws NotReachable {
+    private Stream<String> volumes() {
         return control().listVolumes(ListVolumesRequest.getDefaultInstance()).getVolumesList().stream()
                 .map(volume -> volume.getSpec().getAnnotations().getName());
     }
 
-    private Stream<String> plugins() throws NotReachable {
-        return PluginsGrpc.newBlockingStub(surroundings.connector().connect(new Place.Socket(socket, false)))
+    private Stream<String> plugins() {
+        return PluginsGrpc.newBlockingStub(surroundings.connector().connect(new ManagerAddress.Socket(socket, false)))
                 .withDeadlineAfter(SECONDS, TimeUnit.SECONDS)
                 .listPlugins(ListPluginsRequest.getDefaultInstance())
                 .getPluginsList()
@@ -99,8 +101,8 @@ final class ObjectNames {
                 .map(plugin -> plugin.getName());
     }
 
-    private ControlGrpc.ControlBlockingStub control() throws NotReachable {
-        return ControlGrpc.newBlockingStub(surroundings.connector().connect(new Place.Socket(socket, false)))
+    private ControlGrpc.ControlBlockingStub control() {
+        return ControlGrpc.newBlockingStub(surroundings.connector().connect(new ManagerAddress.Socket(socket, false)))
                 .withDeadlineAfter(SECONDS, TimeUnit.SECONDS);
     }
 }

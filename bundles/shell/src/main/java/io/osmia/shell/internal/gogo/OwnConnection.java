@@ -2,8 +2,8 @@ package io.osmia.shell.internal.gogo;
 
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
-import io.osmia.shell.Connector;
-import io.osmia.shell.Place;
+import io.osmia.client.connect.Connector;
+import io.osmia.client.connect.ManagerAddress;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +21,7 @@ final class OwnConnection implements Connector, AutoCloseable {
     }
 
     @Override
-    public synchronized Channel connect(Place place) {
+    public synchronized Channel connect(ManagerAddress place) {
         ManagedChannel channel = open;
         if (channel == null) {
             channel = node.get();

@@ -1,6 +1,6 @@
 package io.osmia.shell.internal.gogo;
 
-import io.osmia.shell.Connector;
+import io.osmia.client.connect.Connector;
 import java.nio.file.Path;
 import java.time.InstantSource;
 

@@ -1,8 +1,6 @@
 package io.osmia.shell.internal.network;
 
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.Failure;
-import io.osmia.shell.internal.command.Lookup;
 import io.osmia.shell.internal.command.NetworkTexts;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
@@ -43,8 +41,8 @@ final class NetworkConnect extends SessionCommand {
     }
 
     @Override
-    protected void run() throws NotReachable {
-        Network found = new Lookup(session).network(network);
+    protected void run() {
+        Network found = session.client().networks().get(network);
         AttachNetworkRequest.Builder request = AttachNetworkRequest.newBuilder().setContainerId(container);
         request.getConfigBuilder().setTarget(found.getId());
         if (!address.isEmpty()) {
@@ -68,7 +66,7 @@ final class NetworkConnect extends SessionCommand {
         session.out().println(NetworkTexts.address(found.getId(), task));
     }
 
-    private Task task(String id) throws NotReachable {
+    private Task task(String id) {
         return session.upToDateControl()
                 .getTask(GetTaskRequest.newBuilder().setTaskId(id).build())
                 .getTask();

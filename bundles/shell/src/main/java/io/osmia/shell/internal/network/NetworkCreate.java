@@ -1,11 +1,10 @@
 package io.osmia.shell.internal.network;
 
 import io.grpc.StatusRuntimeException;
-import io.osmia.shell.NotReachable;
+import io.osmia.client.text.Pairs;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
-import io.osmia.shell.internal.text.Pairs;
 import io.osmia.wire.swarmkit.CreateNetworkRequest;
 import io.osmia.wire.swarmkit.GetNetworkRequest;
 import io.osmia.wire.swarmkit.Network;
@@ -62,7 +61,7 @@ final class NetworkCreate extends SessionCommand {
     }
 
     @Override
-    protected void run() throws NotReachable {
+    protected void run() {
         CreateNetworkRequest request =
                 CreateNetworkRequest.newBuilder().setSpec(spec()).build();
         Network network;
@@ -76,7 +75,7 @@ final class NetworkCreate extends SessionCommand {
     }
 
     /** Lets the next command of a script see the subnet. A network that has to wait for one exists all the same. */
-    private void awaitSubnet(String id) throws NotReachable {
+    private void awaitSubnet(String id) {
         GetNetworkRequest request = GetNetworkRequest.newBuilder().setNetworkId(id).build();
         long end = System.nanoTime() + ALLOCATION.toNanos();
         try {

@@ -1,8 +1,6 @@
 package io.osmia.shell.internal.network;
 
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.Failure;
-import io.osmia.shell.internal.command.Lookup;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.text.AtTerminal;
@@ -32,8 +30,8 @@ final class NetworkDisconnect extends SessionCommand {
     }
 
     @Override
-    protected void run() throws NotReachable {
-        Network found = new Lookup(session).network(network);
+    protected void run() {
+        Network found = session.client().networks().get(network);
         List<Task> connected = connected(found.getId());
         if (connected.isEmpty()) {
             throw Failure.refused("container " + container + " of this machine is not in network " + network
@@ -56,7 +54,7 @@ final class NetworkDisconnect extends SessionCommand {
         }
     }
 
-    private List<Task> connected(String networkId) throws NotReachable {
+    private List<Task> connected(String networkId) {
         String node = session.managerState()
                 .getManagerStatus(GetManagerStatusRequest.getDefaultInstance())
                 .getStatus()

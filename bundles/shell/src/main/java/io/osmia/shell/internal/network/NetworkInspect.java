@@ -1,16 +1,14 @@
 package io.osmia.shell.internal.network;
 
-import io.osmia.shell.NotReachable;
-import io.osmia.shell.internal.command.Lookup;
 import io.osmia.shell.internal.command.NetworkTexts;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.OutputOptions;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.command.TaskTable;
-import io.osmia.shell.internal.command.TaskTexts;
 import io.osmia.shell.internal.text.Age;
 import io.osmia.shell.internal.text.Summary;
 import io.osmia.shell.internal.text.TextTable;
+import io.osmia.wire.TaskFacts;
 import io.osmia.wire.swarmkit.IPAMConfig;
 import io.osmia.wire.swarmkit.ListServicesRequest;
 import io.osmia.wire.swarmkit.ListTasksRequest;
@@ -39,17 +37,17 @@ final class NetworkInspect extends SessionCommand {
     }
 
     @Override
-    protected void run() throws NotReachable {
+    protected void run() {
         List<Network> found = new ArrayList<>();
         for (String given : networks) {
-            found.add(new Lookup(session).network(given));
+            found.add(session.client().networks().get(given));
         }
         if (!output.printedNamed(session.out(), found)) {
             print(found);
         }
     }
 
-    private void print(List<Network> found) throws NotReachable {
+    private void print(List<Network> found) {
         List<Service> services =
                 session.control().listServices(ListServicesRequest.getDefaultInstance()).getServicesList();
         List<Task> tasks = session.control().listTasks(ListTasksRequest.getDefaultInstance()).getTasksList();
@@ -102,11 +100,11 @@ final class NetworkInspect extends SessionCommand {
     }
 
     /** Tasks that have ended have given their addresses back. */
-    private void printTasks(String networkId, List<Task> tasks) throws NotReachable {
+    private void printTasks(String networkId, List<Task> tasks) {
         List<Task> inside = tasks.stream()
                 .filter(task -> NetworkTexts.isIn(networkId, task))
                 .filter(task -> task.getStatus().getStateValue() <= TaskState.RUNNING_VALUE)
-                .sorted(TaskTexts.BY_SLOT)
+                .sorted(TaskFacts.BY_SLOT)
                 .toList();
         if (!inside.isEmpty()) {
             session.out().println();

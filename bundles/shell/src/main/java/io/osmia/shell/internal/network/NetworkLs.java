@@ -1,6 +1,5 @@
 package io.osmia.shell.internal.network;
 
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.ListCommand;
 import io.osmia.shell.internal.command.NetworkTexts;
 import io.osmia.shell.internal.command.NodeConnection;
@@ -21,7 +20,7 @@ final class NetworkLs extends ListCommand<Network> {
     }
 
     @Override
-    protected List<Network> ask() throws NotReachable {
+    protected List<Network> ask() {
         return session.control().listNetworks(ListNetworksRequest.getDefaultInstance()).getNetworksList().stream()
                 .sorted(Comparator.comparing((Network network) -> network.getSpec().getAnnotations().getName())
                         .thenComparing(Network::getId))

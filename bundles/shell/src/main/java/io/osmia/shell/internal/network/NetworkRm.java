@@ -1,9 +1,7 @@
 package io.osmia.shell.internal.network;
 
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.ChangeOutput;
 import io.osmia.shell.internal.command.EachOf;
-import io.osmia.shell.internal.command.Lookup;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.wire.swarmkit.Network;
@@ -28,9 +26,9 @@ final class NetworkRm extends SessionCommand {
     }
 
     @Override
-    protected void run() throws NotReachable {
+    protected void run() {
         EachOf.these(networks, given -> {
-            Network found = new Lookup(session).network(given);
+            Network found = session.client().networks().get(given);
             session.control()
                     .removeNetwork(RemoveNetworkRequest.newBuilder().setNetworkId(found.getId()).build());
             output.print(session, found.getId(), given,

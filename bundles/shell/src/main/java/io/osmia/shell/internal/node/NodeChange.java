@@ -1,13 +1,11 @@
 package io.osmia.shell.internal.node;
 
-import io.osmia.shell.NotReachable;
+import io.osmia.client.NodeName;
+import io.osmia.client.OptimisticUpdate;
 import io.osmia.shell.internal.command.ChangeOutput;
 import io.osmia.shell.internal.command.EachOf;
 import io.osmia.shell.internal.command.Failure;
-import io.osmia.shell.internal.command.Lookup;
 import io.osmia.shell.internal.command.NodeConnection;
-import io.osmia.shell.internal.command.NodeNames;
-import io.osmia.shell.internal.command.ReadAndWrite;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.command.Slots;
 import io.osmia.wire.swarmkit.ListNodesRequest;
@@ -85,7 +83,7 @@ abstract class NodeChange extends SessionCommand {
     }
 
     @Override
-    protected void run() throws NotReachable {
+    protected void run() {
         EachOf.these(nodes, given -> NodeRefusals.advised(given, word -> {
             Node changed = apply(session, word, change, "Node " + word + " " + already);
             output.print(session, changed.getId(), changed.getId(), sentence(changed));
@@ -93,13 +91,13 @@ abstract class NodeChange extends SessionCommand {
     }
 
     /** Says more than {@code done} where there is more to say. */
-    private String sentence(Node changed) throws NotReachable {
-        String text = NodeNames.name(changed) + " " + done;
+    private String sentence(Node changed) {
+        String text = NodeName.of(changed) + " " + done;
         return this instanceof Drain && output.isForPeople(session) ? text + moved(changed) : text;
     }
 
     /** Tasks with a slot start on other nodes; the others are meant for this node alone. */
-    private String moved(Node drained) throws NotReachable {
+    private String moved(Node drained) {
         ListTasksRequest onNode = ListTasksRequest.newBuilder()
                 .setFilters(ListTasksRequest.Filters.newBuilder().addNodeIds(drained.getId()))
                 .build();
@@ -124,19 +122,18 @@ abstract class NodeChange extends SessionCommand {
     }
 
     /** Nodes that this command is still to drain do not count. */
-    private boolean hasOtherActiveNode(Node drained) throws NotReachable {
+    private boolean hasOtherActiveNode(Node drained) {
         return session.control().listNodes(ListNodesRequest.getDefaultInstance()).getNodesList().stream()
                 .filter(node -> !node.getId().equals(drained.getId()))
-                .filter(node -> !nodes.contains(node.getId()) && !nodes.contains(NodeNames.name(node)))
+                .filter(node -> !nodes.contains(node.getId()) && !nodes.contains(NodeName.of(node)))
                 .anyMatch(node -> node.getStatus().getState() == NodeStatus.State.READY
                         && node.getSpec().getAvailability() == Availability.ACTIVE);
     }
 
     /** Changes one node and returns it as it was; fails with {@code already} when nothing is to be changed. */
-    static Node apply(NodeConnection session, String given, Consumer<NodeSpec.Builder> change, String already)
-            throws NotReachable {
-        return ReadAndWrite.of(() -> {
-            Node found = new Lookup(session).node(given);
+    static Node apply(NodeConnection session, String given, Consumer<NodeSpec.Builder> change, String already) {
+        return OptimisticUpdate.of(() -> {
+            Node found = session.client().nodes().get(given);
             NodeSpec.Builder spec = found.getSpec().toBuilder();
             change.accept(spec);
             if (spec.build().equals(found.getSpec())) {

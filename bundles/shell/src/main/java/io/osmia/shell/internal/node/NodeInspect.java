@@ -1,12 +1,10 @@
 package io.osmia.shell.internal.node;
 
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.Answering;
 import io.osmia.shell.internal.command.InspectCommand;
-import io.osmia.shell.internal.command.Lookup;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.TaskTable;
-import io.osmia.shell.internal.command.TaskTexts;
+import io.osmia.wire.TaskFacts;
 import io.osmia.wire.swarmkit.ListTasksRequest;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Task;
@@ -29,24 +27,24 @@ final class NodeInspect extends InspectCommand<Node> {
     }
 
     @Override
-    protected Node find() throws NotReachable {
-        return new Lookup(session).node(node);
+    protected Node find() {
+        return session.client().nodes().get(node);
     }
 
     @Override
-    protected void print(Node found) throws NotReachable {
+    protected void print(Node found) {
         NodeSummary.of(found, Answering.evidence(session, found.getId()), session.now()).print(session.out());
         session.out().println();
         new TaskTable(session).printDetailed(tasks(found.getId()));
     }
 
-    private List<Task> tasks(String nodeId) throws NotReachable {
+    private List<Task> tasks(String nodeId) {
         ListTasksRequest request = ListTasksRequest.newBuilder()
                 .setFilters(ListTasksRequest.Filters.newBuilder().addNodeIds(nodeId))
                 .build();
         return session.control().listTasks(request).getTasksList().stream()
-                .filter(task -> all || TaskTexts.isWanted(task))
-                .sorted(TaskTexts.BY_SLOT)
+                .filter(task -> all || TaskFacts.isWanted(task))
+                .sorted(TaskFacts.BY_SLOT)
                 .toList();
     }
 }

@@ -1,10 +1,9 @@
 package io.osmia.shell.internal.node;
 
-import io.osmia.shell.NotReachable;
+import io.osmia.client.NodeName;
 import io.osmia.shell.internal.command.Answering;
 import io.osmia.shell.internal.command.ListCommand;
 import io.osmia.shell.internal.command.NodeConnection;
-import io.osmia.shell.internal.command.NodeNames;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.shell.internal.text.TextTable;
 import io.osmia.wire.FeatureLevel;
@@ -25,9 +24,9 @@ final class NodeLs extends ListCommand<Node> {
     }
 
     @Override
-    protected List<Node> ask() throws NotReachable {
+    protected List<Node> ask() {
         return session.control().listNodes(ListNodesRequest.getDefaultInstance()).getNodesList().stream()
-                .sorted(Comparator.comparing(NodeNames::name).thenComparing(Node::getId))
+                .sorted(Comparator.comparing(NodeName::of).thenComparing(Node::getId))
                 .toList();
     }
 
@@ -37,14 +36,14 @@ final class NodeLs extends ListCommand<Node> {
     }
 
     @Override
-    protected void print(List<Node> nodes) throws NotReachable {
+    protected void print(List<Node> nodes) {
         String own = Answering.nodeId(session);
         TextTable table =
                 new TextTable("ID", "Name", "Membership", "Status", "Availability", "Manager Status", "Version");
         for (Node node : nodes) {
             table.row(
                     node.getId().equals(own) ? own + " *" : node.getId(),
-                    NodeNames.name(node),
+                    NodeName.of(node),
                     node.getSpec().getMembership().name(),
                     node.getStatus().getState().name(),
                     node.getSpec().getAvailability().name(),

@@ -1,13 +1,11 @@
 package io.osmia.shell.internal.node;
 
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.Answering;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.ListCommand;
-import io.osmia.shell.internal.command.Lookup;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.TaskTable;
-import io.osmia.shell.internal.command.TaskTexts;
+import io.osmia.wire.TaskFacts;
 import io.osmia.wire.swarmkit.ListTasksRequest;
 import io.osmia.wire.swarmkit.Task;
 import java.util.ArrayList;
@@ -30,21 +28,21 @@ final class NodePs extends ListCommand<Task> {
     }
 
     @Override
-    protected List<Task> ask() throws NotReachable {
+    protected List<Task> ask() {
         ListTasksRequest.Builder request = ListTasksRequest.newBuilder();
         for (String node : nodes) {
-            request.getFiltersBuilder().addNodeIds(new Lookup(session).node(node).getId());
+            request.getFiltersBuilder().addNodeIds(session.client().nodes().get(node).getId());
         }
         if (nodes.isEmpty()) {
             request.getFiltersBuilder().addNodeIds(answeringNode());
         }
         return session.control().listTasks(request.build()).getTasksList().stream()
-                .filter(task -> all || TaskTexts.isWanted(task))
-                .sorted(TaskTexts.BY_SLOT)
+                .filter(task -> all || TaskFacts.isWanted(task))
+                .sorted(TaskFacts.BY_SLOT)
                 .toList();
     }
 
-    private String answeringNode() throws NotReachable {
+    private String answeringNode() {
         String id = Answering.nodeId(session);
         if (id.isEmpty()) {
             throw Failure.refused("the node that answers does not tell its id; name a node");
@@ -58,7 +56,7 @@ final class NodePs extends ListCommand<Task> {
     }
 
     @Override
-    protected void print(List<Task> tasks) throws NotReachable {
+    protected void print(List<Task> tasks) {
         new TaskTable(session).print(tasks);
     }
 }

@@ -1,7 +1,6 @@
 package io.osmia.shell.internal.node;
 
 import io.grpc.StatusRuntimeException;
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.EachOf;
 import io.osmia.shell.internal.command.Failure;
 
@@ -15,7 +14,7 @@ final class NodeRefusals {
     private NodeRefusals() {}
 
     /** Does it to the node that is given. */
-    static void advised(String given, EachOf.Act act) throws NotReachable {
+    static void advised(String given, EachOf.Act act) {
         try {
             act.on(given);
         } catch (StatusRuntimeException e) {

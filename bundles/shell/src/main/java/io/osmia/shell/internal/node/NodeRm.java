@@ -1,11 +1,9 @@
 package io.osmia.shell.internal.node;
 
-import io.osmia.shell.NotReachable;
+import io.osmia.client.NodeName;
 import io.osmia.shell.internal.command.ChangeOutput;
 import io.osmia.shell.internal.command.EachOf;
-import io.osmia.shell.internal.command.Lookup;
 import io.osmia.shell.internal.command.NodeConnection;
-import io.osmia.shell.internal.command.NodeNames;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.RemoveNodeRequest;
@@ -33,15 +31,15 @@ final class NodeRm extends SessionCommand {
     }
 
     @Override
-    protected void run() throws NotReachable {
+    protected void run() {
         EachOf.these(nodes, node -> NodeRefusals.advised(node, given -> {
-            Node found = new Lookup(session).node(given);
+            Node found = session.client().nodes().get(given);
             session.control()
                     .removeNode(RemoveNodeRequest.newBuilder()
                             .setNodeId(found.getId())
                             .setForce(force)
                             .build());
-            output.print(session, found.getId(), given, "node " + NodeNames.name(found) + " removed");
+            output.print(session, found.getId(), given, "node " + NodeName.of(found) + " removed");
         }));
     }
 }

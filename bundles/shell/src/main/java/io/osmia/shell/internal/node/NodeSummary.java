@@ -1,7 +1,7 @@
 package io.osmia.shell.internal.node;
 
+import io.osmia.client.text.Amount;
 import io.osmia.shell.internal.text.Age;
-import io.osmia.shell.internal.text.Amount;
 import io.osmia.shell.internal.text.Summary;
 import io.osmia.text.VisibleText;
 import io.osmia.wire.GenericResources;

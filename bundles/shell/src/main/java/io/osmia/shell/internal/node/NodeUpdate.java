@@ -1,10 +1,9 @@
 package io.osmia.shell.internal.node;
 
-import io.osmia.shell.NotReachable;
+import io.osmia.client.NodeName;
 import io.osmia.shell.internal.command.ChangeOutput;
 import io.osmia.shell.internal.command.LabelFlags;
 import io.osmia.shell.internal.command.NodeConnection;
-import io.osmia.shell.internal.command.NodeNames;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeRole;
@@ -51,9 +50,9 @@ final class NodeUpdate extends SessionCommand {
     }
 
     @Override
-    protected void run() throws NotReachable {
+    protected void run() {
         Node changed = NodeChange.apply(session, node, this::mergeInto, "No change for node " + node);
-        output.print(session, changed.getId(), changed.getId(), "node " + NodeNames.name(changed) + " updated");
+        output.print(session, changed.getId(), changed.getId(), "node " + NodeName.of(changed) + " updated");
     }
 
     private void mergeInto(NodeSpec.Builder spec) {

@@ -1,6 +1,6 @@
 package io.osmia.shell.internal.pages;
 
-import io.osmia.shell.NotReachable;
+import io.osmia.client.connect.NotReachableException;
 import io.osmia.shell.Surroundings;
 import io.osmia.shell.internal.command.CommandTree;
 import io.osmia.shell.internal.command.Standing;
@@ -60,7 +60,7 @@ public final class PageWriter {
                 InputStream.nullInputStream(), System.out, System.err, Map.of(), "", InstantSource.system(),
                 pause -> {},
                 place -> {
-                    throw new NotReachable("the writer of pages asks no node");
+                    throw new NotReachableException("the writer of pages asks no node");
                 });
         return CommandTree.of(none, Standing.COMMAND_LINE, "--help").root();
     }

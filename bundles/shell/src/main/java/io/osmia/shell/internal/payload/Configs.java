@@ -1,8 +1,6 @@
 package io.osmia.shell.internal.payload;
 
 import com.google.protobuf.ByteString;
-import io.osmia.shell.NotReachable;
-import io.osmia.shell.internal.command.Lookup;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.text.Summary;
 import io.osmia.wire.swarmkit.Annotations;
@@ -36,19 +34,18 @@ final class Configs implements PayloadKind<Config> {
     }
 
     @Override
-    public Config find(NodeConnection session, String given) throws NotReachable {
-        return new Lookup(session).config(given);
+    public Config find(NodeConnection session, String given) {
+        return session.client().configs().get(given);
     }
 
     @Override
-    public List<Config> list(NodeConnection session) throws NotReachable {
+    public List<Config> list(NodeConnection session) {
         return session.control().listConfigs(ListConfigsRequest.getDefaultInstance()).getConfigsList();
     }
 
     @Override
     public String create(
-            NodeConnection session, Annotations annotations, ByteString data, Optional<Driver> templating)
-            throws NotReachable {
+            NodeConnection session, Annotations annotations, ByteString data, Optional<Driver> templating) {
         ConfigSpec.Builder spec = ConfigSpec.newBuilder().setAnnotations(annotations).setData(data);
         templating.ifPresent(spec::setTemplating);
         return session.control()
@@ -60,7 +57,7 @@ final class Configs implements PayloadKind<Config> {
     }
 
     @Override
-    public void update(NodeConnection session, Config config, Annotations annotations) throws NotReachable {
+    public void update(NodeConnection session, Config config, Annotations annotations) {
         session.control()
                 .updateConfig(UpdateConfigRequest.newBuilder()
                         .setConfigId(config.getId())
@@ -70,7 +67,7 @@ final class Configs implements PayloadKind<Config> {
     }
 
     @Override
-    public void remove(NodeConnection session, String id) throws NotReachable {
+    public void remove(NodeConnection session, String id) {
         session.control()
                 .removeConfig(RemoveConfigRequest.newBuilder().setConfigId(id).build());
     }

@@ -1,13 +1,12 @@
 package io.osmia.shell.internal.payload;
 
 import com.google.protobuf.ByteString;
-import io.osmia.shell.NotReachable;
+import io.osmia.client.text.Pairs;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.Prompt;
 import io.osmia.shell.internal.command.SessionCommand;
-import io.osmia.shell.internal.connect.FileTrouble;
-import io.osmia.shell.internal.text.Pairs;
+import io.osmia.text.FileErrors;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.Driver;
 import java.io.IOException;
@@ -52,7 +51,7 @@ class PayloadCreate extends SessionCommand {
     }
 
     @Override
-    protected void run() throws NotReachable {
+    protected void run() {
         if (file != null && alsoFile != null) {
             throw Failure.usage("give the file once, as second word or with --file");
         }
@@ -88,7 +87,7 @@ class PayloadCreate extends SessionCommand {
         try (InputStream in = from.equals("-") ? session.surroundings().in() : Files.newInputStream(Path.of(from))) {
             return ByteString.copyFrom(in.readNBytes(MORE_THAN_ENOUGH));
         } catch (IOException e) {
-            throw Failure.refused(FileTrouble.text(from, e)
+            throw Failure.refused(FileErrors.text(from, e)
                     + (e instanceof NoSuchFileException ? "; give - to read the content from standard input" : ""));
         }
     }

@@ -1,7 +1,6 @@
 package io.osmia.shell.internal.payload;
 
 import com.google.protobuf.Message;
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.InspectCommand;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.text.Age;
@@ -24,7 +23,7 @@ final class PayloadInspect<T extends Message> extends InspectCommand<T> {
     }
 
     @Override
-    protected T find() throws NotReachable {
+    protected T find() {
         return kind.find(session, given);
     }
 

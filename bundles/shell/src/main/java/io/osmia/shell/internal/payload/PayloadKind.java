@@ -2,7 +2,6 @@ package io.osmia.shell.internal.payload;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.text.Summary;
 import io.osmia.wire.swarmkit.Annotations;
@@ -20,22 +19,21 @@ interface PayloadKind<T extends Message> {
 
     Annotations annotations(T object);
 
-    T find(NodeConnection session, String given) throws NotReachable;
+    T find(NodeConnection session, String given);
 
-    List<T> list(NodeConnection session) throws NotReachable;
+    List<T> list(NodeConnection session);
 
     /**
      * Returns the new id.
      *
      * @param templating the type of template that the data are; empty when they are none
      */
-    String create(NodeConnection session, Annotations annotations, ByteString data, Optional<Driver> templating)
-            throws NotReachable;
+    String create(NodeConnection session, Annotations annotations, ByteString data, Optional<Driver> templating);
 
     /** Writes other annotations over those of the object as it was read. */
-    void update(NodeConnection session, T object, Annotations annotations) throws NotReachable;
+    void update(NodeConnection session, T object, Annotations annotations);
 
-    void remove(NodeConnection session, String id) throws NotReachable;
+    void remove(NodeConnection session, String id);
 
     /** What the list has beyond id, name and age. */
     List<String> extraColumns();

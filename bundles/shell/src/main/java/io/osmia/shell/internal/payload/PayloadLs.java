@@ -1,7 +1,6 @@
 package io.osmia.shell.internal.payload;
 
 import com.google.protobuf.Message;
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.ListCommand;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.text.Age;
@@ -26,7 +25,7 @@ final class PayloadLs<T extends Message> extends ListCommand<T> {
     }
 
     @Override
-    protected List<T> ask() throws NotReachable {
+    protected List<T> ask() {
         return kind.list(session).stream()
                 .sorted(Comparator.comparing((T object) -> created(kind.meta(object)), Comparator.reverseOrder())
                         .thenComparing(kind::id))

@@ -1,7 +1,6 @@
 package io.osmia.shell.internal.payload;
 
 import com.google.protobuf.Message;
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.ChangeOutput;
 import io.osmia.shell.internal.command.EachOf;
 import io.osmia.shell.internal.command.NodeConnection;
@@ -29,7 +28,7 @@ final class PayloadRm<T extends Message> extends SessionCommand {
     }
 
     @Override
-    protected void run() throws NotReachable {
+    protected void run() {
         EachOf.these(all, given -> {
             T found = kind.find(session, given);
             kind.remove(session, kind.id(found));

@@ -1,12 +1,11 @@
 package io.osmia.shell.internal.payload;
 
 import com.google.protobuf.Message;
-import io.osmia.shell.NotReachable;
+import io.osmia.client.OptimisticUpdate;
 import io.osmia.shell.internal.command.ChangeOutput;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.LabelFlags;
 import io.osmia.shell.internal.command.NodeConnection;
-import io.osmia.shell.internal.command.ReadAndWrite;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.wire.swarmkit.Annotations;
 import picocli.CommandLine.Command;
@@ -34,8 +33,8 @@ final class PayloadUpdate<T extends Message> extends SessionCommand {
     }
 
     @Override
-    protected void run() throws NotReachable {
-        T updated = ReadAndWrite.of(() -> {
+    protected void run() {
+        T updated = OptimisticUpdate.of(() -> {
             T found = kind.find(session, given);
             Annotations.Builder annotations = kind.annotations(found).toBuilder();
             labels.mergeInto(annotations);

@@ -1,6 +1,5 @@
 package io.osmia.shell.internal.payload;
 
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.wire.swarmkit.Driver;
@@ -20,7 +19,7 @@ final class SecretCreate extends PayloadCreate {
     }
 
     @Override
-    protected void run() throws NotReachable {
+    protected void run() {
         if (driver.isEmpty()) {
             super.run();
             return;

@@ -1,8 +1,6 @@
 package io.osmia.shell.internal.payload;
 
 import com.google.protobuf.ByteString;
-import io.osmia.shell.NotReachable;
-import io.osmia.shell.internal.command.Lookup;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.text.Summary;
 import io.osmia.wire.swarmkit.Annotations;
@@ -36,25 +34,24 @@ final class Secrets implements PayloadKind<Secret> {
     }
 
     @Override
-    public Secret find(NodeConnection session, String given) throws NotReachable {
-        return new Lookup(session).secret(given);
+    public Secret find(NodeConnection session, String given) {
+        return session.client().secrets().get(given);
     }
 
     @Override
-    public List<Secret> list(NodeConnection session) throws NotReachable {
+    public List<Secret> list(NodeConnection session) {
         return session.control().listSecrets(ListSecretsRequest.getDefaultInstance()).getSecretsList();
     }
 
     @Override
     public String create(
-            NodeConnection session, Annotations annotations, ByteString data, Optional<Driver> templating)
-            throws NotReachable {
+            NodeConnection session, Annotations annotations, ByteString data, Optional<Driver> templating) {
         SecretSpec.Builder spec = SecretSpec.newBuilder().setAnnotations(annotations).setData(data);
         templating.ifPresent(spec::setTemplating);
         return create(session, spec.build());
     }
 
-    static String create(NodeConnection session, SecretSpec spec) throws NotReachable {
+    static String create(NodeConnection session, SecretSpec spec) {
         return session.control()
                 .createSecret(CreateSecretRequest.newBuilder().setSpec(spec).build())
                 .getSecret()
@@ -62,7 +59,7 @@ final class Secrets implements PayloadKind<Secret> {
     }
 
     @Override
-    public void update(NodeConnection session, Secret secret, Annotations annotations) throws NotReachable {
+    public void update(NodeConnection session, Secret secret, Annotations annotations) {
         session.control()
                 .updateSecret(UpdateSecretRequest.newBuilder()
                         .setSecretId(secret.getId())
@@ -72,7 +69,7 @@ final class Secrets implements PayloadKind<Secret> {
     }
 
     @Override
-    public void remove(NodeConnection session, String id) throws NotReachable {
+    public void remove(NodeConnection session, String id) {
         session.control()
                 .removeSecret(RemoveSecretRequest.newBuilder().setSecretId(id).build());
     }

@@ -1,6 +1,5 @@
 package io.osmia.shell.internal.plugin;
 
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.ListClustersRequest;
@@ -20,7 +19,7 @@ record AskedFor(Map<String, Long> services) {
     private static final String LABEL = "osmia.strategy";
     private static final String OTHERWISE = "spread";
 
-    static AskedFor ask(NodeConnection session) throws NotReachable {
+    static AskedFor ask(NodeConnection session) {
         Map<String, Long> services = new TreeMap<>();
         String common = session.control().listClusters(ListClustersRequest.getDefaultInstance()).getClustersList()
                 .stream()

@@ -1,9 +1,8 @@
 package io.osmia.shell.internal.plugin;
 
-import io.osmia.shell.NotReachable;
+import io.osmia.client.NodeName;
 import io.osmia.shell.internal.command.ListCommand;
 import io.osmia.shell.internal.command.NodeConnection;
-import io.osmia.shell.internal.command.NodeNames;
 import io.osmia.shell.internal.text.TextTable;
 import io.osmia.wire.swarmkit.ListNodesRequest;
 import io.osmia.wire.swarmkit.Node;
@@ -24,9 +23,9 @@ final class ExecutorLs extends ListCommand<Node> {
     }
 
     @Override
-    protected List<Node> ask() throws NotReachable {
+    protected List<Node> ask() {
         return session.control().listNodes(ListNodesRequest.getDefaultInstance()).getNodesList().stream()
-                .sorted(Comparator.comparing(NodeNames::name).thenComparing(Node::getId))
+                .sorted(Comparator.comparing(NodeName::of).thenComparing(Node::getId))
                 .toList();
     }
 
@@ -39,7 +38,7 @@ final class ExecutorLs extends ListCommand<Node> {
     protected void print(List<Node> nodes) {
         TextTable table = new TextTable("Node", "Status", "Executors");
         nodes.forEach(node -> table.row(
-                session.showsNames() ? NodeNames.name(node) : node.getId(),
+                session.showsNames() ? NodeName.of(node) : node.getId(),
                 node.getStatus().getState().name(),
                 executors(node)));
         table.print(session.out());

@@ -1,10 +1,8 @@
 package io.osmia.shell.internal.plugin;
 
-import io.osmia.shell.NotReachable;
+import io.osmia.client.NodeName;
 import io.osmia.shell.internal.command.Failure;
-import io.osmia.shell.internal.command.Lookup;
 import io.osmia.shell.internal.command.NodeConnection;
-import io.osmia.shell.internal.command.NodeNames;
 import io.osmia.wire.swarmkit.EngineDescription;
 import io.osmia.wire.swarmkit.ListNodesRequest;
 import io.osmia.wire.swarmkit.Node;
@@ -36,7 +34,7 @@ final class NodeChoice {
     }
 
     /** The nodes by name. */
-    List<Node> nodes(NodeConnection session) throws NotReachable {
+    List<Node> nodes(NodeConnection session) {
         if (all && !given.isEmpty()) {
             throw Failure.usage("--all names every node; leave --node away");
         }
@@ -47,11 +45,11 @@ final class NodeChoice {
                     .forEach(node -> chosen.put(node.getId(), node));
         }
         for (String word : given) {
-            Node node = new Lookup(session).node(word);
+            Node node = session.client().nodes().get(word);
             chosen.put(node.getId(), node);
         }
         return chosen.values().stream()
-                .sorted(Comparator.comparing(NodeNames::name).thenComparing(Node::getId))
+                .sorted(Comparator.comparing(NodeName::of).thenComparing(Node::getId))
                 .toList();
     }
 

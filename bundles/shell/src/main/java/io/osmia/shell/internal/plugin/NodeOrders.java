@@ -2,7 +2,6 @@ package io.osmia.shell.internal.plugin;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.wire.osmia.InstallPluginRequest;
@@ -38,14 +37,14 @@ final class NodeOrders {
     }
 
     /** The node's plugins; does not wait. */
-    CompletableFuture<List<Plugin>> list(String nodeId) throws NotReachable {
+    CompletableFuture<List<Plugin>> list(String nodeId) {
         return give(
                 stub().withDeadlineAfter(LIST_SECONDS, TimeUnit.SECONDS),
                 PluginOrder.newBuilder().setNodeId(nodeId).setList(ListPluginsRequest.getDefaultInstance()))
                 .thenApply(report -> answered(report).getList().getPluginsList());
     }
 
-    PluginChange install(String nodeId, PluginInstall install, Path jar) throws NotReachable {
+    PluginChange install(String nodeId, PluginInstall install, Path jar) {
         Upload<PluginOrder, PluginReport> call = new Upload<>();
         stub().order(call);
         call.send(PluginOrder.newBuilder()
@@ -58,11 +57,11 @@ final class NodeOrders {
         return answered(Upload.join(call.end())).getChange();
     }
 
-    PluginChange rollback(String nodeId, RollbackPluginRequest request) throws NotReachable {
+    PluginChange rollback(String nodeId, RollbackPluginRequest request) {
         return changed(PluginOrder.newBuilder().setNodeId(nodeId).setRollback(request));
     }
 
-    PluginChange remove(String nodeId, RemovePluginRequest request) throws NotReachable {
+    PluginChange remove(String nodeId, RemovePluginRequest request) {
         return changed(PluginOrder.newBuilder().setNodeId(nodeId).setRemove(request));
     }
 
@@ -72,7 +71,7 @@ final class NodeOrders {
      * @param jar what is to be installed, or an empty path
      * @param progress told what came of each node
      */
-    void rollOut(PluginRollout rollout, Path jar, Consumer<RollOutProgress> progress) throws NotReachable {
+    void rollOut(PluginRollout rollout, Path jar, Consumer<RollOutProgress> progress) {
         Upload<RollOutRequest, RollOutProgress> call = new Upload<>(progress);
         // It takes as long as its nodes do, and the leader has a bound for each.
         stub().withDeadline(null).rollOut(call);
@@ -101,7 +100,7 @@ final class NodeOrders {
         return progress.getChange();
     }
 
-    private PluginChange changed(PluginOrder.Builder order) throws NotReachable {
+    private PluginChange changed(PluginOrder.Builder order) {
         return answered(Upload.join(give(stub(), order))).getChange();
     }
 
@@ -113,7 +112,7 @@ final class NodeOrders {
         return call.end();
     }
 
-    private NodePluginsGrpc.NodePluginsStub stub() throws NotReachable {
+    private NodePluginsGrpc.NodePluginsStub stub() {
         return session.nodePlugins();
     }
 

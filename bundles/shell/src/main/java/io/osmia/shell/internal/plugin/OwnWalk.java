@@ -1,7 +1,7 @@
 package io.osmia.shell.internal.plugin;
 
 import io.grpc.StatusRuntimeException;
-import io.osmia.shell.NotReachable;
+import io.osmia.client.connect.NotReachableException;
 import io.osmia.shell.internal.command.Failure;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +45,7 @@ record OwnWalk(NodeOrders orders, Rollout.Change change, Rollout rollout) {
             rollout.done(node, change.make(orders, node));
         } catch (StatusRuntimeException e) {
             rollout.failed(node, Failure.of(e).getMessage());
-        } catch (NotReachable | Failure e) {
+        } catch (NotReachableException | Failure e) {
             rollout.failed(node, String.valueOf(e.getMessage()));
         }
     }

@@ -1,9 +1,7 @@
 package io.osmia.shell.internal.plugin;
 
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.InspectCommand;
-import io.osmia.shell.internal.command.Lookup;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.text.Summary;
 import io.osmia.wire.osmia.ListPluginsRequest;
@@ -32,7 +30,7 @@ final class PluginInspect extends InspectCommand<Plugin> {
     }
 
     @Override
-    protected Plugin find() throws NotReachable {
+    protected Plugin find() {
         List<Plugin> named = all().stream()
                 .filter(one -> one.getName().equals(plugin) || one.getSymbolicName().equals(plugin))
                 // A refused file may have no kind.
@@ -46,10 +44,10 @@ final class PluginInspect extends InspectCommand<Plugin> {
                         () -> Failure.refused(kind + " " + plugin + " not found; 'osmia " + kind + " ls' lists them"));
     }
 
-    private List<Plugin> all() throws NotReachable {
+    private List<Plugin> all() {
         return node.isEmpty()
                 ? session.plugins().listPlugins(ListPluginsRequest.getDefaultInstance()).getPluginsList()
-                : Upload.join(new NodeOrders(session).list(new Lookup(session).node(node).getId()));
+                : Upload.join(new NodeOrders(session).list(session.client().nodes().get(node).getId()));
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.osmia.shell.internal.plugin;
 
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.ListCommand;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.NodeNames;
@@ -26,7 +25,7 @@ final class PluginLs extends ListCommand<Plugin> {
     }
 
     @Override
-    protected List<Plugin> ask() throws NotReachable {
+    protected List<Plugin> ask() {
         if (!nodes.isMade()) {
             return session.plugins().listPlugins(ListPluginsRequest.getDefaultInstance()).getPluginsList();
         }
@@ -48,7 +47,7 @@ final class PluginLs extends ListCommand<Plugin> {
     }
 
     @Override
-    protected void print(List<Plugin> plugins) throws NotReachable {
+    protected void print(List<Plugin> plugins) {
         boolean withMessages = plugins.stream().anyMatch(plugin -> !plugin.getMessage().isEmpty());
         List<String> columns = new ArrayList<>(List.of("Name", "Kind", "Version", "State", "File"));
         if (nodes.isMade()) {

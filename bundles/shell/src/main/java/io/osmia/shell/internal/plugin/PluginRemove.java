@@ -1,6 +1,5 @@
 package io.osmia.shell.internal.plugin;
 
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.wire.osmia.PluginChange;
@@ -34,7 +33,7 @@ final class PluginRemove extends SessionCommand {
     }
 
     @Override
-    protected void run() throws NotReachable {
+    protected void run() {
         RemovePluginRequest request = RemovePluginRequest.newBuilder()
                 .setName(plugin)
                 .setDryRun(rollout.dryRun)
@@ -67,7 +66,7 @@ final class PluginRemove extends SessionCommand {
         }
 
         @Override
-        public PluginChange make(NodeOrders orders, Seen node) throws NotReachable {
+        public PluginChange make(NodeOrders orders, Seen node) {
             return orders.remove(node.node().getId(), request);
         }
 

@@ -1,6 +1,5 @@
 package io.osmia.shell.internal.plugin;
 
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
@@ -35,7 +34,7 @@ final class PluginRollback extends SessionCommand {
     }
 
     @Override
-    protected void run() throws NotReachable {
+    protected void run() {
         RollbackPluginRequest request = RollbackPluginRequest.newBuilder()
                 .setName(plugin)
                 .setDryRun(rollout.dryRun)
@@ -95,7 +94,7 @@ final class PluginRollback extends SessionCommand {
         }
 
         @Override
-        public PluginChange make(NodeOrders orders, Seen node) throws NotReachable {
+        public PluginChange make(NodeOrders orders, Seen node) {
             return orders.rollback(node.node().getId(), request);
         }
 

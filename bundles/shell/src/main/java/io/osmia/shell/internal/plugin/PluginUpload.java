@@ -1,6 +1,5 @@
 package io.osmia.shell.internal.plugin;
 
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.wire.osmia.InstallPluginRequest;
@@ -36,7 +35,7 @@ abstract class PluginUpload extends SessionCommand {
     }
 
     @Override
-    protected final void run() throws NotReachable {
+    protected final void run() {
         Path checked = Upload.checked(jar);
         PluginInstall install =
                 PluginInstall.newBuilder().setUpdate(update).setDryRun(rollout.dryRun).build();
@@ -78,7 +77,7 @@ abstract class PluginUpload extends SessionCommand {
         }
 
         @Override
-        public PluginChange make(NodeOrders orders, Seen node) throws NotReachable {
+        public PluginChange make(NodeOrders orders, Seen node) {
             return orders.install(node.node().getId(), install, jar);
         }
 

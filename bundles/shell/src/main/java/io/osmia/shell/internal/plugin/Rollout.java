@@ -2,7 +2,6 @@ package io.osmia.shell.internal.plugin;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.text.Words;
@@ -37,7 +36,7 @@ final class Rollout {
         Path jar();
 
         /** Does it. */
-        PluginChange make(NodeOrders orders, Seen node) throws NotReachable;
+        PluginChange make(NodeOrders orders, Seen node);
 
         /** The command that takes it back where it was done. */
         String wayBack(PluginChange made);
@@ -61,7 +60,7 @@ final class Rollout {
     }
 
     /** Goes over those that are not away; when one is and a failure stops, nothing is touched. */
-    void over(List<Seen> nodes) throws NotReachable {
+    void over(List<Seen> nodes) {
         if (nodes.isEmpty()) {
             throw Failure.refused("no nodes; 'osmia node ls' shows what there is");
         }
@@ -92,7 +91,7 @@ final class Rollout {
     }
 
     /** No node has to be changed, but those that come later may. */
-    private void tellLeader() throws NotReachable {
+    private void tellLeader() {
         try {
             byLeader(List.of());
         } catch (StatusRuntimeException e) {
@@ -103,7 +102,7 @@ final class Rollout {
         }
     }
 
-    private void change(List<Seen> nodes) throws NotReachable {
+    private void change(List<Seen> nodes) {
         try {
             byLeader(nodes);
         } catch (StatusRuntimeException e) {
@@ -116,7 +115,7 @@ final class Rollout {
         }
     }
 
-    private void byLeader(List<Seen> nodes) throws NotReachable {
+    private void byLeader(List<Seen> nodes) {
         PluginRollout.Builder rollout = PluginRollout.newBuilder()
                 .setParallelism(options.parallelism())
                 .setCarryOn(!options.stops())

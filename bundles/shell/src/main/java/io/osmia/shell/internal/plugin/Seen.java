@@ -2,10 +2,9 @@ package io.osmia.shell.internal.plugin;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.osmia.shell.NotReachable;
+import io.osmia.client.NodeName;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
-import io.osmia.shell.internal.command.NodeNames;
 import io.osmia.wire.osmia.Plugin;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeStatus;
@@ -29,7 +28,7 @@ record Seen(Node node, List<Plugin> plugins, String away) {
         plugins = List.copyOf(plugins);
     }
 
-    static List<Seen> of(NodeConnection session, List<Node> nodes) throws NotReachable {
+    static List<Seen> of(NodeConnection session, List<Node> nodes) {
         List<Seen> seen = new ArrayList<>();
         for (int from = 0; from < nodes.size(); from += AT_ONCE) {
             seen.addAll(atOnce(session, nodes.subList(from, Math.min(nodes.size(), from + AT_ONCE))));
@@ -37,7 +36,7 @@ record Seen(Node node, List<Plugin> plugins, String away) {
         return seen;
     }
 
-    private static List<Seen> atOnce(NodeConnection session, List<Node> nodes) throws NotReachable {
+    private static List<Seen> atOnce(NodeConnection session, List<Node> nodes) {
         NodeOrders orders = new NodeOrders(session);
         List<CompletableFuture<List<Plugin>>> answers = new ArrayList<>();
         for (Node node : nodes) {
@@ -73,7 +72,7 @@ record Seen(Node node, List<Plugin> plugins, String away) {
     }
 
     String name() {
-        return NodeNames.name(node);
+        return NodeName.of(node);
     }
 
     /** The bundle's name of a plugin, as some node has it; the plugin's own name when none has it. */

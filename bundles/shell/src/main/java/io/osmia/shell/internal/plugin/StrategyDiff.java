@@ -1,8 +1,6 @@
 package io.osmia.shell.internal.plugin;
 
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.InspectCommand;
-import io.osmia.shell.internal.command.Lookup;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.NodeNames;
 import io.osmia.shell.internal.text.TextTable;
@@ -25,16 +23,16 @@ final class StrategyDiff extends InspectCommand<ListShadowDecisionsResponse> {
     }
 
     @Override
-    protected ListShadowDecisionsResponse find() throws NotReachable {
+    protected ListShadowDecisionsResponse find() {
         ListShadowDecisionsRequest.Builder request = ListShadowDecisionsRequest.newBuilder();
         if (!service.isEmpty()) {
-            request.setServiceId(new Lookup(session).service(service).getId());
+            request.setServiceId(session.client().services().get(service).getId());
         }
         return session.placements().listShadowDecisions(request.build());
     }
 
     @Override
-    protected void print(ListShadowDecisionsResponse decisions) throws NotReachable {
+    protected void print(ListShadowDecisionsResponse decisions) {
         if (decisions.getTotalsCount() == 0) {
             session.out()
                     .println("Nothing to compare: the label osmia.strategy.shadow of a service or of the cluster names"
@@ -67,7 +65,7 @@ final class StrategyDiff extends InspectCommand<ListShadowDecisionsResponse> {
         table.print(session.out());
     }
 
-    private void differences(List<ShadowDifference> differences) throws NotReachable {
+    private void differences(List<ShadowDifference> differences) {
         NodeNames names = NodeNames.ask(session);
         TextTable table = new TextTable("Service", "Tasks", "Node", "Rank", "Shadow Node", "Shadow Rank");
         differences.forEach(difference -> table.row(

@@ -1,6 +1,5 @@
 package io.osmia.shell.internal.plugin;
 
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.ListCommand;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.text.TextTable;
@@ -27,7 +26,7 @@ final class StrategyLs extends ListCommand<Plugin> {
     }
 
     @Override
-    protected List<Plugin> ask() throws NotReachable {
+    protected List<Plugin> ask() {
         List<Plugin> strategies =
                 session.plugins().listPlugins(ListPluginsRequest.getDefaultInstance()).getPluginsList().stream()
                         .filter(plugin -> plugin.getKind().equals(KIND))
@@ -42,7 +41,7 @@ final class StrategyLs extends ListCommand<Plugin> {
     }
 
     @Override
-    protected void print(List<Plugin> strategies) throws NotReachable {
+    protected void print(List<Plugin> strategies) {
         AskedFor asked = AskedFor.ask(session);
         TextTable table = new TextTable("Name", "Version", "State", "Services");
         List<String> messages = new ArrayList<>();

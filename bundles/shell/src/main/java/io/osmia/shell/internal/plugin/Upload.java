@@ -5,7 +5,7 @@ import io.grpc.Status;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import io.osmia.shell.internal.command.Failure;
-import io.osmia.shell.internal.connect.FileTrouble;
+import io.osmia.text.FileErrors;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -58,7 +58,7 @@ final class Upload<Q, A> implements ClientResponseObserver<Q, A> {
     }
 
     static Failure unreadable(Path jar, IOException e) {
-        return Failure.refused(FileTrouble.text(jar, e));
+        return Failure.refused(FileErrors.text(jar, e));
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.osmia.shell.internal.quickstart;
 
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.service.Convergence;
 import io.osmia.wire.swarmkit.ContainerSpec;
@@ -30,7 +29,7 @@ final class HelloService {
     }
 
     /** Makes it unless it is there, and waits until it runs. Returns its id. */
-    String ensure() throws NotReachable {
+    String ensure() {
         ListServicesRequest byName = ListServicesRequest.newBuilder()
                 .setFilters(ListServicesRequest.Filters.newBuilder().addNames(NAME))
                 .build();
@@ -40,7 +39,7 @@ final class HelloService {
         return id;
     }
 
-    private String create() throws NotReachable {
+    private String create() {
         ServiceSpec.Builder spec = ServiceSpec.newBuilder();
         spec.getAnnotationsBuilder().setName(NAME);
         spec.getReplicatedBuilder().setReplicas(REPLICAS);

@@ -1,10 +1,10 @@
 package io.osmia.shell.internal.quickstart;
 
+import io.osmia.client.connect.SocketPath;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.command.TaskTable;
-import io.osmia.shell.internal.connect.SocketPath;
 import io.osmia.shell.internal.service.ServiceTasks;
 import io.osmia.shell.internal.text.Words;
 import java.io.IOException;

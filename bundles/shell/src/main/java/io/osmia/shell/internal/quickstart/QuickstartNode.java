@@ -1,7 +1,7 @@
 package io.osmia.shell.internal.quickstart;
 
 import io.grpc.StatusRuntimeException;
-import io.osmia.shell.NotReachable;
+import io.osmia.client.connect.NotReachableException;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.wire.swarmkit.ListNodesRequest;
@@ -76,7 +76,7 @@ final class QuickstartNode {
         try {
             return session.control().listNodes(ListNodesRequest.getDefaultInstance()).getNodesList().stream()
                     .anyMatch(node -> node.getStatus().getState() == NodeStatus.State.READY);
-        } catch (NotReachable | StatusRuntimeException e) {
+        } catch (NotReachableException | StatusRuntimeException e) {
             // not yet
             return false;
         }

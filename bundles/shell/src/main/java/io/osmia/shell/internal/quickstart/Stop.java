@@ -1,7 +1,7 @@
 package io.osmia.shell.internal.quickstart;
 
 import io.grpc.StatusRuntimeException;
-import io.osmia.shell.NotReachable;
+import io.osmia.client.connect.NotReachableException;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.wire.swarmkit.ListServicesRequest;
@@ -32,7 +32,7 @@ final class Stop {
 
     /** A condition that is asked for again and again. */
     private interface Condition {
-        boolean holds() throws IOException, NotReachable;
+        boolean holds() throws IOException;
     }
 
     void run() throws IOException {
@@ -60,7 +60,7 @@ final class Stop {
             await(TASKS_BOUND, () -> session.control()
                     .listTasks(ListTasksRequest.getDefaultInstance())
                     .getTasksCount() == 0);
-        } catch (NotReachable e) {
+        } catch (NotReachableException e) {
             session.err().println("The node does not answer; ending its processes without it.");
         } catch (StatusRuntimeException e) {
             session.err()
@@ -97,12 +97,12 @@ final class Stop {
     private boolean awaitHere(Duration bound, Condition condition) throws IOException {
         try {
             return await(bound, condition);
-        } catch (NotReachable e) {
+        } catch (NotReachableException e) {
             throw new IllegalStateException(e);
         }
     }
 
-    private boolean await(Duration bound, Condition condition) throws IOException, NotReachable {
+    private boolean await(Duration bound, Condition condition) throws IOException {
         Instant end = session.now().plus(bound);
         while (!condition.holds()) {
             if (!session.now().isBefore(end)) {

@@ -1,6 +1,5 @@
 package io.osmia.shell.internal.registry;
 
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.ChangeOutput;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
@@ -43,7 +42,7 @@ final class RegistryLogin extends SessionCommand {
     }
 
     @Override
-    protected void run() throws NotReachable, IOException {
+    protected void run() throws IOException {
         String registry = RegistryCommands.registry(given);
         if (username.isEmpty() == passwordStdin) {
             throw Failure.usage("--username and --password-stdin have to be given together");

@@ -1,6 +1,5 @@
 package io.osmia.shell.internal.registry;
 
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.ChangeOutput;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
@@ -28,7 +27,7 @@ final class RegistryLogout extends SessionCommand {
     }
 
     @Override
-    protected void run() throws NotReachable {
+    protected void run() {
         String registry = RegistryCommands.registry(given);
         ListSecretsRequest.Builder request = ListSecretsRequest.newBuilder();
         request.getFiltersBuilder().addNames(RegistryAuth.secretName(registry));

@@ -1,6 +1,5 @@
 package io.osmia.shell.internal.registry;
 
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.ListCommand;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.text.Age;
@@ -20,7 +19,7 @@ final class RegistryLs extends ListCommand<Secret> {
     }
 
     @Override
-    protected List<Secret> ask() throws NotReachable {
+    protected List<Secret> ask() {
         ListSecretsRequest.Builder request = ListSecretsRequest.newBuilder();
         request.getFiltersBuilder().addNamePrefixes(RegistryAuth.SECRET_PREFIX);
         return session.control().listSecrets(request.build()).getSecretsList().stream()

@@ -5,7 +5,7 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import io.osmia.shell.internal.command.Failure;
-import io.osmia.shell.internal.connect.FileTrouble;
+import io.osmia.text.FileErrors;
 import io.osmia.text.TextFile;
 import io.osmia.wire.ImageReference;
 import io.osmia.wire.RegistryAuth;
@@ -71,7 +71,7 @@ public record StoredCredentials(Map<String, String> environment) {
                     .flatMap(helper -> new CredentialHelper(helper, environment).get(registry))
                     .or(() -> entry(config, registry, path));
         } catch (IOException e) {
-            throw Failure.refused(FileTrouble.text(file, e));
+            throw Failure.refused(FileErrors.text(file, e));
         } catch (JsonParseException | IllegalStateException | IllegalArgumentException e) {
             // The text of the exception may quote the file.
             throw Failure

@@ -1,9 +1,8 @@
 package io.osmia.shell.internal.service;
 
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
-import io.osmia.shell.internal.command.TaskTexts;
+import io.osmia.wire.TaskFacts;
 import io.osmia.wire.swarmkit.GetServiceRequest;
 import io.osmia.wire.swarmkit.ListTasksRequest;
 import io.osmia.wire.swarmkit.Service;
@@ -37,7 +36,7 @@ final class Completion {
     }
 
     /** Fails when the bound is over, or when tasks have failed and will not be tried again, and nothing else is left to do. */
-    void await(Duration bound) throws NotReachable {
+    void await(Duration bound) {
         Instant end = session.now().plus(bound);
         Still over = new Still();
         while (true) {
@@ -60,7 +59,7 @@ final class Completion {
         }
     }
 
-    private Run look() throws NotReachable {
+    private Run look() {
         Service job = session.control()
                 .getService(GetServiceRequest.newBuilder().setServiceId(serviceId).build())
                 .getService();
@@ -68,7 +67,7 @@ final class Completion {
                 .setFilters(ListTasksRequest.Filters.newBuilder().addServiceIds(serviceId))
                 .build();
         List<Task> all = session.control().listTasks(ofJob).getTasksList().stream()
-                .sorted(TaskTexts.BY_SLOT)
+                .sorted(TaskFacts.BY_SLOT)
                 .toList();
         boolean everywhere = job.getSpec().hasGlobalJob()
                 && job.getSpec().getTask().getPlacement().getConstraintsCount() == 0;
@@ -123,7 +122,7 @@ final class Completion {
         /** What is still to end. */
         List<Task> active() {
             return tasks.stream()
-                    .filter(task -> TaskTexts.isWanted(task) && !hasEnded(task))
+                    .filter(task -> TaskFacts.isWanted(task) && !hasEnded(task))
                     .toList();
         }
 

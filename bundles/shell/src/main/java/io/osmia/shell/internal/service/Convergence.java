@@ -1,9 +1,9 @@
 package io.osmia.shell.internal.service;
 
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
-import io.osmia.shell.internal.command.TaskTexts;
+import io.osmia.wire.ServiceDefaults;
+import io.osmia.wire.TaskFacts;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.GetServiceRequest;
 import io.osmia.wire.swarmkit.ListNodesRequest;
@@ -33,9 +33,6 @@ public final class Convergence {
     private static final Set<UpdateStatus.UpdateState> UNDER_WAY =
             Set.of(UpdateStatus.UpdateState.UPDATING, UpdateStatus.UpdateState.ROLLBACK_STARTED);
 
-    /** What an update watches its tasks for unless the service says otherwise. */
-    private static final Duration USUAL_MONITOR = Duration.ofSeconds(5);
-
     /** A program that fails at once has been RUNNING for a moment, too. */
     private static final Duration LEAST_MONITOR = Duration.ofSeconds(1);
 
@@ -63,7 +60,7 @@ public final class Convergence {
     /** As long as an update of the service watches its tasks for failing. */
     static Duration monitor(Service service) {
         if (!service.getSpec().getUpdate().hasMonitor()) {
-            return USUAL_MONITOR;
+            return ServiceDefaults.MONITOR;
         }
         Duration monitor = Times.of(service.getSpec().getUpdate().getMonitor());
         return monitor.compareTo(LEAST_MONITOR) < 0 ? LEAST_MONITOR : monitor;
@@ -75,7 +72,7 @@ public final class Convergence {
      *
      * @param steady how long they must have run
      */
-    public void await(Duration bound, Duration steady) throws NotReachable {
+    public void await(Duration bound, Duration steady) {
         Instant end = session.now().plus(bound);
         Still running = new Still();
         Still ended = new Still();
@@ -91,7 +88,7 @@ public final class Convergence {
             if (running.lasts(converged, seen.current(), session.now(), steady)) {
                 return;
             }
-            List<Task> over = seen.all().stream().anyMatch(TaskTexts::isWanted) ? List.of() : seen.all();
+            List<Task> over = seen.all().stream().anyMatch(TaskFacts::isWanted) ? List.of() : seen.all();
             if (ended.lasts(!over.isEmpty() && !isEmpty(service), over, session.now(), ENDED)) {
                 throw Failure.refused(whatEnded(service, over, seen.why()));
             }
@@ -126,12 +123,12 @@ public final class Convergence {
         }
     }
 
-    private Seen look(Service service) throws NotReachable {
+    private Seen look(Service service) {
         List<Task> all = tasks(false);
         List<Task> upToDate = tasks(true);
         Set<String> open = service.getSpec().hasGlobal() ? openNodes(session) : Set.of();
         // A node that takes no tasks keeps those of a global service as they are: they are not waited for.
-        Predicate<Task> counts = task -> TaskTexts.isWanted(task)
+        Predicate<Task> counts = task -> TaskFacts.isWanted(task)
                 && (!service.getSpec().hasGlobal() || open.contains(task.getNodeId()));
         return new Seen(
                 all,
@@ -153,13 +150,13 @@ public final class Convergence {
                 + "; see 'osmia service ps --all " + name + "'";
     }
 
-    private List<Task> tasks(boolean upToDate) throws NotReachable {
+    private List<Task> tasks(boolean upToDate) {
         ListTasksRequest request = ListTasksRequest.newBuilder()
                 .setFilters(ListTasksRequest.Filters.newBuilder()
                         .addServiceIds(serviceId)
                         .setUpToDate(upToDate))
                 .build();
-        return session.control().listTasks(request).getTasksList().stream().sorted(TaskTexts.BY_SLOT).toList();
+        return session.control().listTasks(request).getTasksList().stream().sorted(TaskFacts.BY_SLOT).toList();
     }
 
     private static boolean hasConverged(Service service, Seen seen) {
@@ -180,7 +177,7 @@ public final class Convergence {
     }
 
     /** Nodes that take tasks. */
-    static Set<String> openNodes(NodeConnection session) throws NotReachable {
+    static Set<String> openNodes(NodeConnection session) {
         return session.control().listNodes(ListNodesRequest.getDefaultInstance()).getNodesList().stream()
                 .filter(Convergence::isOpen)
                 .map(Node::getId)

@@ -1,9 +1,10 @@
 package io.osmia.shell.internal.service;
 
-import io.osmia.shell.NotReachable;
+import io.osmia.client.OsmiaClient;
+import io.osmia.client.text.NetworkText;
+import io.osmia.client.text.PortText;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.Heading;
-import io.osmia.shell.internal.command.Lookup;
 import io.osmia.wire.swarmkit.NetworkAttachmentConfig;
 import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.ServiceSpec;
@@ -34,13 +35,13 @@ final class EndpointEntryFlags {
     @Option(names = "--publish-rm", paramLabel = "[PORT:]TARGET", description = "Take a port away, given by that of the tasks. Repeatable.")
     private @Nullable List<String> portsRemoved;
 
-    void mergeInto(ServiceSpec.Builder spec, Lookup lookup) throws NotReachable {
+    void mergeInto(ServiceSpec.Builder spec, OsmiaClient client) {
         try {
             if (ports != null || portsRemoved != null) {
                 mergePorts(spec);
             }
             if (networks != null || networksRemoved != null) {
-                mergeNetworks(spec, lookup);
+                mergeNetworks(spec, client);
             }
         } catch (IllegalArgumentException e) {
             throw Failure.usage(String.valueOf(e.getMessage()));
@@ -76,15 +77,15 @@ final class EndpointEntryFlags {
                 + port.getProtocol().name();
     }
 
-    private void mergeNetworks(ServiceSpec.Builder spec, Lookup lookup) throws NotReachable {
+    private void mergeNetworks(ServiceSpec.Builder spec, OsmiaClient client) {
         List<NetworkAttachmentConfig> left = new ArrayList<>(spec.getTask().getNetworksList());
         for (String word : EntryFlags.given(networksRemoved)) {
-            String id = lookup.network(word).getId();
+            String id = client.networks().get(word).getId();
             if (!left.removeIf(network -> network.getTarget().equals(id))) {
                 throw Failure.refused("there is no network " + word + " to take away");
             }
         }
-        List<NetworkAttachmentConfig> added = NetworkText.parse(EntryFlags.given(networks), lookup);
+        List<NetworkAttachmentConfig> added = NetworkText.parse(EntryFlags.given(networks), client);
         spec.getTaskBuilder()
                 .clearNetworks()
                 .addAllNetworks(

@@ -1,8 +1,9 @@
 package io.osmia.shell.internal.service;
 
-import io.osmia.shell.NotReachable;
+import io.osmia.client.OsmiaClient;
+import io.osmia.client.text.NetworkText;
+import io.osmia.client.text.PortText;
 import io.osmia.shell.internal.command.Heading;
-import io.osmia.shell.internal.command.Lookup;
 import io.osmia.wire.swarmkit.EndpointSpec;
 import io.osmia.wire.swarmkit.EndpointSpec.ResolutionMode;
 import io.osmia.wire.swarmkit.NetworkAttachmentConfig;
@@ -39,7 +40,7 @@ final class EndpointFlags {
     @Option(names = "--endpoint-mode", paramLabel = "vip|dnsrr", description = "What the name of the service stands for: one virtual address, or those of its tasks. Default: vip.")
     private @Nullable Mode mode;
 
-    void mergeInto(ServiceSpec.Builder spec, Lookup lookup) throws NotReachable {
+    void mergeInto(ServiceSpec.Builder spec, OsmiaClient client) {
         if (published != null || named != null) {
             setPorts(spec, Stream.concat(
                     EntryFlags.given(published).stream().flatMap(PortText::parse),
@@ -52,7 +53,7 @@ final class EndpointFlags {
         }
         if (networks != null) {
             List<NetworkAttachmentConfig> given = EntryFlags.changed(
-                    "network", NetworkAttachmentConfig::getTarget, List.of(), NetworkText.parse(networks, lookup),
+                    "network", NetworkAttachmentConfig::getTarget, List.of(), NetworkText.parse(networks, client),
                     null);
             spec.getTaskBuilder().clearNetworks().addAllNetworks(given);
         }

@@ -109,7 +109,7 @@ final class EntryFlags {
                     variables(container.getEnvList(), EntryText.environment(given(env), own), envRemoved);
             container.clearEnv().addAllEnv(changed);
         }
-        List<Mount> mounts = MountText.all(binds, volumes, tmpfs, anyMounts);
+        List<Mount> mounts = MountFlags.parse(binds, volumes, tmpfs, anyMounts);
         if (!mounts.isEmpty() || mountsRemoved != null) {
             ContainerSpec.Builder container = spec.getTaskBuilder().getContainerBuilder();
             List<Mount> changed =

@@ -1,8 +1,8 @@
 package io.osmia.shell.internal.service;
 
-import io.osmia.shell.internal.text.Numbers;
-import io.osmia.shell.internal.text.Pairs;
-import io.osmia.shell.internal.text.Pairs.Pair;
+import io.osmia.client.text.Numbers;
+import io.osmia.client.text.Pairs;
+import io.osmia.client.text.Pairs.Pair;
 import io.osmia.wire.swarmkit.ContainerSpec.Ulimit;
 import io.osmia.wire.swarmkit.GenericResource;
 import java.util.ArrayList;

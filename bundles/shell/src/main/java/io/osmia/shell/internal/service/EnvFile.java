@@ -1,7 +1,7 @@
 package io.osmia.shell.internal.service;
 
 import io.osmia.shell.internal.command.Failure;
-import io.osmia.shell.internal.connect.FileTrouble;
+import io.osmia.text.FileErrors;
 import io.osmia.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -71,7 +71,7 @@ final class EnvFile {
         try {
             return TextFile.lines(file);
         } catch (IOException e) {
-            throw Failure.usage(FileTrouble.text(file, e));
+            throw Failure.usage(FileErrors.text(file, e));
         }
     }
 }

@@ -1,9 +1,9 @@
 package io.osmia.shell.internal.service;
 
-import io.osmia.shell.NotReachable;
+import io.osmia.client.OsmiaClient;
+import io.osmia.client.text.FileReferenceText;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.Heading;
-import io.osmia.shell.internal.command.Lookup;
 import io.osmia.wire.swarmkit.ConfigReference;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.SecretReference;
@@ -37,13 +37,13 @@ final class FileEntryFlags {
         "--rm-config"}, paramLabel = "CONFIG", description = "Take a config away. Repeatable.")
     private @Nullable List<String> configsRemoved;
 
-    void mergeInto(ServiceSpec.Builder spec, Lookup lookup) throws NotReachable {
+    void mergeInto(ServiceSpec.Builder spec, OsmiaClient client) {
         try {
             if (secrets != null || secretsRemoved != null) {
                 ContainerSpec.Builder container = spec.getTaskBuilder().getContainerBuilder();
                 List<SecretReference> left = left("secret", container.getSecretsList(), secretsRemoved,
                         SecretReference::getSecretName, SecretReference::getSecretId);
-                List<SecretReference> added = FileText.secrets(EntryFlags.given(secrets), lookup);
+                List<SecretReference> added = FileReferenceText.secrets(EntryFlags.given(secrets), client);
                 container.clearSecrets().addAllSecrets(
                         EntryFlags.changed("secret", secret -> secret.getFile().getName(), left, added, null));
             }
@@ -51,7 +51,7 @@ final class FileEntryFlags {
                 ContainerSpec.Builder container = spec.getTaskBuilder().getContainerBuilder();
                 List<ConfigReference> left = left("config", container.getConfigsList(), configsRemoved,
                         ConfigReference::getConfigName, ConfigReference::getConfigId);
-                List<ConfigReference> added = FileText.configs(EntryFlags.given(configs), lookup);
+                List<ConfigReference> added = FileReferenceText.configs(EntryFlags.given(configs), client);
                 container.clearConfigs().addAllConfigs(
                         EntryFlags.changed("config", config -> config.getFile().getName(), left, added, null));
             }

@@ -1,8 +1,8 @@
 package io.osmia.shell.internal.service;
 
-import io.osmia.shell.NotReachable;
+import io.osmia.client.OsmiaClient;
+import io.osmia.client.text.FileReferenceText;
 import io.osmia.shell.internal.command.Heading;
-import io.osmia.shell.internal.command.Lookup;
 import io.osmia.wire.swarmkit.ConfigReference;
 import io.osmia.wire.swarmkit.SecretReference;
 import io.osmia.wire.swarmkit.ServiceSpec;
@@ -22,13 +22,13 @@ final class FileFlags {
     @Option(names = "--config", paramLabel = "CONFIG", description = "Config as a file in /; replaces all. Repeatable. Written like --secret.")
     private @Nullable List<String> configs;
 
-    void mergeInto(ServiceSpec.Builder spec, Lookup lookup) throws NotReachable {
+    void mergeInto(ServiceSpec.Builder spec, OsmiaClient client) {
         if (secrets != null) {
-            List<SecretReference> given = FileText.secrets(secrets, lookup);
+            List<SecretReference> given = FileReferenceText.secrets(secrets, client);
             spec.getTaskBuilder().getContainerBuilder().clearSecrets().addAllSecrets(given);
         }
         if (configs != null) {
-            List<ConfigReference> given = FileText.configs(configs, lookup);
+            List<ConfigReference> given = FileReferenceText.configs(configs, client);
             spec.getTaskBuilder().getContainerBuilder().clearConfigs().addAllConfigs(given);
         }
     }

@@ -2,7 +2,6 @@ package io.osmia.shell.internal.service;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.Heading;
 import io.osmia.shell.internal.command.NodeConnection;
@@ -37,8 +36,7 @@ final class ImageFlags {
      * @param formerImage image of the service before the command; empty for a new service
      * @param imageGiven whether the command names an image
      */
-    void mergeInto(ServiceSpec.Builder service, String formerImage, boolean imageGiven, NodeConnection session)
-            throws NotReachable {
+    void mergeInto(ServiceSpec.Builder service, String formerImage, boolean imageGiven, NodeConnection session) {
         if (withAuth && withoutAuth) {
             throw Failure.usage("give either --with-registry-auth or --without-registry-auth");
         }
@@ -81,7 +79,7 @@ final class ImageFlags {
                                 + " here; use 'docker login', 'podman login' or 'osmia registry login'"));
     }
 
-    private static void pin(TaskSpec.Builder task, ImageReference image, NodeConnection session) throws NotReachable {
+    private static void pin(TaskSpec.Builder task, ImageReference image, NodeConnection session) {
         String written = task.getContainer().getImage();
         ResolveImageResponse resolved = resolve(task.getContainer(), session);
         if (!resolved.getProblem().isEmpty()) {
@@ -103,7 +101,7 @@ final class ImageFlags {
         }
     }
 
-    private static ResolveImageResponse resolve(ContainerSpec container, NodeConnection session) throws NotReachable {
+    private static ResolveImageResponse resolve(ContainerSpec container, NodeConnection session) {
         try {
             return session.registries().resolveImage(ResolveImageRequest.newBuilder()
                     .setImage(container.getImage())

@@ -1,7 +1,7 @@
 package io.osmia.shell.internal.service;
 
+import io.osmia.client.text.Pairs;
 import io.osmia.shell.internal.command.Heading;
-import io.osmia.shell.internal.text.Pairs;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.List;

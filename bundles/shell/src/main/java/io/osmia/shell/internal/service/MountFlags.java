@@ -1,11 +1,15 @@
 package io.osmia.shell.internal.service;
 
+import io.osmia.client.text.MountFields;
+import io.osmia.client.text.MountText;
 import io.osmia.shell.internal.command.Heading;
 import io.osmia.wire.swarmkit.Mount;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -28,7 +32,7 @@ final class MountFlags {
     private @Nullable List<String> mounts;
 
     void mergeInto(ServiceSpec.Builder spec) {
-        List<Mount> given = MountText.all(binds, volumes, tmpfs, mounts);
+        List<Mount> given = parse(binds, volumes, tmpfs, mounts);
         if (given.isEmpty()) {
             return;
         }
@@ -37,5 +41,17 @@ final class MountFlags {
                 .filter(mount -> !types.contains(mount.getType()))
                 .toList();
         spec.getTaskBuilder().getContainerBuilder().clearMounts().addAllMounts(kept).addAllMounts(given);
+    }
+
+    /** Parses the values of the four mount flags; a flag that is not given is null. */
+    static List<Mount> parse(@Nullable List<String> binds, @Nullable List<String> volumes, @Nullable List<String> tmpfs,
+            @Nullable List<String> mounts) {
+        return Stream.of(
+                EntryFlags.given(binds).stream().map(MountText::bind),
+                EntryFlags.given(volumes).stream().map(MountText::volume),
+                EntryFlags.given(tmpfs).stream().map(MountText::tmpfs),
+                EntryFlags.given(mounts).stream().map(MountFields::parse))
+                .flatMap(Function.identity())
+                .toList();
     }
 }

@@ -1,9 +1,9 @@
 package io.osmia.shell.internal.service;
 
+import io.osmia.client.text.Numbers;
+import io.osmia.client.text.Pairs;
+import io.osmia.client.text.Pairs.Pair;
 import io.osmia.shell.internal.command.Heading;
-import io.osmia.shell.internal.text.Numbers;
-import io.osmia.shell.internal.text.Pairs;
-import io.osmia.shell.internal.text.Pairs.Pair;
 import io.osmia.wire.swarmkit.PlacementPreference;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.osmia.shell.internal.service;
 
+import io.osmia.client.text.Amount;
+import io.osmia.client.text.Numbers;
 import io.osmia.shell.internal.command.Heading;
-import io.osmia.shell.internal.text.Amount;
-import io.osmia.shell.internal.text.Numbers;
 import io.osmia.wire.swarmkit.ResourceRequirements;
 import io.osmia.wire.swarmkit.Resources;
 import io.osmia.wire.swarmkit.ServiceSpec;

@@ -1,6 +1,5 @@
 package io.osmia.shell.internal.service;
 
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.wire.swarmkit.ListNodesRequest;
 import io.osmia.wire.swarmkit.ListServiceStatusesRequest;
@@ -27,8 +26,7 @@ import java.util.stream.Collectors;
 record RunningCounts(Map<String, Integer> running, Map<String, ServiceStatus> jobs) {
 
     /** @param which lists at least the tasks of the services */
-    static RunningCounts ask(NodeConnection session, List<Service> services, ListTasksRequest which)
-            throws NotReachable {
+    static RunningCounts ask(NodeConnection session, List<Service> services, ListTasksRequest which) {
         Set<String> down = new HashSet<>();
         for (Node node : session.control()
                 .listNodes(ListNodesRequest.getDefaultInstance())
@@ -46,8 +44,7 @@ record RunningCounts(Map<String, Integer> running, Map<String, ServiceStatus> jo
         return new RunningCounts(running, jobs(session, services));
     }
 
-    private static Map<String, ServiceStatus> jobs(NodeConnection session, List<Service> services)
-            throws NotReachable {
+    private static Map<String, ServiceStatus> jobs(NodeConnection session, List<Service> services) {
         List<String> jobs = services.stream()
                 .filter(service -> service.getSpec().hasReplicatedJob()
                         || service.getSpec().hasGlobalJob())

@@ -1,13 +1,12 @@
 package io.osmia.shell.internal.service;
 
 import io.grpc.StatusRuntimeException;
-import io.osmia.shell.NotReachable;
+import io.osmia.client.text.Pairs;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.command.UnsupportedFlags;
 import io.osmia.shell.internal.command.Warning;
-import io.osmia.shell.internal.text.Pairs;
 import io.osmia.shell.internal.text.Words;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
 import io.osmia.wire.swarmkit.RestartPolicy;
@@ -123,7 +122,7 @@ final class ServiceCreate extends SessionCommand implements UnsupportedFlags {
                         + " stands behind the image, so it is an argument of the program; flags come before the image"));
     }
 
-    private Service create(ServiceSpec spec) throws NotReachable {
+    private Service create(ServiceSpec spec) {
         try {
             return session.control()
                     .createService(CreateServiceRequest.newBuilder().setSpec(spec).build())

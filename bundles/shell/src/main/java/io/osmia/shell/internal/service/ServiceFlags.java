@@ -1,11 +1,9 @@
 package io.osmia.shell.internal.service;
 
-import io.osmia.shell.NotReachable;
+import io.osmia.client.text.Numbers;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.LogDriverFlags;
-import io.osmia.shell.internal.command.Lookup;
 import io.osmia.shell.internal.command.NodeConnection;
-import io.osmia.shell.internal.text.Numbers;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.List;
@@ -98,7 +96,7 @@ final class ServiceFlags {
      * @param session whose environment has the values of variables that are given without one, and whose node knows the
      *     networks, secrets and configs
      */
-    void mergeInto(ServiceSpec.Builder spec, NodeConnection session) throws NotReachable {
+    void mergeInto(ServiceSpec.Builder spec, NodeConnection session) {
         try {
             mergeAnnotations(spec.getAnnotationsBuilder());
             mergeReplicas(spec);
@@ -118,8 +116,8 @@ final class ServiceFlags {
                     spec.getTask().getLogDriver(),
                     driver -> spec.getTaskBuilder().setLogDriver(driver),
                     () -> spec.getTaskBuilder().clearLogDriver());
-            files.mergeInto(spec, new Lookup(session));
-            endpoint.mergeInto(spec, new Lookup(session));
+            files.mergeInto(spec, session.client());
+            endpoint.mergeInto(spec, session.client());
             dns.mergeInto(spec);
         } catch (IllegalArgumentException e) {
             throw Failure.usage(String.valueOf(e.getMessage()));

@@ -1,8 +1,6 @@
 package io.osmia.shell.internal.service;
 
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.InspectCommand;
-import io.osmia.shell.internal.command.Lookup;
 import io.osmia.shell.internal.command.NetworkTexts;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.TaskTable;
@@ -27,12 +25,12 @@ final class ServiceInspect extends InspectCommand<Service> {
     }
 
     @Override
-    protected Service find() throws NotReachable {
-        return new Lookup(session).service(service);
+    protected Service find() {
+        return session.client().services().get(service);
     }
 
     @Override
-    protected void print(Service found) throws NotReachable {
+    protected void print(Service found) {
         ListTasksRequest ofService = ListTasksRequest.newBuilder()
                 .setFilters(ListTasksRequest.Filters.newBuilder().addServiceIds(found.getId()))
                 .build();

@@ -1,7 +1,5 @@
 package io.osmia.shell.internal.service;
 
-import io.osmia.shell.NotReachable;
-import io.osmia.shell.internal.command.Lookup;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.task.LogOptions;
@@ -27,11 +25,11 @@ final class ServiceLogs extends SessionCommand {
     }
 
     @Override
-    protected void run() throws NotReachable {
+    protected void run() {
         ReadLogsRequest.Builder request = options.request();
         for (String given : services) {
-            request.addServiceIds(new Lookup(session).service(given).getId());
+            request.addServiceIds(session.client().services().get(given).getId());
         }
-        new LogOutput(session, options).print(request.build());
+        new LogOutput(session, options, request.build()).print();
     }
 }

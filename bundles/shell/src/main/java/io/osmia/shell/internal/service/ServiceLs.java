@@ -1,6 +1,6 @@
 package io.osmia.shell.internal.service;
 
-import io.osmia.shell.NotReachable;
+import io.osmia.client.text.PortText;
 import io.osmia.shell.internal.command.ListCommand;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.text.AtTerminal;
@@ -25,7 +25,7 @@ final class ServiceLs extends ListCommand<Service> {
     }
 
     @Override
-    protected List<Service> ask() throws NotReachable {
+    protected List<Service> ask() {
         return session.control().listServices(ListServicesRequest.getDefaultInstance()).getServicesList().stream()
                 .sorted(Comparator.comparing((Service service) -> service.getSpec().getAnnotations().getName())
                         .thenComparing(Service::getId))
@@ -38,7 +38,7 @@ final class ServiceLs extends ListCommand<Service> {
     }
 
     @Override
-    protected void print(List<Service> services) throws NotReachable {
+    protected void print(List<Service> services) {
         RunningCounts running = services.isEmpty()
                 ? new RunningCounts(Map.of(), Map.of())
                 : RunningCounts.ask(session, services, ListTasksRequest.getDefaultInstance());

@@ -1,14 +1,12 @@
 package io.osmia.shell.internal.service;
 
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.ListCommand;
-import io.osmia.shell.internal.command.Lookup;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.Slots;
 import io.osmia.shell.internal.command.TaskTable;
-import io.osmia.shell.internal.command.TaskTexts;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.shell.internal.text.Words;
+import io.osmia.wire.TaskFacts;
 import io.osmia.wire.swarmkit.Task;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -35,16 +33,16 @@ final class ServicePs extends ListCommand<Task> {
     }
 
     @Override
-    protected List<Task> ask() throws NotReachable {
+    protected List<Task> ask() {
         Set<String> ids = new LinkedHashSet<>();
         for (String service : services) {
-            ids.add(new Lookup(session).service(service).getId());
+            ids.add(session.client().services().get(service).getId());
         }
         List<Task> found = new ArrayList<>();
         for (String id : ids) {
             found.addAll(ServiceTasks.of(session, id, true));
         }
-        List<Task> shown = all ? found : found.stream().filter(TaskTexts::isWanted).toList();
+        List<Task> shown = all ? found : found.stream().filter(TaskFacts::isWanted).toList();
         ended = found.size() - shown.size();
         return shown;
     }
@@ -55,7 +53,7 @@ final class ServicePs extends ListCommand<Task> {
     }
 
     @Override
-    protected void print(List<Task> tasks) throws NotReachable {
+    protected void print(List<Task> tasks) {
         new TaskTable(session).print(tasks);
         if (tasks.isEmpty() && ended > 0) {
             session.err().println(

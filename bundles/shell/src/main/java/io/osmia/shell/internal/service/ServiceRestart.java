@@ -1,10 +1,8 @@
 package io.osmia.shell.internal.service;
 
-import io.osmia.shell.NotReachable;
+import io.osmia.client.OptimisticUpdate;
 import io.osmia.shell.internal.command.ChangeOutput;
-import io.osmia.shell.internal.command.Lookup;
 import io.osmia.shell.internal.command.NodeConnection;
-import io.osmia.shell.internal.command.ReadAndWrite;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
@@ -31,15 +29,15 @@ final class ServiceRestart extends SessionCommand {
     @Override
     protected void run() throws Exception {
         wait.check();
-        Service updated = ReadAndWrite.of(this::restart);
+        Service updated = OptimisticUpdate.of(this::restart);
         output.print(session, updated.getId(), updated.getId(),
                 "the tasks of service " + updated.getSpec().getAnnotations().getName() + " are being replaced");
         session.out().flush();
         wait.await(session, updated);
     }
 
-    private Service restart() throws NotReachable {
-        Service found = new Lookup(session).service(service);
+    private Service restart() {
+        Service found = session.client().services().get(service);
         ServiceSpec.Builder spec = found.getSpec().toBuilder();
         spec.getTaskBuilder().setForceUpdate(spec.getTask().getForceUpdate() + 1);
         return ServiceUpdate.submit(session, found, spec);

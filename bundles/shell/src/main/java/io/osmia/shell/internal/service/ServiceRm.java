@@ -1,9 +1,7 @@
 package io.osmia.shell.internal.service;
 
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.ChangeOutput;
 import io.osmia.shell.internal.command.EachOf;
-import io.osmia.shell.internal.command.Lookup;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.wire.swarmkit.RemoveServiceRequest;
@@ -28,9 +26,9 @@ final class ServiceRm extends SessionCommand {
     }
 
     @Override
-    protected void run() throws NotReachable {
+    protected void run() {
         EachOf.these(services, given -> {
-            Service found = new Lookup(session).service(given);
+            Service found = session.client().services().get(given);
             session.control()
                     .removeService(RemoveServiceRequest.newBuilder()
                             .setServiceId(found.getId())

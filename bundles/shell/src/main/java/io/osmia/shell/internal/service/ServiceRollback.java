@@ -1,11 +1,9 @@
 package io.osmia.shell.internal.service;
 
-import io.osmia.shell.NotReachable;
+import io.osmia.client.OptimisticUpdate;
 import io.osmia.shell.internal.command.ChangeOutput;
 import io.osmia.shell.internal.command.Failure;
-import io.osmia.shell.internal.command.Lookup;
 import io.osmia.shell.internal.command.NodeConnection;
-import io.osmia.shell.internal.command.ReadAndWrite;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.UpdateServiceRequest;
@@ -32,14 +30,14 @@ final class ServiceRollback extends SessionCommand {
     @Override
     protected void run() throws Exception {
         wait.check();
-        Service rolledBack = ReadAndWrite.of(() -> rollBack(session, new Lookup(session).service(service)));
+        Service rolledBack = OptimisticUpdate.of(() -> rollBack(session, session.client().services().get(service)));
         output.print(session, rolledBack.getId(), rolledBack.getId(), "service "
                 + rolledBack.getSpec().getAnnotations().getName() + " is as it was before its last update");
         session.out().flush();
         wait.await(session, rolledBack, true, session.err());
     }
 
-    static Service rollBack(NodeConnection session, Service found) throws NotReachable {
+    static Service rollBack(NodeConnection session, Service found) {
         if (!found.hasPreviousSpec()) {
             throw Failure.refused("service " + found.getSpec().getAnnotations().getName()
                     + " was never updated, so there is nothing to take back");

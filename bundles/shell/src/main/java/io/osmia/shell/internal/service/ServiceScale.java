@@ -1,16 +1,14 @@
 package io.osmia.shell.internal.service;
 
-import io.osmia.shell.NotReachable;
+import io.osmia.client.OptimisticUpdate;
+import io.osmia.client.text.Numbers;
+import io.osmia.client.text.Pairs;
+import io.osmia.client.text.Pairs.Pair;
 import io.osmia.shell.internal.command.ChangeOutput;
 import io.osmia.shell.internal.command.EachOf;
 import io.osmia.shell.internal.command.Failure;
-import io.osmia.shell.internal.command.Lookup;
 import io.osmia.shell.internal.command.NodeConnection;
-import io.osmia.shell.internal.command.ReadAndWrite;
 import io.osmia.shell.internal.command.SessionCommand;
-import io.osmia.shell.internal.text.Numbers;
-import io.osmia.shell.internal.text.Pairs;
-import io.osmia.shell.internal.text.Pairs.Pair;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.UpdateServiceRequest;
@@ -51,7 +49,7 @@ final class ServiceScale extends SessionCommand {
         Map<String, Long> replicas = replicas();
         EachOf.these(List.copyOf(replicas.keySet()), given -> {
             long wantedReplicas = replicas.getOrDefault(given, 0L);
-            Service service = ReadAndWrite.of(() -> scale(new Lookup(session).service(given), wantedReplicas));
+            Service service = OptimisticUpdate.of(() -> scale(session.client().services().get(given), wantedReplicas));
             scaled.add(service);
             String done = " scaled to " + Long.toUnsignedString(wantedReplicas);
             output.print(session, service.getId(), given + done, given + done);
@@ -84,7 +82,7 @@ final class ServiceScale extends SessionCommand {
         }
     }
 
-    private Service scale(Service service, long replicas) throws NotReachable {
+    private Service scale(Service service, long replicas) {
         if (!service.getSpec().hasReplicated()) {
             throw Failure.refused("service " + service.getSpec().getAnnotations().getName()
                     + " is not replicated, so it cannot be scaled"

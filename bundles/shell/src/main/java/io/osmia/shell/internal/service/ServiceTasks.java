@@ -1,8 +1,7 @@
 package io.osmia.shell.internal.service;
 
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.NodeConnection;
-import io.osmia.shell.internal.command.TaskTexts;
+import io.osmia.wire.TaskFacts;
 import io.osmia.wire.swarmkit.ListTasksRequest;
 import io.osmia.wire.swarmkit.Task;
 import java.util.List;
@@ -13,13 +12,13 @@ public final class ServiceTasks {
     private ServiceTasks() {}
 
     /** {@code all}: also those that are not meant to run any more. */
-    public static List<Task> of(NodeConnection session, String serviceId, boolean all) throws NotReachable {
+    public static List<Task> of(NodeConnection session, String serviceId, boolean all) {
         ListTasksRequest request = ListTasksRequest.newBuilder()
                 .setFilters(ListTasksRequest.Filters.newBuilder().addServiceIds(serviceId))
                 .build();
         return session.control().listTasks(request).getTasksList().stream()
-                .filter(task -> all || TaskTexts.isWanted(task))
-                .sorted(TaskTexts.BY_SLOT)
+                .filter(task -> all || TaskFacts.isWanted(task))
+                .sorted(TaskFacts.BY_SLOT)
                 .toList();
     }
 }

@@ -1,6 +1,7 @@
 package io.osmia.shell.internal.service;
 
 import io.osmia.shell.internal.command.TaskTexts;
+import io.osmia.wire.TaskFacts;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
@@ -28,7 +29,7 @@ public final class ServiceTroubles {
                 || update.getState() == UpdateStatus.UpdateState.ROLLBACK_PAUSED) {
             troubles.add(name + (update.getMessage().isEmpty() ? "update paused" : update.getMessage()));
         }
-        List<Task> wanted = tasks.stream().filter(TaskTexts::isWanted).toList();
+        List<Task> wanted = tasks.stream().filter(TaskFacts::isWanted).toList();
         boolean job = service.getSpec().hasReplicatedJob() || service.getSpec().hasGlobalJob();
         List<Task> missing = wanted.stream()
                 .filter(task -> !(job && task.getStatus().getState() == TaskState.COMPLETE))

@@ -1,12 +1,10 @@
 package io.osmia.shell.internal.service;
 
-import io.osmia.shell.NotReachable;
+import io.osmia.client.OptimisticUpdate;
 import io.osmia.shell.internal.command.ChangeOutput;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.LabelFlags;
-import io.osmia.shell.internal.command.Lookup;
 import io.osmia.shell.internal.command.NodeConnection;
-import io.osmia.shell.internal.command.ReadAndWrite;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.command.UnsupportedFlags;
 import io.osmia.wire.swarmkit.Service;
@@ -67,21 +65,21 @@ final class ServiceUpdate extends SessionCommand implements UnsupportedFlags {
     @Override
     protected void run() throws Exception {
         wait.check();
-        Service updated = ReadAndWrite.of(this::update);
+        Service updated = OptimisticUpdate.of(this::update);
         output.print(session, updated.getId(), updated.getId(),
                 "service " + updated.getSpec().getAnnotations().getName() + " updated");
         session.out().flush();
         wait.await(session, updated, rollback, session.err());
     }
 
-    private Service update() throws NotReachable {
-        Service found = new Lookup(session).service(service);
+    private Service update() {
+        Service found = session.client().services().get(service);
         ServiceSpec.Builder spec = found.getSpec().toBuilder();
         labels.mergeInto(spec.getAnnotationsBuilder());
         flags.mergeInto(spec, session);
         entries.mergeInto(spec, session.surroundings().environment());
-        files.mergeInto(spec, new Lookup(session));
-        endpoint.mergeInto(spec, new Lookup(session));
+        files.mergeInto(spec, session.client());
+        endpoint.mergeInto(spec, session.client());
         try {
             dns.mergeInto(spec);
             kernel.mergeInto(spec);
@@ -105,7 +103,7 @@ final class ServiceUpdate extends SessionCommand implements UnsupportedFlags {
         return submit(session, found, spec);
     }
 
-    static Service submit(NodeConnection session, Service found, ServiceSpec.Builder spec) throws NotReachable {
+    static Service submit(NodeConnection session, Service found, ServiceSpec.Builder spec) {
         return session.control()
                 .updateService(UpdateServiceRequest.newBuilder()
                         .setServiceId(found.getId())

@@ -1,6 +1,7 @@
 package io.osmia.shell.internal.service;
 
 import io.osmia.shell.internal.command.TaskTexts;
+import io.osmia.wire.TaskFacts;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
@@ -23,7 +24,7 @@ final class TaskReasons {
         this.service = service;
         for (Task task : upToDate) {
             this.upToDate.add(task.getId());
-            if (!TaskTexts.isWanted(task)) {
+            if (!TaskFacts.isWanted(task)) {
                 howItEnded(task).ifPresent(end -> formerEnds.putIfAbsent(name(task), end));
             }
         }
@@ -62,7 +63,7 @@ final class TaskReasons {
     }
 
     private Optional<String> former(Task task) {
-        return TaskTexts.isWanted(task) ? Optional.ofNullable(formerEnds.get(name(task))) : Optional.empty();
+        return TaskFacts.isWanted(task) ? Optional.ofNullable(formerEnds.get(name(task))) : Optional.empty();
     }
 
     /** Empty for one that was told to stop. */

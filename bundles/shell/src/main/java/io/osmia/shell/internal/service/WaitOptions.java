@@ -1,9 +1,8 @@
 package io.osmia.shell.internal.service;
 
-import io.osmia.shell.NotReachable;
+import io.osmia.client.text.GoDuration;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
-import io.osmia.shell.internal.text.GoDuration;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.Service;
 import java.io.PrintStream;
@@ -52,7 +51,7 @@ final class WaitOptions {
     }
 
     /** Does nothing unless it was asked for. */
-    void await(NodeConnection session, Service service) throws NotReachable {
+    void await(NodeConnection session, Service service) {
         await(session, service, false, session.err());
     }
 
@@ -60,7 +59,7 @@ final class WaitOptions {
      * @param rollback whether the service is rolled back on purpose
      * @param err gets the progress
      */
-    void await(NodeConnection session, Service service, boolean rollback, PrintStream err) throws NotReachable {
+    void await(NodeConnection session, Service service, boolean rollback, PrintStream err) {
         if (wait && (service.getSpec().hasReplicatedJob() || service.getSpec().hasGlobalJob())) {
             new Completion(session, service.getId(), err).await(timeout == null ? USUAL_TIMEOUT : timeout);
         } else if (wait) {

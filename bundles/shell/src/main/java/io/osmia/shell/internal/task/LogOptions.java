@@ -1,5 +1,6 @@
 package io.osmia.shell.internal.task;
 
+import io.osmia.client.text.PointInTime;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.wire.osmia.ReadLogsRequest;
 import java.time.Instant;

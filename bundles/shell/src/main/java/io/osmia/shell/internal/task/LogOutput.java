@@ -1,35 +1,105 @@
 package io.osmia.shell.internal.task;
 
-import io.osmia.shell.NotReachable;
+import io.osmia.client.LogGap;
+import io.osmia.client.LogListener;
+import io.osmia.client.OsmiaClient;
+import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.NodeNames;
+import io.osmia.shell.internal.text.Words;
+import io.osmia.text.VisibleText;
+import io.osmia.wire.osmia.LogLine;
 import io.osmia.wire.osmia.ReadLogsRequest;
+import io.osmia.wire.swarmkit.Task;
+import java.io.PrintStream;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
-/** Prints the output of tasks. */
-public final class LogOutput {
+/** Prints the output of tasks, and says which output is missing. */
+public final class LogOutput implements LogListener {
+
+    private static final int TASKS_IN_MESSAGE = 10;
 
     private final NodeConnection session;
+    private final ReadLogsRequest request;
     private final Instant since;
-    private final boolean timed;
+    private final LogPrinter printer;
+    private final Set<String> missing = new LinkedHashSet<>();
+    private final List<Task> onOtherNodes = new ArrayList<>();
 
-    public LogOutput(NodeConnection session, LogOptions options) {
+    public LogOutput(NodeConnection session, LogOptions options, ReadLogsRequest request) {
         this.session = session;
+        this.request = request;
         this.since = options.since(session.now());
-        this.timed = options.showsTimes();
+        this.printer = new LogPrinter(session, NodeNames.ask(session), options.showsTimes());
     }
 
-    /**
-     * Returns at the end of the output; when it is followed, once nobody reads it or no task is left. Fails in the end if
-     * output is missing, and says which.
-     */
-    public void print(ReadLogsRequest request) throws NotReachable {
-        LogPrinter printer = new LogPrinter(session, NodeNames.ask(session), since, timed);
-        ClusterOutput cluster = new ClusterOutput(session, printer, request, since);
-        if (cluster.isAvailable()) {
-            cluster.print();
-        } else {
-            new NodeOutput(session, printer).print(request);
+    /** Returns when {@link OsmiaClient#readLogs} does; fails then if output is missing. */
+    public void print() {
+        session.client().readLogs(request, since, this);
+        session.out().flush();
+        if (!missing.isEmpty()) {
+            throw Failure.refused("some output is not shown: " + String.join("; ", missing));
         }
+        if (!onOtherNodes.isEmpty()) {
+            throw Failure.refused(request.getFollow()
+                    ? "the output of " + onOtherNodes.size() + " tasks on other nodes was not shown"
+                    : notShown(onOtherNodes));
+        }
+    }
+
+    /** {@code checkError} flushes a followed line at once, and notices a closed pipe, as after {@code head}. */
+    @Override
+    public boolean line(LogLine line) {
+        PrintStream stream = printer.write(line);
+        return !request.getFollow() || !stream.checkError();
+    }
+
+    @Override
+    public void tasks(List<Task> tasks) {
+        tasks.forEach(printer::remember);
+    }
+
+    @Override
+    public void gap(LogGap gap) {
+        switch (gap) {
+            case LogGap.Reported(String reason) -> missing(printer.named(reason));
+            case LogGap.NodeDown(String node) -> missing("node " + printer.nodes().get(node) + " is not available");
+            case LogGap.NoTimestamps() ->
+                missing("plain processes print without times; give --tail N instead of --since");
+            case LogGap.Reconnected() -> missing("lines without a time that were printed while the leader changed");
+            case LogGap.OnOtherNodes(List<Task> tasks) -> {
+                onOtherNodes.addAll(tasks);
+                warnIfFollowing(notShown(tasks));
+            }
+        }
+    }
+
+    private void missing(String reason) {
+        if (missing.add(reason)) {
+            warnIfFollowing("not shown: " + reason);
+        }
+    }
+
+    /** Followed output may never end, so its gaps cannot wait for the final error. */
+    private void warnIfFollowing(String text) {
+        if (request.getFollow()) {
+            Words.print(session.err(), "osmia: ", VisibleText.line(text));
+        }
+    }
+
+    private String notShown(List<Task> tasks) {
+        String named = tasks.stream()
+                .limit(TASKS_IN_MESSAGE)
+                .map(task -> printer.name(task) + " on " + printer.nodes().get(task.getNodeId()))
+                .distinct()
+                .collect(Collectors.joining(", "));
+        int more = tasks.size() - TASKS_IN_MESSAGE;
+        return "not shown: " + named + (more > 0 ? " and " + more + " more" : "")
+                + "; a manager has the output of its own tasks alone, and --host asks another one";
     }
 }

@@ -1,6 +1,5 @@
 package io.osmia.shell.internal.task;
 
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.NodeNames;
 import io.osmia.shell.internal.command.Slots;
@@ -8,16 +7,12 @@ import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.text.VisibleText;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.LogLine;
-import io.osmia.wire.osmia.ReadLogsRequest;
 import io.osmia.wire.swarmkit.GetTaskRequest;
-import io.osmia.wire.swarmkit.ListTasksRequest;
 import io.osmia.wire.swarmkit.Task;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -38,39 +33,20 @@ final class LogPrinter {
     private final NodeConnection session;
     private final NodeNames nodes;
     private final Slots slots;
-    private final Instant since;
     private final boolean timed;
     private final Map<String, String> names = new TreeMap<>();
     private final Map<String, String> origins = new TreeMap<>();
 
-    /**
-     * @param since earlier lines are not printed
-     * @param timed whether lines begin with their time
-     */
-    LogPrinter(NodeConnection session, NodeNames nodes, Instant since, boolean timed) {
+    /** @param timed whether lines begin with their time */
+    LogPrinter(NodeConnection session, NodeNames nodes, boolean timed) {
         this.session = session;
         this.nodes = nodes;
         this.slots = new Slots(session);
-        this.since = since;
         this.timed = timed;
     }
 
     NodeNames nodes() {
         return nodes;
-    }
-
-    /** The tasks that are meant, as they are now. */
-    List<Task> tasks(ReadLogsRequest request) throws NotReachable {
-        ListTasksRequest known = ListTasksRequest.newBuilder()
-                .setFilters(ListTasksRequest.Filters.newBuilder()
-                        .addAllServiceIds(request.getServiceIdsList())
-                        .addAllIdPrefixes(request.getTaskIdsList()))
-                .build();
-        List<Task> tasks = session.control().listTasks(known).getTasksList();
-        for (Task task : tasks) {
-            remember(task);
-        }
-        return tasks;
     }
 
     /** Of a task that has been listed. */
@@ -87,11 +63,8 @@ final class LogPrinter {
     }
 
     /** Returns the stream that it was written to. */
-    PrintStream write(LogLine line) throws NotReachable {
+    PrintStream write(LogLine line) {
         PrintStream stream = line.getStream() == LogLine.Stream.STDERR ? session.err() : session.out();
-        if (line.hasTimestamp() && Times.of(line.getTimestamp()).isBefore(since)) {
-            return stream;
-        }
         String origin = origins.get(line.getTaskId());
         if (origin == null) {
             origin = remember(
@@ -119,7 +92,7 @@ final class LogPrinter {
         return (line.hasTimestamp() ? TIME.format(Times.of(line.getTimestamp())) : TIMELESS) + " ";
     }
 
-    private String remember(Task task) throws NotReachable {
+    String remember(Task task) {
         String name = session.showsNames() ? slots.name(task, task.getNodeId()) : task.getId();
         names.put(task.getId(), name);
         String origin = VisibleText.line(name + "@" + nodes.get(task.getNodeId()));

@@ -2,10 +2,8 @@ package io.osmia.shell.internal.task;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Context;
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.attach.RawTerminal;
 import io.osmia.shell.internal.command.Failure;
-import io.osmia.shell.internal.command.Lookup;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.wire.osmia.ExecInput;
 import io.osmia.wire.osmia.ExecStart;
@@ -73,9 +71,9 @@ final class TaskExec implements Callable<Integer> {
         }
     }
 
-    private int run() throws NotReachable, IOException, InterruptedException {
+    private int run() throws IOException, InterruptedException {
         ExecStart.Builder start = ExecStart.newBuilder()
-                .setTaskId(new Lookup(session).task(task).getId())
+                .setTaskId(session.client().tasks().get(task).getId())
                 .addAllCommand(command)
                 .addAllEnv(env)
                 .setDir(dir)
@@ -102,7 +100,7 @@ final class TaskExec implements Callable<Integer> {
         return session.surroundings().in().equals(System.in);
     }
 
-    private RunningProgram begin(ExecStart.Builder start) throws NotReachable, IOException {
+    private RunningProgram begin(ExecStart.Builder start) throws IOException {
         RunningProgram program = new RunningProgram(session.out(), session.err());
         session.taskExecs().exec(program);
         program.input().send(ExecInput.newBuilder().setStart(start).build());

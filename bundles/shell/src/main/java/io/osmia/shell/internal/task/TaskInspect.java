@@ -1,8 +1,6 @@
 package io.osmia.shell.internal.task;
 
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.InspectCommand;
-import io.osmia.shell.internal.command.Lookup;
 import io.osmia.shell.internal.command.NetworkTexts;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.NodeNames;
@@ -10,6 +8,7 @@ import io.osmia.shell.internal.command.Slots;
 import io.osmia.shell.internal.command.TaskTable;
 import io.osmia.shell.internal.command.TaskTexts;
 import io.osmia.shell.internal.text.Summary;
+import io.osmia.wire.TaskFacts;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.ListTasksRequest;
 import io.osmia.wire.swarmkit.PortConfig;
@@ -35,18 +34,18 @@ final class TaskInspect extends InspectCommand<Task> {
     }
 
     @Override
-    protected Task find() throws NotReachable {
-        return new Lookup(session).task(task);
+    protected Task find() {
+        return session.client().tasks().get(task);
     }
 
     @Override
-    protected void print(Task found) throws NotReachable {
+    protected void print(Task found) {
         summary(found, NodeNames.ask(session)).print(session.out());
         session.out().println();
         new TaskTable(session).printDetailed(sameSlot(found));
     }
 
-    private Summary summary(Task found, NodeNames nodes) throws NotReachable {
+    private Summary summary(Task found, NodeNames nodes) {
         Summary summary = new Summary();
         summary.line("ID", found.getId());
         if (new Slots(session).has(found)) {
@@ -96,7 +95,7 @@ final class TaskInspect extends InspectCommand<Task> {
         }
     }
 
-    private List<Task> sameSlot(Task found) throws NotReachable {
+    private List<Task> sameSlot(Task found) {
         ListTasksRequest request = ListTasksRequest.newBuilder()
                 .setFilters(ListTasksRequest.Filters.newBuilder().addServiceIds(found.getServiceId()))
                 .build();
@@ -104,8 +103,8 @@ final class TaskInspect extends InspectCommand<Task> {
         return session.control().listTasks(request).getTasksList().stream()
                 .filter(other -> other.getSlot() == found.getSlot())
                 .filter(other -> hasSlot || other.getNodeId().equals(found.getNodeId()))
-                .filter(other -> all || TaskTexts.isWanted(other) || other.getId().equals(found.getId()))
-                .sorted(TaskTexts.BY_SLOT)
+                .filter(other -> all || TaskFacts.isWanted(other) || other.getId().equals(found.getId()))
+                .sorted(TaskFacts.BY_SLOT)
                 .toList();
     }
 }

@@ -1,7 +1,5 @@
 package io.osmia.shell.internal.task;
 
-import io.osmia.shell.NotReachable;
-import io.osmia.shell.internal.command.Lookup;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.wire.osmia.ReadLogsRequest;
@@ -25,11 +23,11 @@ final class TaskLogs extends SessionCommand {
     }
 
     @Override
-    protected void run() throws NotReachable {
+    protected void run() {
         ReadLogsRequest.Builder request = options.request();
         for (String given : tasks) {
-            request.addTaskIds(new Lookup(session).task(given).getId());
+            request.addTaskIds(session.client().tasks().get(given).getId());
         }
-        new LogOutput(session, options).print(request.build());
+        new LogOutput(session, options, request.build()).print();
     }
 }

@@ -1,10 +1,9 @@
 package io.osmia.shell.internal.task;
 
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.ListCommand;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.TaskTable;
-import io.osmia.shell.internal.command.TaskTexts;
+import io.osmia.wire.TaskFacts;
 import io.osmia.wire.swarmkit.ListTasksRequest;
 import io.osmia.wire.swarmkit.Task;
 import java.util.List;
@@ -22,10 +21,10 @@ final class TaskLs extends ListCommand<Task> {
     }
 
     @Override
-    protected List<Task> ask() throws NotReachable {
+    protected List<Task> ask() {
         return session.control().listTasks(ListTasksRequest.getDefaultInstance()).getTasksList().stream()
-                .filter(task -> all || TaskTexts.isWanted(task))
-                .sorted(TaskTexts.BY_SLOT)
+                .filter(task -> all || TaskFacts.isWanted(task))
+                .sorted(TaskFacts.BY_SLOT)
                 .toList();
     }
 
@@ -35,7 +34,7 @@ final class TaskLs extends ListCommand<Task> {
     }
 
     @Override
-    protected void print(List<Task> tasks) throws NotReachable {
+    protected void print(List<Task> tasks) {
         new TaskTable(session).print(tasks);
     }
 }

@@ -1,9 +1,7 @@
 package io.osmia.shell.internal.task;
 
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.ChangeOutput;
 import io.osmia.shell.internal.command.EachOf;
-import io.osmia.shell.internal.command.Lookup;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.wire.swarmkit.RemoveTaskRequest;
@@ -28,9 +26,9 @@ final class TaskRm extends SessionCommand {
     }
 
     @Override
-    protected void run() throws NotReachable {
+    protected void run() {
         EachOf.these(tasks, given -> {
-            Task found = new Lookup(session).task(given);
+            Task found = session.client().tasks().get(given);
             session.control()
                     .removeTask(RemoveTaskRequest.newBuilder().setTaskId(found.getId()).build());
             output.print(session, found.getId(), given, "task " + found.getId() + " removed");

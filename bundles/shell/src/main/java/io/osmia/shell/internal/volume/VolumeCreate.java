@@ -1,13 +1,12 @@
 package io.osmia.shell.internal.volume;
 
 import io.grpc.StatusRuntimeException;
-import io.osmia.shell.NotReachable;
+import io.osmia.client.OsmiaClient;
+import io.osmia.client.text.Amount;
+import io.osmia.client.text.Pairs;
 import io.osmia.shell.internal.command.Failure;
-import io.osmia.shell.internal.command.Lookup;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
-import io.osmia.shell.internal.text.Amount;
-import io.osmia.shell.internal.text.Pairs;
 import io.osmia.wire.VolumeKeys;
 import io.osmia.wire.swarmkit.CreateVolumeRequest;
 import io.osmia.wire.swarmkit.Topology;
@@ -105,7 +104,7 @@ final class VolumeCreate extends SessionCommand {
     }
 
     @Override
-    protected void run() throws NotReachable {
+    protected void run() {
         CreateVolumeRequest request =
                 CreateVolumeRequest.newBuilder().setSpec(spec()).build();
         try {
@@ -115,7 +114,7 @@ final class VolumeCreate extends SessionCommand {
         }
     }
 
-    private VolumeSpec spec() throws NotReachable {
+    private VolumeSpec spec() {
         VolumeSpec.Builder spec = VolumeSpec.newBuilder().setGroup(group).setAvailability(availability.value());
         spec.getAnnotationsBuilder().setName(name);
         spec.getDriverBuilder().setName(driver);
@@ -142,11 +141,11 @@ final class VolumeCreate extends SessionCommand {
         } catch (IllegalArgumentException e) {
             throw Failure.usage(String.valueOf(e.getMessage()));
         }
-        Lookup lookup = new Lookup(session);
+        OsmiaClient client = session.client();
         for (Map.Entry<String, String> secret : secretsByKey.entrySet()) {
             spec.addSecretsBuilder()
                     .setKey(secret.getKey())
-                    .setSecret(lookup.secret(secret.getValue()).getId());
+                    .setSecret(client.secrets().get(secret.getValue()).getId());
         }
         return spec.build();
     }

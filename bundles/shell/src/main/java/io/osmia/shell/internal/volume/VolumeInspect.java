@@ -1,14 +1,12 @@
 package io.osmia.shell.internal.volume;
 
-import io.osmia.shell.NotReachable;
+import io.osmia.client.text.Amount;
 import io.osmia.shell.internal.command.Answering;
-import io.osmia.shell.internal.command.Lookup;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.NodeNames;
 import io.osmia.shell.internal.command.OutputOptions;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.text.Age;
-import io.osmia.shell.internal.text.Amount;
 import io.osmia.shell.internal.text.Summary;
 import io.osmia.shell.internal.text.TextTable;
 import io.osmia.text.VisibleText;
@@ -36,10 +34,10 @@ final class VolumeInspect extends SessionCommand {
     }
 
     @Override
-    protected void run() throws NotReachable {
+    protected void run() {
         List<Volume> found = new ArrayList<>();
         for (String given : volumes) {
-            found.add(new Lookup(session).volume(given));
+            found.add(session.client().volumes().get(given));
         }
         if (!output.printedNamed(session.out(), found)) {
             for (Volume volume : found) {
@@ -52,7 +50,7 @@ final class VolumeInspect extends SessionCommand {
         }
     }
 
-    private Summary summary(Volume volume) throws NotReachable {
+    private Summary summary(Volume volume) {
         VolumeAccessMode access = volume.getSpec().getAccessMode();
         long bytes = volume.getVolumeInfo().getCapacityBytes();
         return new Summary()
@@ -74,7 +72,7 @@ final class VolumeInspect extends SessionCommand {
                 .optional("Id of the driver", volume.getVolumeInfo().getVolumeId());
     }
 
-    private void printNodes(Volume volume) throws NotReachable {
+    private void printNodes(Volume volume) {
         if (volume.getPublishStatusCount() == 0) {
             return;
         }

@@ -1,6 +1,5 @@
 package io.osmia.shell.internal.volume;
 
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.ListCommand;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.text.TextTable;
@@ -18,7 +17,7 @@ final class VolumeLs extends ListCommand<Volume> {
     }
 
     @Override
-    protected List<Volume> ask() throws NotReachable {
+    protected List<Volume> ask() {
         return session.control().listVolumes(ListVolumesRequest.getDefaultInstance()).getVolumesList().stream()
                 .sorted(Comparator.comparing(VolumeTexts::name).thenComparing(Volume::getId))
                 .toList();

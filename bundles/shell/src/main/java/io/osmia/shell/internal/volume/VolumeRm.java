@@ -2,11 +2,9 @@ package io.osmia.shell.internal.volume;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.ChangeOutput;
 import io.osmia.shell.internal.command.EachOf;
 import io.osmia.shell.internal.command.Failure;
-import io.osmia.shell.internal.command.Lookup;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.NodeNames;
 import io.osmia.shell.internal.command.SessionCommand;
@@ -51,9 +49,9 @@ final class VolumeRm extends SessionCommand {
     }
 
     @Override
-    protected void run() throws NotReachable {
+    protected void run() {
         EachOf.these(volumes, given -> {
-            Volume found = new Lookup(session).volume(given);
+            Volume found = session.client().volumes().get(given);
             try {
                 session.control()
                         .removeVolume(RemoveVolumeRequest.newBuilder()
@@ -75,7 +73,7 @@ final class VolumeRm extends SessionCommand {
     }
 
     /** The node forgets a volume once its driver has deleted it. */
-    private boolean isSoonGone(String id) throws NotReachable {
+    private boolean isSoonGone(String id) {
         GetVolumeRequest request = GetVolumeRequest.newBuilder().setVolumeId(id).build();
         Instant end = session.now().plus(USUAL_TIME);
         try {
@@ -93,7 +91,7 @@ final class VolumeRm extends SessionCommand {
     }
 
     /** Says who uses it, which the node does not. */
-    private Failure inUse(Volume volume, String refusal) throws NotReachable {
+    private Failure inUse(Volume volume, String refusal) {
         NodeNames nodes = NodeNames.ask(session);
         Slots slots = new Slots(session);
         Set<String> users = new TreeSet<>();

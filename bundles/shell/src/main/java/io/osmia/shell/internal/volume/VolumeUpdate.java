@@ -1,12 +1,10 @@
 package io.osmia.shell.internal.volume;
 
-import io.osmia.shell.NotReachable;
+import io.osmia.client.OptimisticUpdate;
 import io.osmia.shell.internal.command.ChangeOutput;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.LabelFlags;
-import io.osmia.shell.internal.command.Lookup;
 import io.osmia.shell.internal.command.NodeConnection;
-import io.osmia.shell.internal.command.ReadAndWrite;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.wire.swarmkit.UpdateVolumeRequest;
 import io.osmia.wire.swarmkit.Volume;
@@ -37,14 +35,14 @@ final class VolumeUpdate extends SessionCommand {
     }
 
     @Override
-    protected void run() throws NotReachable {
-        Volume updated = ReadAndWrite.of(this::update);
+    protected void run() {
+        Volume updated = OptimisticUpdate.of(this::update);
         output.print(session, updated.getId(), updated.getId(),
                 "volume " + updated.getSpec().getAnnotations().getName() + " updated");
     }
 
-    private Volume update() throws NotReachable {
-        Volume stored = new Lookup(session).volume(volume);
+    private Volume update() {
+        Volume stored = session.client().volumes().get(volume);
         VolumeSpec.Builder spec = stored.getSpec().toBuilder();
         if (availability != null) {
             spec.setAvailability(availability.value());

@@ -1,9 +1,7 @@
 package io.osmia.shell.internal.why;
 
-import io.osmia.shell.NotReachable;
 import io.osmia.shell.internal.command.Entry;
 import io.osmia.shell.internal.command.InspectCommand;
-import io.osmia.shell.internal.command.Lookup;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.NodeNames;
 import io.osmia.shell.internal.command.Slots;
@@ -35,14 +33,14 @@ public final class TaskWhy extends InspectCommand<ListObjectionsResponse> {
     }
 
     @Override
-    protected ListObjectionsResponse find() throws NotReachable {
-        task = new Lookup(session).task(given);
+    protected ListObjectionsResponse find() {
+        task = session.client().tasks().get(given);
         return session.placements()
                 .listObjections(ListObjectionsRequest.newBuilder().setTaskId(task.getId()).build());
     }
 
     @Override
-    protected void print(ListObjectionsResponse found) throws NotReachable {
+    protected void print(ListObjectionsResponse found) {
         NodeNames names = NodeNames.ask(session);
         Words.print(session.out(), new Slots(session).name(task, task.getNodeId()) + ": ", state(names));
         if (task.getStatus().getState().getNumber() > TaskState.PENDING_VALUE) {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import com.google.protobuf.Duration;
 import com.google.protobuf.Timestamp;
+import io.osmia.client.text.Amount;
+import io.osmia.client.text.GoDuration;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

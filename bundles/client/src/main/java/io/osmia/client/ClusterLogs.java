@@ -1,0 +1,227 @@
+package io.osmia.client;
+
+import com.google.protobuf.ByteString;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.osmia.wire.MissingOutput;
+import io.osmia.wire.TaskFacts;
+import io.osmia.wire.Times;
+import io.osmia.wire.osmia.LogLine;
+import io.osmia.wire.osmia.ReadLogsRequest;
+import io.osmia.wire.swarmkit.ListNodesRequest;
+import io.osmia.wire.swarmkit.LogMessage;
+import io.osmia.wire.swarmkit.LogSelector;
+import io.osmia.wire.swarmkit.LogSubscriptionOptions;
+import io.osmia.wire.swarmkit.LogsGrpc;
+import io.osmia.wire.swarmkit.NodeStatus;
+import io.osmia.wire.swarmkit.SubscribeLogsMessage;
+import io.osmia.wire.swarmkit.SubscribeLogsRequest;
+import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Iterator;
+import java.util.List;
+
+/** Prints the output of tasks on all nodes, which comes from the leader's log broker (rule 9.1). */
+final class ClusterLogs {
+
+    /** Rule 9.1.6. */
+    private static final String WARNING = "warning: incomplete log stream. some logs could not be retrieved";
+
+    /** What the executor of plain processes says when it is asked for the lines of a time. */
+    private static final String TIMELESS = "its output has no times";
+
+    private static final ByteString LINE_END = ByteString.copyFromUtf8("\n");
+
+    private static final Duration PAUSE = Duration.ofMillis(100);
+    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
+
+    /** Longer than the orchestrator takes to replace a task, and than the last lines are on their way. */
+    private static final Duration OVER = Duration.ofSeconds(5);
+
+    /** Attempts to go on when the stream breaks, one each second: a cluster needs some of them to get another leader. */
+    private static final int ATTEMPTS = 30;
+
+    /** A stream that has lasted so long was no failed attempt. */
+    private static final Duration WORKED = Duration.ofSeconds(20);
+
+    private final OsmiaClient client;
+    private final LogQuery query;
+    private final LogsGrpc.LogsBlockingStub broker;
+    private final ReadLogsRequest request;
+    private final Instant since;
+    private final SeenLines seen = new SeenLines();
+    private boolean heard;
+
+    ClusterLogs(OsmiaClient client, LogQuery query) {
+        this.client = client;
+        this.query = query;
+        this.broker = LogsGrpc.newBlockingStub(client.channel());
+        this.request = query.request();
+        this.since = query.since();
+    }
+
+    /**
+     * Whether there is a leader with a log broker: one of an older release has none. A broker refuses a request that
+     * selects nothing.
+     */
+    boolean isAvailable() {
+        try {
+            return broker.subscribeLogs(SubscribeLogsRequest.getDefaultInstance()).hasNext();
+        } catch (StatusRuntimeException e) {
+            return e.getStatus().getCode() == Status.Code.INVALID_ARGUMENT;
+        }
+    }
+
+    void read() {
+        if (request.getFollow()) {
+            follow();
+        } else {
+            readToEnd();
+        }
+    }
+
+    private void readToEnd() {
+        try {
+            Iterator<SubscribeLogsMessage> messages = broker.subscribeLogs(subscription(false));
+            while (messages.hasNext()) {
+                for (LogMessage message : messages.next().getMessagesList()) {
+                    take(message);
+                }
+            }
+        } catch (StatusRuntimeException e) {
+            String text = String.valueOf(e.getStatus().getDescription());
+            if (!text.startsWith(WARNING)) {
+                throw e;
+            }
+            query.tasks(); // the listener may want to replace ids in the reason by names
+            for (String reason : text.substring(text.lastIndexOf(": ") + 2).split(", ")) {
+                query.listener().gap(new LogGap.Reported(reason));
+            }
+        }
+    }
+
+    private SubscribeLogsRequest subscription(boolean follow) {
+        LogSubscriptionOptions.Builder options = LogSubscriptionOptions.newBuilder().setFollow(follow);
+        Instant from = seen.hasTimeless() ? since : seen.since(since);
+        if (from.isAfter(Instant.EPOCH)) {
+            options.setSince(Times.of(from));
+        }
+        // Rule 9.1.10: -1 is for new lines only.
+        if (seen.hasTimeless()) {
+            options.setTail(-1);
+        } else if (!heard && request.getTail() > 0) {
+            options.setTail(-1L - request.getTail());
+        }
+        return SubscribeLogsRequest.newBuilder()
+                .setSelector(LogSelector.newBuilder()
+                        .addAllServiceIds(request.getServiceIdsList())
+                        .addAllTaskIds(request.getTaskIdsList()))
+                .setOptions(options)
+                .build();
+    }
+
+    /** Prints a line; false when nobody reads it any more. */
+    private boolean take(LogMessage message) {
+        heard = true;
+        if (MissingOutput.is(message)) {
+            query.listener().gap(gap(text(message).toStringUtf8()));
+            return true;
+        }
+        LogLine.Builder copy = LogLine.newBuilder()
+                .setTaskId(message.getContext().getTaskId())
+                .setNodeId(message.getContext().getNodeId())
+                .setStreamValue(message.getStreamValue())
+                .setData(text(message));
+        if (message.hasTimestamp()) {
+            copy.setTimestamp(message.getTimestamp());
+        }
+        LogLine line = copy.build();
+        return !seen.isNew(line) || query.deliver(line);
+    }
+
+    private LogGap gap(String text) {
+        if (text.contains(TIMELESS)) {
+            return new LogGap.NoTimestamps();
+        }
+        query.tasks(); // the listener may want to replace ids in the reason by names
+        return new LogGap.Reported(text);
+    }
+
+    /** The data without its line end. */
+    private static ByteString text(LogMessage message) {
+        ByteString data = message.getData();
+        return data.endsWith(LINE_END) ? data.substring(0, data.size() - 1) : data;
+    }
+
+    /** Returns once no task is left and nothing more comes, or when nobody reads any more. */
+    private void follow() {
+        Instant quiet = client.now();
+        Instant nextLook = quiet;
+        Instant begun = quiet;
+        int attempts = ATTEMPTS;
+        LogFeed feed = LogFeed.begin(broker, subscription(true));
+        try {
+            while (client.now().isBefore(quiet.plus(OVER))) {
+                if (!client.now().isBefore(nextLook)) {
+                    List<Task> tasks = query.tasks();
+                    reportDownNodes(tasks);
+                    nextLook = client.now().plus(BETWEEN_LOOKS);
+                    quiet = tasks.stream().anyMatch(TaskFacts::isAlive) ? client.now() : quiet;
+                }
+                switch (feed.poll()) {
+                    case null -> client.sleep(PAUSE);
+                    case LogFeed.News.Lines(List<LogMessage> lines) -> {
+                        for (LogMessage line : lines) {
+                            if (!take(line)) {
+                                return;
+                            }
+                        }
+                        quiet = client.now();
+                    }
+                    case LogFeed.News.Broken(StatusRuntimeException why) -> {
+                        attempts = client.now().isAfter(begun.plus(WORKED)) ? ATTEMPTS : attempts - 1;
+                        if (attempts == 0) {
+                            throw why;
+                        }
+                        feed.close();
+                        feed = next();
+                        begun = client.now();
+                        quiet = begun;
+                    }
+                }
+            }
+        } finally {
+            feed.close();
+        }
+    }
+
+    /** Goes on after the lines that have been shown, a little later. */
+    private LogFeed next() {
+        client.sleep(BETWEEN_LOOKS);
+        seen.again();
+        if (seen.hasTimeless()) {
+            query.listener().gap(new LogGap.Reconnected());
+        }
+        return LogFeed.begin(broker, subscription(true));
+    }
+
+    private void reportDownNodes(List<Task> tasks) {
+        List<String> nodes = tasks.stream()
+                .filter(task -> task.getStatus().getState().getNumber() >= TaskState.STARTING_VALUE)
+                .map(Task::getNodeId)
+                .filter(id -> !id.isEmpty())
+                .distinct()
+                .toList();
+        if (nodes.isEmpty()) {
+            return;
+        }
+        ListNodesRequest known = ListNodesRequest.newBuilder()
+                .setFilters(ListNodesRequest.Filters.newBuilder().addAllIdPrefixes(nodes))
+                .build();
+        client.control().listNodes(known).getNodesList().stream()
+                .filter(node -> node.getStatus().getState() == NodeStatus.State.DOWN)
+                .forEach(node -> query.listener().gap(new LogGap.NodeDown(node.getId())));
+    }
+}

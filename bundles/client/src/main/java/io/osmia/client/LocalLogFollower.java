@@ -1,0 +1,127 @@
+package io.osmia.client;
+
+import io.grpc.Context;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.osmia.wire.TaskFacts;
+import io.osmia.wire.osmia.LogLine;
+import io.osmia.wire.osmia.ReadLogsRequest;
+import io.osmia.wire.osmia.TaskLogsGrpc;
+import io.osmia.wire.osmia.TaskLogsGrpc.TaskLogsBlockingStub;
+import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The output of a node's tasks as it comes, also of tasks that take the place of others. */
+final class LocalLogFollower implements AutoCloseable {
+
+    /** A line, or the end of a task's output with the reason if there is one. */
+    private record News(@Nullable LogLine line, @Nullable StatusRuntimeException failure) {}
+
+    private static final Duration PAUSE = Duration.ofMillis(100);
+    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
+
+    /** Longer than the orchestrator takes to replace a task, if it is going to. */
+    private static final Duration OVER = Duration.ofSeconds(3);
+
+    private static final int WAITING_LINES = 1_000;
+
+    private final OsmiaClient client;
+    private final TaskLogsBlockingStub logs;
+    private final Context.CancellableContext calls = Context.current().withCancellation();
+    private final BlockingQueue<News> news = new ArrayBlockingQueue<>(WAITING_LINES);
+    private final Set<String> begun = new HashSet<>();
+    private int open;
+
+    LocalLogFollower(OsmiaClient client) {
+        this.client = client;
+        this.logs = TaskLogsGrpc.newBlockingStub(client.channel());
+    }
+
+    /** Returns when all tasks have ended and no others follow, or when nobody reads. */
+    void follow(Supplier<List<Task>> source, int tail, Predicate<LogLine> sink) {
+        Instant lastAlive = client.now();
+        Instant nextLook = client.now();
+        int lines = tail;
+        while (true) {
+            if (!client.now().isBefore(nextLook)) {
+                List<Task> tasks = source.get();
+                for (Task task : tasks) {
+                    begin(task, lines);
+                }
+                lines = 0; // of those that come later every line is new
+                nextLook = client.now().plus(BETWEEN_LOOKS);
+                if (open > 0 || tasks.stream().anyMatch(TaskFacts::isAlive)) {
+                    lastAlive = client.now();
+                }
+            }
+            List<News> some = new ArrayList<>();
+            news.drainTo(some);
+            for (News one : some) {
+                if (!isTaken(one, sink)) {
+                    return;
+                }
+            }
+            if (some.isEmpty()) {
+                if (open == 0 && !client.now().isBefore(lastAlive.plus(OVER))) {
+                    return;
+                }
+                client.sleep(PAUSE);
+            }
+        }
+    }
+
+    /** A task that has not been started has no output that could be followed yet. */
+    private void begin(Task task, int tail) {
+        if (task.getStatus().getState().getNumber() >= TaskState.STARTING_VALUE && begun.add(task.getId())) {
+            open++;
+            ReadLogsRequest request =
+                    ReadLogsRequest.newBuilder().addTaskIds(task.getId()).setFollow(true).setTail(tail).build();
+            Thread.ofVirtual().name("logs-" + task.getId()).start(calls.wrap(() -> read(request)));
+        }
+    }
+
+    private void read(ReadLogsRequest request) {
+        try {
+            try {
+                var lines = logs.readLogs(request);
+                while (lines.hasNext()) {
+                    news.put(new News(lines.next(), null));
+                }
+                news.put(new News(null, null));
+            } catch (StatusRuntimeException e) {
+                // Of a task that ended long ago the node may know nothing any more.
+                news.put(new News(null, e.getStatus().getCode() == Status.Code.NOT_FOUND ? null : e));
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private boolean isTaken(News one, Predicate<LogLine> sink) {
+        if (one.failure() != null) {
+            throw one.failure();
+        }
+        if (one.line() == null) {
+            open--;
+            return true;
+        }
+        return sink.test(one.line());
+    }
+
+    @Override
+    public void close() {
+        calls.cancel(null);
+        news.clear(); // who waits for room sees that nobody listens
+    }
+}

@@ -1,0 +1,70 @@
+package io.osmia.client;
+
+import io.grpc.Context;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.osmia.wire.swarmkit.LogMessage;
+import io.osmia.wire.swarmkit.LogsGrpc.LogsBlockingStub;
+import io.osmia.wire.swarmkit.SubscribeLogsRequest;
+import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import org.jspecify.annotations.Nullable;
+
+/** A call to the log broker that follows tasks. It is read in the background, no faster than its news are taken. */
+final class LogFeed implements AutoCloseable {
+
+    sealed interface News {
+
+        record Lines(List<LogMessage> lines) implements News {}
+
+        /** Nothing more will come. */
+        record Broken(StatusRuntimeException why) implements News {}
+    }
+
+    /** Messages of our agents have up to 64 kB. */
+    private static final int WAITING_MESSAGES = 50;
+
+    private final Context.CancellableContext call = Context.current().withCancellation();
+    private final BlockingQueue<News> news = new ArrayBlockingQueue<>(WAITING_MESSAGES);
+    private final Thread reader;
+
+    private LogFeed(LogsBlockingStub broker, SubscribeLogsRequest request) {
+        reader = Thread.ofVirtual().name("logs").unstarted(call.wrap(() -> read(broker, request)));
+    }
+
+    static LogFeed begin(LogsBlockingStub broker, SubscribeLogsRequest request) {
+        LogFeed feed = new LogFeed(broker, request);
+        feed.reader.start();
+        return feed;
+    }
+
+    private void read(LogsBlockingStub broker, SubscribeLogsRequest request) {
+        try {
+            try {
+                var messages = broker.subscribeLogs(request);
+                while (messages.hasNext()) {
+                    news.put(new News.Lines(messages.next().getMessagesList()));
+                }
+                throw Status.UNAVAILABLE.withDescription("the leader has ended the stream; try again")
+                        .asRuntimeException();
+            } catch (StatusRuntimeException e) {
+                news.put(new News.Broken(e));
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** What has come; null when there is nothing at the moment. */
+    @Nullable
+    News poll() {
+        return news.poll();
+    }
+
+    @Override
+    public void close() {
+        call.cancel(null);
+        reader.interrupt();
+    }
+}

@@ -1,0 +1,27 @@
+package io.osmia.client;
+
+import io.grpc.StatusRuntimeException;
+import java.util.function.Supplier;
+
+/** Repeats a read, change and write of an object when another client has written the object in between. */
+public final class OptimisticUpdate {
+
+    private static final int ATTEMPTS = 5;
+    private static final String STALE_VERSION = "update out of sequence";
+
+    private OptimisticUpdate() {}
+
+    /** @param attempt reads the object, changes it and writes it; runs up to five times */
+    public static <T> T of(Supplier<T> attempt) {
+        for (int i = 1; i < ATTEMPTS; i++) {
+            try {
+                return attempt.get();
+            } catch (StatusRuntimeException e) {
+                if (!STALE_VERSION.equals(e.getStatus().getDescription())) {
+                    throw e;
+                }
+            }
+        }
+        return attempt.get();
+    }
+}

@@ -1,0 +1,165 @@
+package io.osmia.client.connect;
+
+import io.grpc.Channel;
+import io.grpc.ManagedChannel;
+import io.grpc.netty.GrpcSslContexts;
+import io.grpc.netty.NettyChannelBuilder;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.socket.nio.NioDomainSocketChannel;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import io.osmia.transport.OptionalAlpn;
+import io.osmia.transport.UnixSockets;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.UnixDomainSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Channels over a unix socket. Who may open the socket may command the node, so nobody is verified: neither side of
+ * TLS shows a certificate that is looked at (rule 10.1.2). A node of SwarmKit speaks TLS only and closes the
+ * connection when it meets plaintext, before any call was sent; then TLS is tried.
+ */
+final class SocketConnector {
+
+    /** Times of files and of processes are not equally exact. */
+    private static final Duration ROUNDED = Duration.ofSeconds(1);
+
+    private static final int NAMED_AT_MOST = 3;
+
+    private final Dialer dialer;
+
+    SocketConnector(Dialer dialer) {
+        this.dialer = dialer;
+    }
+
+    Channel connect(ManagerAddress.Socket place) {
+        Path socket = place.path();
+        check(socket);
+        Optional<ManagedChannel> plain =
+                place.tls() ? Optional.empty() : dialer.dial(channel(socket).usePlaintext());
+        if (plain.isPresent()) {
+            return plain.get();
+        }
+        return dialer.dial(channel(socket).sslContext(anyPeer()))
+                .orElseThrow(() -> unreachable(socket, "nothing answers"));
+    }
+
+    private static void check(Path socket) {
+        if (UnixSockets.isTooLong(socket)) {
+            throw new NotReachableException("socket path " + socket + " has " + UnixSockets.length(socket)
+                    + " bytes, a unix socket takes " + UnixSockets.LONGEST_PATH + "; name a shorter one with --socket");
+        }
+        if (Files.exists(socket) ? !Files.isWritable(socket) : !mayLookInto(socket.getParent())) {
+            throw forbidden(socket);
+        }
+        if (!Files.exists(socket) && isRunning(socket.resolveSibling("node.lock"))) {
+            throw new NotReachableException("the node of " + socket + " runs without this socket: " + (isWorker(socket)
+                    ? "it is a worker, which has none; ask a manager"
+                    : "it is still starting, try again in a few seconds; if this lasts, its log says why"
+                            + (hasUnit() ? " ('journalctl -u osmia')" : "")));
+        }
+        if (!Files.exists(socket)) {
+            throw unreachable(socket, "no such socket; a worker has none");
+        }
+    }
+
+    /** By the certificate in the state directory; false if there is none yet. */
+    private static boolean isWorker(Path socket) {
+        try (InputStream in = Files.newInputStream(socket.resolveSibling("certificates/swarm-node.crt"))) {
+            X509Certificate own = (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(in);
+            return own.getSubjectX500Principal().getName().contains("OU=swarm-worker");
+        } catch (IOException | CertificateException e) {
+            return false;
+        }
+    }
+
+    /** Whether the Debian package is installed. */
+    private static boolean hasUnit() {
+        return Files.exists(Path.of("/usr/lib/systemd/system/osmia.service"));
+    }
+
+    /**
+     * A process that began after the node had written the file has only got the id of the node.
+     *
+     * @param lock the first line has the process id of the node, if one has ever run there
+     */
+    private static boolean isRunning(Path lock) {
+        try (Stream<String> lines = Files.lines(lock)) {
+            Instant written = Files.getLastModifiedTime(lock).toInstant().plus(ROUNDED);
+            return lines.findFirst()
+                    .map(Long::valueOf)
+                    .flatMap(ProcessHandle::of)
+                    .flatMap(process -> process.info().startInstant())
+                    .filter(written::isAfter)
+                    .isPresent();
+        } catch (IOException | NumberFormatException e) {
+            return false;
+        }
+    }
+
+    /** The nearest folder that can be seen tells. */
+    private static boolean mayLookInto(@Nullable Path folder) {
+        Path seen = folder;
+        while (seen != null && !Files.exists(seen)) {
+            seen = seen.getParent();
+        }
+        return seen == null || Files.isExecutable(seen);
+    }
+
+    private static NotReachableException unreachable(Path socket, String why) {
+        List<Path> others = SocketsHere.listening().stream().filter(path -> !path.equals(socket)).toList();
+        return new NotReachableException(message(socket, why, others) + (others.isEmpty() && hasUnit()
+                ? ". The package's node starts with 'systemctl enable --now osmia', and logs to 'journalctl -u osmia'"
+                : ""));
+    }
+
+    /** @param others where nodes of this machine listen instead */
+    static String message(Path socket, String why, List<Path> others) {
+        String text = "no node at " + socket + " (" + why + "); is one running? Start one with 'osmia quickstart' or"
+                + " 'osmia node --state-dir DIR', or name its socket with --socket";
+        if (others.isEmpty()) {
+            return text;
+        }
+        String more = others.size() > NAMED_AT_MOST ? " and " + (others.size() - NAMED_AT_MOST) + " more" : "";
+        return text + " (on this machine, nodes listen at "
+                + others.stream().limit(NAMED_AT_MOST).map(Path::toString).collect(Collectors.joining(", ")) + more
+                + ")";
+    }
+
+    private static NotReachableException forbidden(Path socket) {
+        return new NotReachableException("no access to the node at " + socket
+                + " (permission denied); become the user that runs it, or name another socket with --socket");
+    }
+
+    private static NettyChannelBuilder channel(Path socket) {
+        return NettyChannelBuilder.forTarget(SocketResolver.target(socket))
+                .channelType(NioDomainSocketChannel.class, UnixDomainSocketAddress.class)
+                // gRPC sets it, and unix sockets have no such option: each connection would leave a warning.
+                .withOption(ChannelOption.SO_KEEPALIVE, null)
+                .overrideAuthority("localhost");
+    }
+
+    private static SslContext anyPeer() {
+        try {
+            return OptionalAlpn.of(GrpcSslContexts.forClient()
+                    .trustManager(InsecureTrustManagerFactory.INSTANCE)
+                    .endpointIdentificationAlgorithm(null)
+                    .build());
+        } catch (SSLException e) {
+            throw new IllegalStateException("this Java cannot speak TLS", e);
+        }
+    }
+}

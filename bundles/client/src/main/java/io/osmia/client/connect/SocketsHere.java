@@ -1,0 +1,63 @@
+package io.osmia.client.connect;
+
+import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The control sockets of this machine. */
+final class SocketsHere {
+
+    private static final Path TABLE = Path.of("/proc/net/unix");
+    /** Of a line of that table: the state of a socket that listens, and the fields before the path. */
+    private static final String LISTENS = "00010000";
+    private static final int FLAGS = 3;
+    private static final int PATH = 7;
+
+    private SocketsHere() {}
+
+    /** The first socket that answers, else the first that is there, else the first. */
+    static Path running(List<Path> places) {
+        List<Path> there = places.stream().filter(Files::exists).toList();
+        return Stream.concat(there.stream().filter(path -> there.size() > 1 && answers(path)), there.stream())
+                .findFirst()
+                .orElse(places.getFirst());
+    }
+
+    /** Whether a process listens; a node that was killed leaves its socket behind. */
+    private static boolean answers(Path socket) {
+        try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
+            channel.configureBlocking(false);
+            channel.connect(UnixDomainSocketAddress.of(socket));
+            return true;
+        } catch (IOException | UnsupportedOperationException e) {
+            return false;
+        }
+    }
+
+    /** The control sockets of all nodes that run here, whoever runs them. */
+    static List<Path> listening() {
+        try {
+            return listening(Files.readAllLines(TABLE, StandardCharsets.ISO_8859_1));
+        } catch (IOException e) {
+            return List.of();
+        }
+    }
+
+    static List<Path> listening(List<String> table) {
+        return table.stream()
+                .map(line -> line.split(" +", PATH + 1))
+                .filter(fields -> fields.length > PATH && fields[FLAGS].equals(LISTENS))
+                .map(fields -> fields[PATH])
+                .filter(path -> path.startsWith("/") && path.endsWith("/osmia.sock"))
+                .map(path -> Path.of(new String(path.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8)))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+}

@@ -1,0 +1,9 @@
+/** Connections to a manager, over its control socket or by mutual TLS. */
+@Export
+@NullMarked
+@Version("0.1.0")
+package io.osmia.client.connect;
+
+import org.jspecify.annotations.NullMarked;
+import org.osgi.annotation.bundle.Export;
+import org.osgi.annotation.versioning.Version;

@@ -1,0 +1,84 @@
+package io.osmia.client.text;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Sizes and processor shares, read and written. */
+public final class Amount {
+
+    private static final String UNITS = "kmgtp";
+    private static final Pattern SIZE =
+            Pattern.compile("(\\d+(?:\\.\\d*)?|\\.\\d+)\\s*(?:([kmgtp])(?:i?b)?|b)?", Pattern.CASE_INSENSITIVE);
+    private static final String[] IEC = {"B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB"};
+    private static final int CPU_DECIMALS = 9;
+    private static final int STEP = 1024;
+
+    private Amount() {}
+
+    /** Bytes from a form such as {@code 512m} or {@code 1.5GiB}; units count in 1024. */
+    public static long bytes(String text) {
+        Matcher size = SIZE.matcher(text.strip());
+        if (!size.matches()) {
+            throw new IllegalArgumentException("invalid size: '" + text + "', write it like 512m or 2g");
+        }
+        int power = size.group(2) == null ? 0 : UNITS.indexOf(size.group(2).toLowerCase(Locale.ROOT)) + 1;
+        BigDecimal number = Numbers.decimal(size.group(1));
+        BigDecimal bytes = number.multiply(BigDecimal.valueOf(STEP).pow(power));
+        // Without this half a byte would become none, and none means no limit.
+        boolean isFraction = power == 0 && bytes.stripTrailingZeros().scale() > 0;
+        if (isFraction || (bytes.signum() > 0 && bytes.compareTo(BigDecimal.ONE) < 0)) {
+            throw new IllegalArgumentException(
+                    "invalid size: '" + text + "' is no whole number of bytes; add a unit, as in " + number + "g");
+        }
+        try {
+            return bytes.setScale(0, RoundingMode.DOWN).longValueExact();
+        } catch (ArithmeticException e) {
+            throw new IllegalArgumentException("invalid size: '" + text + "' is more than any machine has");
+        }
+    }
+
+    /** Billionths of a core from a decimal number of cores (rule 10.3.3). */
+    public static long nanoCpus(String text) {
+        try {
+            BigDecimal cores = Numbers.decimal(text);
+            if (cores.stripTrailingZeros().scale() > CPU_DECIMALS) {
+                throw new IllegalArgumentException("CPU value cannot have more than 9 decimal places: " + text);
+            }
+            return cores.movePointRight(CPU_DECIMALS).longValueExact();
+        } catch (ArithmeticException | NumberFormatException e) {
+            throw new IllegalArgumentException("invalid cpu: " + text);
+        }
+    }
+
+    /** A share of a whole. */
+    public static float ratio(String flag, String text) {
+        try {
+            BigDecimal ratio = Numbers.decimal(text);
+            if (ratio.compareTo(BigDecimal.ONE) <= 0) {
+                return ratio.floatValue();
+            }
+        } catch (NumberFormatException notANumber) {
+            // Said below, as for a number out of range.
+        }
+        throw new IllegalArgumentException(flag + " takes a number from 0 to 1, not '" + text + "'");
+    }
+
+    /** Cores, as many decimals as needed. */
+    public static String cores(long nanoCpus) {
+        return BigDecimal.valueOf(nanoCpus, CPU_DECIMALS).stripTrailingZeros().toPlainString();
+    }
+
+    /** Bytes with an IEC unit, such as {@code 1.5 GiB}. */
+    public static String size(long bytes) {
+        BigDecimal value = BigDecimal.valueOf(bytes);
+        int unit = 0;
+        while (value.abs().compareTo(BigDecimal.valueOf(STEP)) >= 0 && unit < IEC.length - 1) {
+            value = value.divide(BigDecimal.valueOf(STEP));
+            unit++;
+        }
+        return value.setScale(1, RoundingMode.HALF_UP).stripTrailingZeros().toPlainString() + " " + IEC[unit];
+    }
+}

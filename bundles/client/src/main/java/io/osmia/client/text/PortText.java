@@ -1,0 +1,202 @@
+package io.osmia.client.text;
+
+import io.osmia.client.text.Pairs.Pair;
+import io.osmia.wire.PortNames;
+import io.osmia.wire.swarmkit.PortConfig;
+import io.osmia.wire.swarmkit.PortConfig.Protocol;
+import io.osmia.wire.swarmkit.PortConfig.PublishMode;
+import io.osmia.wire.swarmkit.Service;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Published ports as flags and tables write them. */
+public final class PortText {
+
+    private static final String FIELDS = "published=8080,target=80,protocol=tcp,mode=host";
+    private static final String FORMS = "8080:80, 80 or 53:53/udp, or as " + FIELDS;
+    private static final String NAMED_FORMS = "web:80, web:80/tcp or web:80:8080";
+    private static final int HIGHEST = 65_535;
+
+    private PortText() {}
+
+    /** Consecutive ports. */
+    private record Range(int first, int last) {
+
+        static final Range ANY = new Range(0, 0);
+
+        static Range parse(int least, String word, String text) {
+            String[] ends = word.indexOf('-') > 0 ? word.split("-", 2) : new String[] {word};
+            int first = number(ends.length == 1 ? least : 1, ends[0], text);
+            return new Range(first, number(first, ends[ends.length - 1], text));
+        }
+
+        @Override
+        public String toString() {
+            return first == last ? Integer.toString(first) : first + "-" + last;
+        }
+    }
+
+    /**
+     * {@code 8080:80}, {@code 80}, {@code 53:53/udp} or {@code 8000-8009:9000-9009}; or the same and more in fields, such as {@code
+     * target=80,mode=host}. A range gives a port for each number.
+     */
+    public static Stream<PortConfig> parse(String text) {
+        if (text.contains("=")) {
+            return fields(text);
+        }
+        String[] ports = withoutProtocol(text).split(":", -1);
+        if (ports.length > 2) {
+            throw malformed(text, FORMS);
+        }
+        return each(
+                PortConfig.newBuilder().setProtocol(protocolOf(text)),
+                ports.length == 1 ? Range.ANY : Range.parse(0, ports[0], text),
+                Range.parse(1, ports[ports.length - 1], text),
+                text);
+    }
+
+    /** Several published ports may lead to one target. */
+    private static Stream<PortConfig> each(PortConfig.Builder port, Range published, Range target, String text) {
+        int publishedMore = published.last() - published.first();
+        int targetMore = target.last() - target.first();
+        if (!published.equals(Range.ANY) && targetMore > 0 && publishedMore != targetMore) {
+            throw new IllegalArgumentException(
+                    "malformed port '" + text + "': " + published + " and " + target + " are not equally many ports");
+        }
+        return IntStream.rangeClosed(0, Math.max(publishedMore, targetMore)).mapToObj(i -> port
+                .setPublishedPort(Math.min(published.first() + i, published.last()))
+                .setTargetPort(Math.min(target.first() + i, target.last()))
+                .build());
+    }
+
+    private static Stream<PortConfig> fields(String text) {
+        PortConfig.Builder port = PortConfig.newBuilder();
+        Range published = Range.ANY;
+        Range target = Range.ANY;
+        for (String field : text.split(",", -1)) {
+            if (field.equals(PortNames.PRESERVE_SOURCE)) {
+                port.setName(field);
+                continue;
+            }
+            Pair pair = Pairs.parse(field, "part of port", FIELDS);
+            switch (pair.key()) {
+                case "target" -> target = Range.parse(1, pair.value(), text);
+                case "published" -> published = Range.parse(0, pair.value(), text);
+                case "protocol" -> port.setProtocol(protocol(pair.value(), text));
+                case "mode" -> port.setPublishMode(mode(pair.value(), text));
+                default -> throw malformed(text, FIELDS);
+            }
+        }
+        if (target.equals(Range.ANY)) {
+            throw new IllegalArgumentException(
+                    "malformed port '" + text + "': add target=PORT, the port on which the tasks listen");
+        }
+        if (port.getName().equals(PortNames.PRESERVE_SOURCE) && port.getPublishMode() == PublishMode.HOST) {
+            throw new IllegalArgumentException(
+                    "malformed port '" + text + "': in mode host tasks see the address of the"
+                            + " client anyway, leave " + PortNames.PRESERVE_SOURCE + " out");
+        }
+        return each(port, published, target, text);
+    }
+
+    /** As {@code swarmctl} has it: {@code name:target} or {@code name:target:published}, on the nodes of the tasks. */
+    public static PortConfig named(String text) {
+        String[] parts = text.split(":", -1);
+        if (parts.length < 2 || parts.length > 3 || parts[0].isEmpty()) {
+            throw malformed(text, NAMED_FORMS);
+        }
+        String published = parts.length == 2 ? "0" : parts[2];
+        if (published.contains("/") && protocolOf(published) != protocolOf(parts[1])) {
+            throw new IllegalArgumentException("malformed port '" + text + "': protocol mismatch");
+        }
+        return PortConfig.newBuilder()
+                .setName(parts[0])
+                .setTargetPort(number(1, withoutProtocol(parts[1]), text))
+                .setPublishedPort(number(0, withoutProtocol(published), text))
+                .setProtocol(protocolOf(parts[1]))
+                .setPublishMode(PublishMode.HOST)
+                .build();
+    }
+
+    private static String withoutProtocol(String text) {
+        int slash = text.indexOf('/');
+        return slash < 0 ? text : text.substring(0, slash);
+    }
+
+    private static Protocol protocolOf(String text) {
+        int slash = text.indexOf('/');
+        return slash < 0 ? Protocol.TCP : protocol(text.substring(slash + 1), text);
+    }
+
+    private static Protocol protocol(String word, String text) {
+        return switch (word.toLowerCase(Locale.ROOT)) {
+            case "tcp" -> Protocol.TCP;
+            case "udp" -> Protocol.UDP;
+            case "sctp" -> Protocol.SCTP;
+            default -> throw new IllegalArgumentException(
+                    "malformed port '" + text + "': the protocol is tcp, udp or sctp, not '" + word + "'");
+        };
+    }
+
+    private static PublishMode mode(String word, String text) {
+        return switch (word) {
+            case "ingress" -> PublishMode.INGRESS;
+            case "host" -> PublishMode.HOST;
+            default -> throw new IllegalArgumentException(
+                    "malformed port '" + text + "': the mode is ingress or host, not '" + word + "'");
+        };
+    }
+
+    private static int number(int least, String word, String text) {
+        int number = word.matches("[0-9]{1,5}") ? Integer.parseInt(word) : -1;
+        if (number < least || number > HIGHEST) {
+            throw new IllegalArgumentException(
+                    "malformed port '" + text + "': '" + word + "' is no number from " + least + " to " + HIGHEST);
+        }
+        return number;
+    }
+
+    private static IllegalArgumentException malformed(String text, String forms) {
+        return new IllegalArgumentException("malformed port '" + text + "', write it as " + forms);
+    }
+
+    /** The ports that the service has, or asks for as long as it has none. */
+    public static List<PortConfig> of(Service service) {
+        boolean given = service.getEndpoint().getSpec().equals(service.getSpec().getEndpoint());
+        return given
+                ? service.getEndpoint().getPortsList()
+                : service.getSpec().getEndpoint().getPortsList();
+    }
+
+    /**
+     * The first port of each range by its text: {@code *:8080->80/tcp} for a port of every node, {@code 8080->80/tcp} for one of the
+     * nodes where tasks are, {@code *:8000-8009->9000-9009/tcp} for consecutive ones.
+     */
+    public static List<Map.Entry<String, PortConfig>> shown(List<PortConfig> ports) {
+        List<Map.Entry<String, PortConfig>> shown = new ArrayList<>();
+        int start = 0;
+        for (int i = 1; i <= ports.size(); i++) {
+            PortConfig last = ports.get(i - 1);
+            PortConfig following = last.toBuilder()
+                    .setPublishedPort(last.getPublishedPort() == 0 ? 0 : last.getPublishedPort() + 1)
+                    .setTargetPort(last.getTargetPort() + 1)
+                    .build();
+            if (i == ports.size() || !ports.get(i).equals(following)) {
+                shown.add(Map.entry(text(ports.get(start), last), ports.get(start)));
+                start = i;
+            }
+        }
+        return shown;
+    }
+
+    private static String text(PortConfig first, PortConfig last) {
+        return (first.getPublishMode() == PublishMode.INGRESS ? "*:" : "")
+                + (first.getPublishedPort() == 0 ? "?" : new Range(first.getPublishedPort(), last.getPublishedPort()))
+                + "->" + new Range(first.getTargetPort(), last.getTargetPort())
+                + "/" + first.getProtocol().name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,22 @@
+package io.osmia.text;
+
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+
+/** Why a file that somebody named cannot be read, in words. */
+public final class FileErrors {
+
+    private FileErrors() {}
+
+    /** @param file as it was named */
+    public static String text(Object file, IOException e) {
+        return switch (e) {
+            case NoSuchFileException _ -> "there is no file " + file;
+            case AccessDeniedException _ -> "this user may not read " + file;
+            case FileSystemException f when f.getReason() != null -> "cannot read " + file + ": " + f.getReason();
+            default -> "cannot read " + file + ": " + e.getMessage();
+        };
+    }
+}

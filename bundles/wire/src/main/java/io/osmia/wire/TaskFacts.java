@@ -1,0 +1,29 @@
+package io.osmia.wire;
+
+import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
+import java.util.Comparator;
+
+/** Facts about a task that managers and clients have to read in the same way. */
+public final class TaskFacts {
+
+    /** By service, then by slot or node, then the newest first (rule 10.5). */
+    public static final Comparator<Task> BY_SLOT =
+            Comparator.<Task, String>comparing(task -> task.getServiceAnnotations().getName())
+                    .thenComparing(Task::getSlot, Long::compareUnsigned)
+                    .thenComparing(task -> task.getSlot() == 0 ? task.getNodeId() : "")
+                    .thenComparing(task -> Times.of(task.getMeta().getCreatedAt()), Comparator.reverseOrder())
+                    .thenComparing(Task::getId);
+
+    private TaskFacts() {}
+
+    /** Whether the task should run, or complete if it belongs to a job. Other tasks are kept as history. */
+    public static boolean isWanted(Task task) {
+        return task.getDesiredStateValue() <= TaskState.COMPLETE_VALUE;
+    }
+
+    /** Whether the task is wanted and has not ended. */
+    public static boolean isAlive(Task task) {
+        return isWanted(task) && task.getStatus().getStateValue() <= TaskState.RUNNING_VALUE;
+    }
+}
