@@ -15,7 +15,8 @@ public final class NetworkChecks {
     private NetworkChecks() {}
 
     /**
-     * Takes a few seconds when another node does not answer. With a finding about {@code networks} nothing else was checked.
+     * Runs all checks, which takes a few seconds when another node does not answer. A finding about {@code networks}
+     * skips the other checks.
      *
      * @param tcpPorts the ports that other nodes connect to
      * @param tunnelPort the setting {@code wireguard.port}; 0 for the default

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
  */
 final class Conntrack implements Flows {
 
-    // Numbers of linux/netlink.h and linux/netfilter/nfnetlink_conntrack.h.
+    // Constants of linux/netlink.h and linux/netfilter/nfnetlink_conntrack.h.
     private static final int AF_NETLINK = 16;
     private static final int SOCK_RAW = 3;
     private static final int NETLINK_NETFILTER = 12;
@@ -59,7 +59,7 @@ final class Conntrack implements Flows {
         }
     }
 
-    /** The attributes of each stale flow; a request to delete takes them as they are. */
+    /** Returns the netlink attributes of each stale flow, in the form that a delete request takes. */
     private static List<byte[]> find(int socket, MemorySegment buffer, Predicate<Flow> stale) throws IOException {
         List<byte[]> found = new ArrayList<>();
         send(socket, buffer, GET, DUMP, new byte[0]);

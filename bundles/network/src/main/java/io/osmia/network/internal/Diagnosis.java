@@ -33,8 +33,8 @@ public final class Diagnosis {
 
     public static List<Finding> run(Path stateDir, List<Integer> tcpPorts, int tunnelPort)
             throws IOException, InterruptedException {
-        Machine machine = new Programs();
-        Optional<Finding> unable = Ability.networks(machine, System.getProperty("user.name", ""));
+        Machine machine = new LocalMachine();
+        Optional<Finding> unable = MachineRequirements.networks(machine, System.getProperty("user.name", ""));
         if (unable.isPresent()) {
             return List.of(unable.get());
         }
@@ -42,24 +42,25 @@ public final class Diagnosis {
         boolean encrypts = facts.stream().anyMatch(fact -> fact.getNetwork().getEncrypted());
         int tunnel = Tunnel.portOrDefault(tunnelPort);
         List<Finding> findings = new ArrayList<>();
-        Ability.encryption(machine).ifPresent(findings::add);
-        Ability.spareNameServers(machine).ifPresent(findings::add);
+        MachineRequirements.encryption(machine).ifPresent(findings::add);
+        MachineRequirements.spareNameServers(machine).ifPresent(findings::add);
         Firewall firewall = firewall(machine);
         tcpPorts.forEach(port -> firewall.input("tcp", port).ifPresent(findings::add));
-        firewall.input("udp", Overlay.PORT).ifPresent(findings::add);
+        firewall.input("udp", OverlaySwitches.PORT).ifPresent(findings::add);
         firewall.input("udp", tunnel).filter(any -> encrypts).ifPresent(findings::add);
         findings.addAll(firewall.forwarding(machine.succeeds("iptables", "--wait", "10", "-S", "FORWARD")));
-        if (Names.namespaces(Names.NETWORK).isEmpty() && !Listener.isFree("udp", Overlay.PORT)) {
+        if (KernelNames.namespaces(KernelNames.NETWORK).isEmpty()
+                && !ListeningPort.isFree("udp", OverlaySwitches.PORT)) {
             findings.add(new Finding("ports",
-                    "UDP port " + Overlay.PORT + " is in use, for example by the networks of a swarm",
+                    "UDP port " + OverlaySwitches.PORT + " is in use, for example by the networks of a swarm",
                     "docker swarm leave"));
         }
-        if (!machine.in(Gateway.NAMESPACE).shows("ip", "link", "show").contains(Names.TUNNEL)
-                && !Listener.isFree("udp", tunnel)) {
+        if (!machine.in(Gateway.NAMESPACE).shows("ip", "link", "show").contains(KernelNames.TUNNEL)
+                && !ListeningPort.isFree("udp", tunnel)) {
             findings.add(new Finding("encryption", "another program has UDP port " + tunnel,
                     "set wireguard.port in io.osmia.network.cfg"));
         }
-        if (Names.exists(Gateway.NAMESPACE)) {
+        if (KernelNames.exists(Gateway.NAMESPACE)) {
             findings.addAll(unreachable(facts, MachineFacts.addresses()));
         }
         return findings;
@@ -73,7 +74,10 @@ public final class Diagnosis {
                         : "");
     }
 
-    /** Connects to each other node's name server through a plain and through an encrypted network, as packets of tasks go. */
+    /**
+     * Returns the nodes that do not answer. Probes each node's name server through a plain and an encrypted network, on
+     * the route that packets of tasks take.
+     */
     private static List<Finding> unreachable(List<NetworkFact> facts, Set<String> own) {
         Map<String, OverlayNetwork> networks = new HashMap<>();
         facts.stream().filter(NetworkFact::hasNetwork)
@@ -82,7 +86,7 @@ public final class Diagnosis {
         for (NetworkPeer peer : facts.stream().map(NetworkFact::getPeer).toList()) {
             OverlayNetwork network = networks.get(peer.getNetworkId());
             if (network != null && !peer.getDown() && !own.contains(peer.getMachine())) {
-                int port = network.getEncrypted() ? Tunnel.portOrDefault(peer.getTunnelPort()) : Overlay.PORT;
+                int port = network.getEncrypted() ? Tunnel.portOrDefault(peer.getTunnelPort()) : OverlaySwitches.PORT;
                 probes.putIfAbsent(new Finding("nodes",
                         "node " + peer.getNodeId() + " at " + peer.getMachine() + " does not answer through UDP port "
                                 + port,
@@ -101,7 +105,10 @@ public final class Diagnosis {
         return probes.keySet().stream().filter(findings::contains).toList();
     }
 
-    /** A refusal is an answer too: the node's process may be stopped. */
+    /**
+     * Whether the name server's address is reachable. A refused connection counts, since the node's process may be
+     * stopped.
+     */
     private static boolean answers(String address) {
         try (SocketChannel channel = Namespaces.open(Gateway.NAMESPACE, SocketChannel::open)) {
             channel.socket().connect(new InetSocketAddress(address, NameServer.PORT), PROBE_MILLIS);

@@ -41,7 +41,7 @@ record Firewall(String ruleset, String legacy) {
         return chains;
     }
 
-    /** A finding when other nodes cannot reach this port of the machine. */
+    /** Returns a finding if the firewall keeps other nodes from reaching this port. */
     Optional<Finding> input(String protocol, int port) {
         Optional<Chain> chain =
                 refusing("input").stream().filter(one -> !opens(one.rules(), protocol, port)).findFirst();

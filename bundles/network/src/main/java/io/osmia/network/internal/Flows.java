@@ -27,7 +27,7 @@ interface Flows {
     }
 
     /**
-     * Removes flows; the next packet of each passes the rules again.
+     * Removes the stale flows, so that the next packet of each is translated anew.
      *
      * @param namespace as for {@link Namespaces#open}
      */

@@ -23,7 +23,7 @@ final class ForwardChains {
             .map(side -> "-A FORWARD " + side + " " + Gateway.MACHINE_LINK + " " + COMMENT + " -j ACCEPT")
             .toList();
 
-    /** A rule that treats all remaining packets as refused. */
+    /** Matches a catch-all rule that refuses the remaining packets. */
     private static final Pattern FINAL = Pattern.compile("-A FORWARD -j (DROP|REJECT.*|ufw-after-logging-forward)");
 
     private final Machine machine;
@@ -40,8 +40,9 @@ final class ForwardChains {
     }
 
     /**
-     * The machine's default backend gets the rules even while its chain is empty, since Docker may start later. The other backend
-     * gets them only when it is in use: asking the legacy one would load its kernel modules.
+     * The iptables programs that get the rules. The machine's default backend gets them even while its chain is empty,
+     * since Docker may start later. The other backend gets them only when it is in use: querying the legacy one would
+     * load its kernel modules.
      */
     private List<String> programs() throws IOException, InterruptedException {
         List<String> programs = new ArrayList<>();
@@ -74,7 +75,10 @@ final class ForwardChains {
         }
     }
 
-    /** Rules that somebody has appended later may stand behind the two; moving them would interrupt traffic. */
+    /**
+     * Whether the two rules follow DOCKER-USER and precede any catch-all refusal. Rules that were appended later may
+     * stay behind them, since moving the two would interrupt traffic.
+     */
     private static boolean inPlace(List<String> rules) {
         int first = rules.indexOf(RULES.getFirst());
         return rules.stream().filter(rule -> rule.contains(COMMENT)).toList().equals(RULES)
@@ -82,7 +86,10 @@ final class ForwardChains {
                 && rules.subList(0, first).stream().noneMatch(FINAL.asMatchPredicate());
     }
 
-    /** Empty when iptables cannot read a chain that nft has written; {@link Firewall} has the commands for such a chain. */
+    /**
+     * Lists the FORWARD chain. Empty when iptables cannot read a chain that nft has written; {@link Firewall} suggests
+     * commands for that case.
+     */
     private String chain(String program) throws InterruptedException {
         return machine.shows(program, "--wait", "10", "-S", "FORWARD");
     }
@@ -91,7 +98,7 @@ final class ForwardChains {
         return chain.lines().filter(line -> line.startsWith("-A ")).toList();
     }
 
-    /** By content and not by number, which a concurrent change by Docker would shift. */
+    /** Deletes the node's rules by content, since a concurrent change by Docker would shift their numbers. */
     private void delete(String program, List<String> rules) throws IOException, InterruptedException {
         for (String rule : rules) {
             if (rule.contains(COMMENT)) {

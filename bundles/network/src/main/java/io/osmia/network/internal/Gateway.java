@@ -19,10 +19,10 @@ final class Gateway {
     static final String UPLINK = "up0";
     static final String ADDRESS = "169.254.111.115";
 
-    /** Mark of packets from a task that stay in its network. */
+    /** Firewall mark of a task's packets that are routed within its network instead of to the machine. */
     static final int STAYS = 53;
 
-    /** The greatest that a network can have; the machine's other interfaces limit packets further. */
+    /** MTU of the link: the largest that a network can have. The machine's other interfaces limit packets further. */
     private static final int MTU = 9_000;
 
     private final Machine machine;
@@ -43,7 +43,7 @@ final class Gateway {
         if (verified) {
             return false;
         }
-        // The last step of make(), so that an interrupted one is repeated.
+        // The address is set last in make(), so an interrupted set-up counts as missing.
         boolean missing = !machine.shows("ip", "addr", "show", "dev", MACHINE_LINK, "up").contains(MACHINE_ADDRESS)
                 || !inside.succeeds("ip", "link", "show", "dev", UPLINK);
         if (missing) {
@@ -70,7 +70,8 @@ final class Gateway {
         machine.succeeds("ip", "link", "del", MACHINE_LINK);
         machine.batch("ip",
                 "link add %s address %s mtu %d type veth peer name %s address %s mtu %d netns %s%n".formatted(
-                        MACHINE_LINK, Names.mac(MACHINE_ADDRESS), MTU, UPLINK, Names.mac(ADDRESS), MTU, NAMESPACE));
+                        MACHINE_LINK, KernelNames.mac(MACHINE_ADDRESS), MTU, UPLINK, KernelNames.mac(ADDRESS), MTU,
+                        NAMESPACE));
         inside.set("ipv4/conf/" + UPLINK + "/rp_filter=0");
         route();
         // route_localnet lets published ports answer on 127.0.0.1.
@@ -102,7 +103,7 @@ final class Gateway {
         }
     }
 
-    /** Lets the next {@link #keep} look at the kernel again. */
+    /** Makes the next {@link #keep} verify the namespace and its link again. */
     void audit() {
         verified = false;
     }

@@ -1,7 +1,7 @@
 package io.osmia.network.internal;
 
 import io.osmia.network.internal.Flows.Flow;
-import io.osmia.network.internal.Publication.Port;
+import io.osmia.network.internal.PortPublication.Port;
 import io.osmia.network.internal.RuleTable.Element;
 import io.osmia.network.internal.RuleTable.Part;
 import io.osmia.wire.osmia.OverlayNetwork;
@@ -16,8 +16,8 @@ import java.util.function.Predicate;
 final class GatewayRules {
 
     /**
-     * Tasks cannot send VXLAN, since nodes would deliver it into any network. Packets without tracking are questions for a spare
-     * name server.
+     * Sets and base chains of the gateway's table. Tasks cannot send VXLAN, since nodes would deliver it into any
+     * network. Untracked packets are DNS queries for a spare name server.
      */
     private static final String FRAME = """
               map ports { type inet_proto . inet_service : verdict; }
@@ -49,9 +49,12 @@ final class GatewayRules {
                 meta l4proto tcp reject with tcp reset
                 reject
               }
-            """.formatted(Gateway.UPLINK, Gateway.ADDRESS, Overlay.PORT);
+            """.formatted(Gateway.UPLINK, Gateway.ADDRESS, OverlaySwitches.PORT);
 
-    /** The kernel looks for the socket with each packet, so this works whichever way the node's process has ended. */
+    /**
+     * Redirects a DNS query when no local socket listens. The kernel checks that for each packet, so it also works
+     * after a crash of the node.
+     */
     private static final String SPARES_FRAME = """
               map spares { type ipv4_addr : ipv4_addr; }
               chain c_question {
@@ -65,16 +68,16 @@ final class GatewayRules {
 
     private GatewayRules() {}
 
-    static RuleTable table(List<KnownNetwork> networks, List<Publication> publications) {
+    static RuleTable table(List<KnownNetwork> networks, List<PortPublication> publications) {
         Map<String, Part> parts = new HashMap<>();
         for (KnownNetwork network : networks) {
             OverlayNetwork info = network.info().orElseThrow();
             if (!info.getInternal()) {
-                String name = Names.gatewayInterface(info.getVni());
+                String name = KernelNames.gatewayInterface(info.getVni());
                 parts.put(name, Part.of(List.of(new Element("outgoing", '"' + name + '"'))));
             }
         }
-        for (Publication publication : publications) {
+        for (PortPublication publication : publications) {
             if (!publication.backends().isEmpty()) {
                 parts.put(publication.name(), part(publication));
             }
@@ -82,7 +85,7 @@ final class GatewayRules {
         return new RuleTable("osm_gateway", FRAME, parts);
     }
 
-    private static Part part(Publication publication) {
+    private static Part part(PortPublication publication) {
         List<Element> elements = new ArrayList<>();
         for (Port port : publication.ports()) {
             elements.add(new Element("ports", port.key(), "goto " + publication.name()));
@@ -99,15 +102,15 @@ final class GatewayRules {
                 .toList());
     }
 
-    /** The publications whose flows have to follow changes. */
-    static List<Publication> withUdp(List<Publication> publications) {
+    /** The publications with a UDP port; their flows have to be removed when the backends change. */
+    static List<PortPublication> withUdp(List<PortPublication> publications) {
         return publications.stream()
                 .filter(one -> one.ports().stream().anyMatch(port -> port.protocol().equals("udp")))
                 .toList();
     }
 
     /** Flows of UDP to a published port that do not lead to one of its tasks. */
-    static Predicate<Flow> stale(List<Publication> publications) {
+    static Predicate<Flow> stale(List<PortPublication> publications) {
         record Targets(List<String> addresses, int port) {}
         Map<String, Targets> targets = new HashMap<>();
         publications.forEach(one -> one.ports()
@@ -122,8 +125,9 @@ final class GatewayRules {
     }
 
     /**
-     * Passes the questions of tasks to another node while this one does not listen. They keep their source, so that the other
-     * node knows the task, and it answers the task directly. A table of its own, since some kernels lack the match for sockets.
+     * The table that passes DNS queries to another node while this one does not listen. Queries keep their source, so
+     * the other node knows the task and answers it directly. It is a separate table, since some kernels lack the socket
+     * match.
      */
     static RuleTable spares(Collection<ResolverRoute> routes) {
         Map<String, Part> parts = new HashMap<>();

@@ -1,6 +1,6 @@
 package io.osmia.network.internal;
 
-import io.osmia.network.internal.Publication.Port;
+import io.osmia.network.internal.PortPublication.Port;
 import io.osmia.wire.osmia.TaskHostPorts;
 import io.osmia.wire.swarmkit.PortConfig;
 import java.io.IOException;
@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
  */
 final class HostPortTable {
 
-    /** Above the ports that the kernel and container engines choose. */
+    /** Range of automatically chosen ports; above those that the kernel and container engines choose. */
     private static final int FIRST = 61_000;
     private static final int LAST = 65_535;
 
@@ -30,7 +30,7 @@ final class HostPortTable {
     private final BiPredicate<String, Integer> free;
     private final Map<String, TaskHostPorts> tasks = new ConcurrentSkipListMap<>();
 
-    /** A program of the machine has the port. */
+    /** Thrown when a program of the machine listens on the port. */
     static final class PortInUseException extends IOException {
 
         private static final long serialVersionUID = 1;
@@ -40,17 +40,21 @@ final class HostPortTable {
         }
     }
 
-    /** @param free as {@link Listener#isFree} */
+    /** @param free as {@link ListeningPort#isFree} */
     HostPortTable(Path folder, BiPredicate<String, Integer> free) {
         this.folder = folder;
         this.free = free;
     }
 
     private Path file(String task) {
-        return folder.resolve(Names.task(task) + ".ports");
+        return folder.resolve(KernelNames.task(task) + ".ports");
     }
 
-    /** @param connected the tasks that have a namespace; after a restart of the machine there are none */
+    /**
+     * Reads the ports of running tasks from their files.
+     *
+     * @param connected the tasks that have a namespace; after a restart of the machine there are none
+     */
     void load(Set<String> connected) throws IOException {
         for (String task : connected) {
             if (Files.exists(file(task))) {
@@ -65,7 +69,7 @@ final class HostPortTable {
      * @param others the publications of this node
      * @throws IOException when another task still has one of the ports
      */
-    void open(String task, TaskHostPorts wanted, List<Publication> others) throws IOException {
+    void open(String task, TaskHostPorts wanted, List<PortPublication> others) throws IOException {
         if (tasks.containsKey(task)) {
             return;
         }
@@ -109,7 +113,7 @@ final class HostPortTable {
         return port.getProtocol().name().toLowerCase(Locale.ROOT);
     }
 
-    /** Returns whether the task had ports. */
+    /** Releases the ports of a task, and returns whether it had any. */
     boolean close(String task) throws IOException {
         boolean had = tasks.remove(task) != null;
         Files.deleteIfExists(file(task));
@@ -131,9 +135,9 @@ final class HostPortTable {
                 .toList();
     }
 
-    List<Publication> publications() {
+    List<PortPublication> publications() {
         return tasks.entrySet().stream()
-                .map(task -> new Publication(
+                .map(task -> new PortPublication(
                         "t_" + task.getKey(), ports(task.getValue()), List.of(task.getValue().getAddress())))
                 .toList();
     }

@@ -17,10 +17,10 @@ final class InstalledTable {
 
     private final Machine machine;
 
-    /** Null while the content of the kernel is unknown. */
+    /** The table as the kernel has it; null while that is unknown. */
     private @Nullable RuleTable written;
 
-    /** The table that was last asked for; it differs from the written one in the refused parts. */
+    /** The table of the last {@link #keep}; it differs from {@code written} in the parts that the kernel refused. */
     private @Nullable RuleTable wanted;
 
     private final Set<String> refusals = new HashSet<>();
@@ -57,7 +57,9 @@ final class InstalledTable {
         return true;
     }
 
-    /** Removed parts come first, since another part may take over their elements. */
+    /**
+     * The names of the parts that differ. Removed parts come first, since another part may take over their elements.
+     */
     private static List<String> differingParts(RuleTable base, RuleTable next) {
         return Stream.concat(
                 base.parts().keySet().stream().filter(part -> !next.parts().containsKey(part)),
@@ -100,7 +102,9 @@ final class InstalledTable {
         }
     }
 
-    /** Every frame has the chain {@code c_pre}; listing it is much faster than listing the table. */
+    /**
+     * Whether the kernel has the table. Lists only the chain {@code c_pre}, which every table has; that is much faster.
+     */
     private boolean exists(RuleTable table) throws InterruptedException {
         return machine.succeeds("nft", "list", "chain", "ip", table.name(), "c_pre");
     }

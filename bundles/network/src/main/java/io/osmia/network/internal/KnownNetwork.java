@@ -38,7 +38,7 @@ final class KnownNetwork {
             case ENDPOINT -> endpoints.put(fact.getEndpoint().getTaskId(), fact.getEndpoint());
             case SERVICE -> services.put(fact.getService().getServiceId(), fact.getService());
             case FACT_NOT_SET -> {
-                // Of a newer leader.
+                // A kind of fact that only a newer leader knows; ignored.
             }
         }
     }
@@ -68,7 +68,7 @@ final class KnownNetwork {
         return Optional.ofNullable(info);
     }
 
-    /** This node in the network. */
+    /** This node's entry in the network; empty while it has no address there. */
     Optional<NetworkPeer> own() {
         return Optional.ofNullable(peers.get(self));
     }
@@ -91,11 +91,14 @@ final class KnownNetwork {
 
     /** Nodes that packets of an encrypted network can be sent to. */
     List<NetworkPeer> encryptedPeers() {
-        return encrypted() ? others().stream().filter(peer -> !way(peer).isEmpty()).toList() : List.of();
+        return encrypted() ? others().stream().filter(peer -> !destination(peer).isEmpty()).toList() : List.of();
     }
 
-    /** Where packets for a node are sent; empty when there is no way, so that one odd node does not spoil the tables for all. */
-    private String way(NetworkPeer peer) {
+    /**
+     * The VXLAN destination of a node: its machine, or its tunnel address if the network is encrypted. Empty if the
+     * node's data are invalid, so that one such node does not break the tables for all.
+     */
+    private String destination(NetworkPeer peer) {
         if (Subnet.parse(peer.getMachine() + "/32").isEmpty()) {
             return "";
         }
@@ -105,19 +108,19 @@ final class KnownNetwork {
         return KEY.matcher(peer.getKey()).matches() ? Tunnel.address(peer.getNodeId()) : "";
     }
 
-    /** From where this node sends them. */
+    /** The VXLAN source address of this node. */
     String local() {
-        return own().map(this::way).orElse("");
+        return own().map(this::destination).orElse("");
     }
 
-    /** Machines by the addresses that are reached through them: those of tasks and of the nodes themselves. */
+    /** The VXLAN destination of each address on another node, both of tasks and of the nodes themselves. */
     Map<String, String> remotes() {
         Map<String, String> remotes = new TreeMap<>();
-        others().forEach(peer -> remotes.put(peer.getAddress(), way(peer)));
+        others().forEach(peer -> remotes.put(peer.getAddress(), destination(peer)));
         for (NetworkEndpoint endpoint : endpoints.values()) {
             NetworkPeer peer = peers.get(endpoint.getNodeId());
             if (peer != null && !endpoint.getNodeId().equals(self)) {
-                remotes.put(endpoint.getAddress(), way(peer));
+                remotes.put(endpoint.getAddress(), destination(peer));
             }
         }
         remotes.values().removeIf(String::isEmpty);
@@ -133,16 +136,16 @@ final class KnownNetwork {
     }
 
     /** The ports in mode ingress that lead to a task. */
-    List<Publication.Port> ports(String taskId) {
+    List<PortPublication.Port> ports(String taskId) {
         return endpoint(taskId).map(endpoint -> services.get(endpoint.getServiceId()))
-                .map(Publication::ports)
+                .map(PortPublication::ports)
                 .orElse(List.of());
     }
 
-    /** The tasks of this node that see the addresses of clients. */
+    /** The tasks of this node that have a preserve-source port. */
     List<String> tasksWithSource() {
         return ownTasks().stream()
-                .filter(task -> ports(task).stream().anyMatch(Publication.Port::preserveSource))
+                .filter(task -> ports(task).stream().anyMatch(PortPublication.Port::preserveSource))
                 .toList();
     }
 
@@ -179,7 +182,9 @@ final class KnownNetwork {
         return backends;
     }
 
-    /** The backends behind each virtual address. Those of the ingress network are only shown: tasks cannot use them. */
+    /**
+     * The backends of each virtual address. Empty for the ingress network, whose virtual addresses tasks cannot use.
+     */
     Map<String, List<String>> virtualAddresses() {
         Map<String, List<String>> all = new TreeMap<>();
         if (!ingress()) {

@@ -11,7 +11,7 @@ interface Machine {
     /**
      * Runs a program to its end.
      *
-     * @param input its standard input; never text of users, since these programs would take it for commands
+     * @param input its standard input; never text of users, since these programs would execute it as commands
      * @return its output
      * @throws IOException when it cannot be run or fails, with its output
      */
@@ -31,7 +31,7 @@ interface Machine {
         }
     }
 
-    /** The output of a program that shows something; empty when it fails, as for a device that does not exist. */
+    /** The output of a query; empty when the program fails, as for a device that does not exist. */
     default String shows(String... command) throws InterruptedException {
         try {
             return run(command);
@@ -61,6 +61,6 @@ interface Machine {
     default Machine in(String namespace) {
         return (input, command) -> run(
                 input,
-                Stream.concat(Stream.of("nsenter", "--net=" + Names.path(namespace)), command.stream()).toList());
+                Stream.concat(Stream.of("nsenter", "--net=" + KernelNames.path(namespace)), command.stream()).toList());
     }
 }

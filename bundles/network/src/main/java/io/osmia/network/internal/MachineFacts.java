@@ -21,23 +21,26 @@ final class MachineFacts {
 
     static final Path NET = Path.of("/proc/self/net");
 
-    /** The name servers behind the stub of systemd-resolved. */
+    /** Lists the real name servers when the machine uses the stub of systemd-resolved. */
     private static final Path RESOLVED = Path.of("/run/systemd/resolve/resolv.conf");
 
-    /** Wider routes stand for a default route, as those of VPN clients do. */
+    /** Shortest prefix that is reported. Wider routes act as a default route, as those of VPN clients do. */
     private static final int WIDEST = 8;
 
-    /** Keeps the node's description small on a machine with many routes; the widest are reported. */
+    /** Limit of reported routes, to keep the node's description small; the widest routes are kept. */
     private static final int MOST_ROUTES = 64;
 
     private MachineFacts() {}
 
-    /** Interfaces with an IPv4 address, except loopback and the node's own. A name that a rule cannot hold is left out. */
+    /**
+     * Interfaces with an IPv4 address, except loopback and those that Osmia creates. Names that are not valid in an
+     * nftables rule are left out.
+     */
     static List<String> interfaces() throws IOException {
         return NetworkInterface.networkInterfaces()
                 .filter(one -> one.inetAddresses().anyMatch(Inet4Address.class::isInstance))
                 .map(NetworkInterface::getName)
-                .filter(name -> name.matches("[\\w.@+-]+") && !name.matches("lo|" + Names.INTERFACE + "\\d+"))
+                .filter(name -> name.matches("[\\w.@+-]+") && !name.matches("lo|" + KernelNames.INTERFACE + "\\d+"))
                 .sorted()
                 .toList();
     }
@@ -68,7 +71,7 @@ final class MachineFacts {
         nameServers.forEach(server -> Subnet.parse(server + "/32").ifPresent(all::add));
         for (String line : table.stream().skip(1).toList()) {
             String[] columns = line.split("\\s+", -1);
-            if (columns.length > 7 && !columns[0].matches(Names.INTERFACE + "\\d+")) {
+            if (columns.length > 7 && !columns[0].matches(KernelNames.INTERFACE + "\\d+")) {
                 int bits = Integer.bitCount(Integer.parseUnsignedInt(columns[7], 16));
                 Subnet.parse(address(columns[1]) + "/" + bits).ifPresent(all::add);
             }
@@ -84,7 +87,7 @@ final class MachineFacts {
         return reported.stream().map(Subnet::toString).collect(Collectors.joining(","));
     }
 
-    /** An address as the files in {@code /proc/net} have it: hexadecimal, in the processor's byte order. */
+    /** Parses an address of {@code /proc/net}: hexadecimal, in the processor's byte order. */
     static String address(String hex) {
         return Subnet.text(Integer.toUnsignedLong(Integer.reverseBytes(Integer.parseUnsignedInt(hex, 16))));
     }

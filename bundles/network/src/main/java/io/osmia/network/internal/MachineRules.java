@@ -1,7 +1,7 @@
 package io.osmia.network.internal;
 
 import io.osmia.network.internal.Flows.Flow;
-import io.osmia.network.internal.Publication.Port;
+import io.osmia.network.internal.PortPublication.Port;
 import io.osmia.network.internal.RuleTable.Element;
 import io.osmia.network.internal.RuleTable.Part;
 import java.util.ArrayList;
@@ -21,8 +21,9 @@ final class MachineRules {
     static final String TABLE = "osm_node";
 
     /**
-     * Clients on the machine's loopback and tasks of this node are always masqueraded, since answers to their addresses would not
-     * come back through the machine. The link accepts loopback addresses only in answers, where they are still translated at c_guard.
+     * Sets and base chains of the table. Clients on the machine's loopback and tasks of this node are always
+     * masqueraded, since replies to their addresses would not return through the machine. c_guard drops loopback
+     * addresses from the gateway; replies pass it because they are translated back later.
      */
     private static final String FRAME = """
               set ports { type inet_proto . inet_service; }
@@ -55,26 +56,26 @@ final class MachineRules {
             """.formatted(Gateway.MACHINE_LINK, Gateway.MACHINE_ADDRESS, Gateway.ADDRESS);
 
     private final List<Port> ports;
-    private final List<Listener> taken;
+    private final List<ListeningPort> taken;
 
     /** @param listeners ports of the machine's own programs; a published one is left to its program, such as an SSH server */
-    MachineRules(List<Publication> publications, Set<Listener> listeners) {
+    MachineRules(List<PortPublication> publications, Set<ListeningPort> listeners) {
         Set<String> published = new HashSet<>();
         publications.forEach(one -> one.ports().forEach(port -> published.add(port.key())));
         this.taken = listeners.stream().filter(listener -> published.contains(listener.key())).toList();
-        taken.stream().filter(Listener::everywhere).forEach(listener -> published.remove(listener.key()));
+        taken.stream().filter(ListeningPort::everywhere).forEach(listener -> published.remove(listener.key()));
         this.ports = publications.stream()
                 .flatMap(one -> one.ports().stream())
                 .filter(port -> published.contains(port.key()))
                 .toList();
     }
 
-    /** The programs that keep a published port on all addresses of the machine. */
-    List<Listener> conflicts() {
-        return taken.stream().filter(Listener::everywhere).toList();
+    /** The listeners of other programs that occupy a published port on all addresses of the machine. */
+    List<ListeningPort> conflicts() {
+        return taken.stream().filter(ListeningPort::everywhere).toList();
     }
 
-    /** @param unrouted as {@link Forwarding#unrouted} */
+    /** @param unrouted as {@link IpForwarding#unrouted} */
     RuleTable table(Map<String, List<String>> unrouted) {
         Map<String, Part> parts = new HashMap<>();
         for (Port port : ports) {
@@ -94,10 +95,11 @@ final class MachineRules {
     }
 
     /**
-     * Flows that the rules would decide differently now: those of UDP, and connections that an earlier version of the node has led
-     * to a task directly. Without their entry such connections get a reset instead of a timeout.
+     * Selects the flows that the current rules would translate differently: UDP flows, and connections that an earlier
+     * version of the node sent directly to a task. Without their entry such connections get a reset instead of a
+     * timeout.
      *
-     * @param addresses those of the machine
+     * @param addresses the machine's addresses
      */
     Predicate<Flow> stale(Set<String> addresses) {
         Set<String> open = new HashSet<>();
@@ -107,7 +109,7 @@ final class MachineRules {
             boolean toGateway = flow.target().equals(Gateway.ADDRESS);
             boolean published = open.contains(key)
                     && (addresses.contains(flow.destination()) || flow.destination().startsWith("127."))
-                    && !taken.contains(new Listener(flow.protocol(), flow.port(), flow.destination()));
+                    && !taken.contains(new ListeningPort(flow.protocol(), flow.port(), flow.destination()));
             return published
                     ? !toGateway && (flow.udp() || flow.translated())
                     : toGateway && flow.udp() && flow.translated();

@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Listens for questions about names, by UDP and TCP. */
+/** Listens for DNS queries, by UDP and TCP. */
 final class NameServer implements AutoCloseable {
 
     static final int PORT = 53;
@@ -24,20 +24,24 @@ final class NameServer implements AutoCloseable {
     private static final int LONGEST_QUESTION = 4_096;
     private static final int IDLE_MILLIS = 10_000;
 
-    /** Questions and connections of one task at a time. Each may hold sockets, and a task must not use up those of the node. */
+    /**
+     * Limit of concurrent queries and connections of one task. Each may hold sockets, and a task must not use up those
+     * of the node.
+     */
     private static final int MOST_OPEN = 256;
 
-    private final Answers answers;
+    private final DnsResolver answers;
     private final DatagramChannel packets;
     private final ServerSocketChannel connections;
     private final Map<String, Integer> open = new ConcurrentHashMap<>();
 
-    private interface Conversation {
+    private interface IoAction {
         void run() throws IOException, InterruptedException;
     }
 
     /** @param namespace as for {@link Namespaces#open} */
-    NameServer(Answers answers, String namespace, InetSocketAddress address) throws IOException, InterruptedException {
+    NameServer(DnsResolver answers, String namespace, InetSocketAddress address)
+            throws IOException, InterruptedException {
         this.answers = answers;
         packets = Namespaces.open(namespace, () -> DatagramChannel.open(StandardProtocolFamily.INET));
         try {
@@ -57,22 +61,22 @@ final class NameServer implements AutoCloseable {
         Thread.ofVirtual().name("names-tcp").start(() -> repeat(connections, this::accept));
     }
 
-    private static void repeat(Channel channel, Conversation step) {
+    private static void repeat(Channel channel, IoAction step) {
         while (channel.isOpen()) {
             attempt(step);
         }
     }
 
-    private static void attempt(Conversation conversation) {
+    private static void attempt(IoAction action) {
         try {
-            conversation.run();
+            action.run();
         } catch (IOException | InterruptedException e) {
-            LOG.debug("networks: a question about a name is not answered: {}", e.toString());
+            LOG.debug("networks: a DNS query was not answered: {}", e.toString());
         }
     }
 
-    /** Runs the conversation on its own thread; false when the asker has too many. */
-    private boolean begin(String asker, Conversation conversation) {
+    /** Handles a query or connection on its own thread. Returns false if the task has reached {@link #MOST_OPEN}. */
+    private boolean begin(String asker, IoAction action) {
         Runnable end = () -> open.computeIfPresent(asker, (any, count) -> count == 1 ? null : count - 1);
         if (open.merge(asker, 1, Integer::sum) > MOST_OPEN) {
             end.run();
@@ -80,7 +84,7 @@ final class NameServer implements AutoCloseable {
         }
         Thread.ofVirtual().name("names-answer").start(() -> {
             try {
-                attempt(conversation);
+                attempt(action);
             } finally {
                 end.run();
             }
@@ -94,7 +98,7 @@ final class NameServer implements AutoCloseable {
         byte[] question = Arrays.copyOf(buffer.array(), buffer.position());
         String asker = from.getAddress().getHostAddress();
         begin(asker, () -> {
-            byte[] answer = answers.to(question, asker, false);
+            byte[] answer = answers.respond(question, asker, false);
             if (answer.length > 0) {
                 packets.send(ByteBuffer.wrap(answer), from);
             }
@@ -104,17 +108,17 @@ final class NameServer implements AutoCloseable {
     private void accept() throws IOException {
         SocketChannel connection = connections.accept();
         String asker = connection.socket().getInetAddress().getHostAddress();
-        if (!begin(asker, () -> converse(connection, asker))) {
+        if (!begin(asker, () -> serve(connection, asker))) {
             connection.close();
         }
     }
 
-    private void converse(SocketChannel connection, String asker) throws IOException, InterruptedException {
+    private void serve(SocketChannel connection, String asker) throws IOException, InterruptedException {
         try (connection) {
             connection.socket().setSoTimeout(IDLE_MILLIS);
             DataInputStream in = new DataInputStream(connection.socket().getInputStream());
             while (true) {
-                byte[] answer = answers.to(in.readNBytes(in.readUnsignedShort()), asker, true);
+                byte[] answer = answers.respond(in.readNBytes(in.readUnsignedShort()), asker, true);
                 if (answer.length == 0) {
                     return;
                 }

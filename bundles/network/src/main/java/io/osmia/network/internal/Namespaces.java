@@ -10,7 +10,7 @@ import java.util.concurrent.FutureTask;
 /** Opens sockets in other network namespaces. A socket stays in the namespace in which it was opened, on any thread. */
 final class Namespaces {
 
-    /** The namespace of the machine, in place of a name. */
+    /** Stands for the machine's own namespace, which has no name. */
     static final String MACHINE = "";
 
     private static final int NETWORK_NAMESPACE = 0x40000000;
@@ -27,8 +27,8 @@ final class Namespaces {
     private Namespaces() {}
 
     /**
-     * Calls the opener on a thread that enters the namespace and then ends. The carrier of a virtual thread would take the
-     * namespace along to other virtual threads.
+     * Calls the opener on a new platform thread that enters the namespace and then ends. On a virtual thread the
+     * carrier would stay in the namespace while it runs other virtual threads.
      *
      * @param opener must not block, and must not start threads or processes
      */
@@ -53,7 +53,7 @@ final class Namespaces {
 
     private static void enter(String namespace) throws IOException {
         try (Arena arena = Arena.ofConfined()) {
-            int file = Libc.OPEN.call(arena.allocateFrom(Names.path(namespace)), Libc.CLOSE_ON_EXEC);
+            int file = Libc.OPEN.call(arena.allocateFrom(KernelNames.path(namespace)), Libc.CLOSE_ON_EXEC);
             try {
                 Libc.SETNS.call(file, NETWORK_NAMESPACE);
             } finally {

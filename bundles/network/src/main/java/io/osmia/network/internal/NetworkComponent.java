@@ -39,7 +39,7 @@ public final class NetworkComponent implements TaskNetworks, ManagerLink {
 
     private static final Logger LOG = LoggerFactory.getLogger(NetworkComponent.class);
 
-    /** The pause before the next question while there is no leader. */
+    /** Pause between attempts to ask the leader for a task's withdrawal. */
     private static final Duration PAUSE = Duration.ofMillis(200);
 
     /** Settings, file {@code conf/io.osmia.network.cfg}. */
@@ -53,16 +53,16 @@ public final class NetworkComponent implements TaskNetworks, ManagerLink {
     }
 
     private final Duration drainTimeout;
-    private final Claim claim;
+    private final NetworkLock claim;
     private final TaskConnector connector;
     private final Map<String, String> encryption;
-    /** Written while holding the lock of this. */
-    private volatile @Nullable LeaderCalls leader;
+    /** Null while there is no connection to a manager. Writes are guarded by {@code this}. */
+    private volatile @Nullable NetworkLeaderCalls leader;
 
     @Activate
     public NetworkComponent(@Reference WorkerRole role, @Reference NodeSettings settings, Config config)
             throws IOException, InterruptedException {
-        Machine machine = new Programs();
+        Machine machine = new LocalMachine();
         Path folder = folder(settings.stateDir());
         Tunnel tunnel = new Tunnel(machine, folder, role.nodeId(), config.wireguard_port());
         drainTimeout = Duration.ofSeconds(config.drain_timeout());
@@ -81,25 +81,25 @@ public final class NetworkComponent implements TaskNetworks, ManagerLink {
         return stateDir.resolve("worker").resolve("networks");
     }
 
-    private static Claim claim(Machine machine, Path stateDir) throws InterruptedException {
-        Optional<Finding> lack = Ability.networks(machine, System.getProperty("user.name", ""));
+    private static NetworkLock claim(Machine machine, Path stateDir) throws InterruptedException {
+        Optional<Finding> lack = MachineRequirements.networks(machine, System.getProperty("user.name", ""));
         if (lack.isPresent()) {
-            return Claim.refused(lack.get().toString());
+            return NetworkLock.refused(lack.get().toString());
         }
         try {
-            boolean inUse = !Names.namespaces(Names.NETWORK).isEmpty()
+            boolean inUse = !KernelNames.namespaces(KernelNames.NETWORK).isEmpty()
                     && machine.run("ip", "-oneline", "link", "show").lines()
-                            .anyMatch(line -> line.matches("\\d+: " + Names.INTERFACE + "\\d.*"));
-            return Claim.of(Claim.file(), stateDir, inUse);
+                            .anyMatch(line -> line.matches("\\d+: " + KernelNames.INTERFACE + "\\d.*"));
+            return NetworkLock.of(NetworkLock.file(), stateDir, inUse);
         } catch (IOException e) {
-            return Claim.refused("other nodes of this machine cannot be told of them: " + e);
+            return NetworkLock.refused("the lock for the networks of this machine cannot be taken: " + e);
         }
     }
 
     /** The labels that tell other nodes how to encrypt for this one, or why they cannot. */
     private static Map<String, String> encryption(Machine machine, Tunnel tunnel, int port)
             throws InterruptedException {
-        Optional<Finding> lack = Ability.encryption(machine);
+        Optional<Finding> lack = MachineRequirements.encryption(machine);
         try {
             return lack.isPresent()
                     ? Map.of(NetworkLabels.KEY_OFF, lack.get().toString())
@@ -111,19 +111,19 @@ public final class NetworkComponent implements TaskNetworks, ManagerLink {
 
     @Override
     public synchronized void up(Channel manager) {
-        hangUp();
+        closeLeaderCalls();
         if (objection().isEmpty()) {
-            leader = new LeaderCalls(manager, connector.loop()::learn);
+            leader = new NetworkLeaderCalls(manager, connector.loop()::learn);
         }
     }
 
     @Override
     public synchronized void down(Channel manager) {
-        hangUp();
+        closeLeaderCalls();
     }
 
-    private void hangUp() {
-        LeaderCalls former = leader;
+    private void closeLeaderCalls() {
+        NetworkLeaderCalls former = leader;
         leader = null;
         if (former != null) {
             former.close();
@@ -175,7 +175,7 @@ public final class NetworkComponent implements TaskNetworks, ManagerLink {
     public void awaitWithdrawal(String taskId) throws InterruptedException {
         long end = System.nanoTime() + drainTimeout.toNanos();
         for (long left = drainTimeout.toNanos(); left > 0; left = end - System.nanoTime()) {
-            LeaderCalls calls = leader;
+            NetworkLeaderCalls calls = leader;
             Status answer = calls == null ? Status.UNAVAILABLE : calls.awaitWithdrawal(taskId, Duration.ofNanos(left));
             // A leader of an earlier version does not know the call.
             if (answer.isOk() || answer.getCode() == Status.Code.UNIMPLEMENTED) {
@@ -205,7 +205,7 @@ public final class NetworkComponent implements TaskNetworks, ManagerLink {
 
     @Deactivate
     synchronized void stop() throws IOException, InterruptedException {
-        hangUp();
+        closeLeaderCalls();
         try (claim) {
             connector.close();
         }

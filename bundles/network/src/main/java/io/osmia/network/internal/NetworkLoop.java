@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The thread that applies the leader's news to the kernel and the name server, and runs the steps that tasks wait for. */
+/**
+ * The thread that applies the leader's network facts to the kernel and the name server, and runs the steps that tasks
+ * wait for.
+ */
 final class NetworkLoop implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(NetworkLoop.class);
@@ -26,20 +29,23 @@ final class NetworkLoop implements AutoCloseable {
     private static final Duration RETRY = Duration.ofSeconds(5);
     private static final Duration SAVE = Duration.ofSeconds(1);
 
-    /** After a start the kernel may be ahead of the saved facts. They are applied only when no leader tells within this time. */
+    /**
+     * How long a start waits for the leader before it applies the saved facts, which may be older than the kernel's
+     * state.
+     */
     private static final Duration FIRST_NEWS = Duration.ofSeconds(15);
 
     private final BlockingQueue<Runnable> inbox = new LinkedBlockingQueue<>();
     private final Thread thread = Thread.ofPlatform().name("networks").daemon(true).unstarted(this::run);
     private volatile boolean closed;
 
-    // Only accessed by the thread.
+    // This field and the following ones are only accessed by the loop's thread.
     private final NetworkState state;
-    private final Kernel kernel;
-    private final Problems problems;
+    private final KernelSync kernel;
+    private final NetworkFailures problems;
     private final SavedFacts saved;
-    private final Answers answers =
-            new Answers(new OuterNames(ResolvConf.MACHINE, Path.of("/etc/hosts"), new Upstream()));
+    private final DnsResolver answers =
+            new DnsResolver(new ExternalResolver(ResolvConf.MACHINE, Path.of("/etc/hosts"), new UpstreamDns()));
     private final List<Waiting> waiting = new ArrayList<>();
     private final Timer firstNews = new Timer();
     private final Timer audit = new Timer();
@@ -49,15 +55,17 @@ final class NetworkLoop implements AutoCloseable {
     private @Nullable NameServer names;
     private int namesGeneration;
     private @Nullable Runnable confirmation;
-    /** Whether a leader has told this process of all networks: without that, every task may look unknown. */
-    private boolean told;
+    /**
+     * Whether this process has received a complete state from a leader. Before that, any task may wrongly look unknown.
+     */
+    private boolean hasCompleteState;
     private boolean changed;
     private boolean namesChanged;
     private boolean applied;
 
-    /** Work for the thread that may need facts that the leader has yet to tell. */
+    /** Work on the loop's thread that may need facts that the leader has not sent yet. */
     interface Step {
-        /** Returns false while facts are missing; it is tried again after the next news. */
+        /** Returns false while facts are missing; the step is then repeated after the next message. */
         boolean attempt() throws IOException, InterruptedException;
     }
 
@@ -72,7 +80,7 @@ final class NetworkLoop implements AutoCloseable {
             running = true;
         }
 
-        /** True once for each start. */
+        /** Whether the timer has expired; true only once for each start. */
         boolean expires() {
             boolean expired = left() <= 0;
             running &= !expired;
@@ -84,7 +92,7 @@ final class NetworkLoop implements AutoCloseable {
         }
     }
 
-    NetworkLoop(NetworkState state, Kernel kernel, Problems problems, SavedFacts saved) {
+    NetworkLoop(NetworkState state, KernelSync kernel, NetworkFailures problems, SavedFacts saved) {
         this.state = state;
         this.kernel = kernel;
         this.problems = problems;
@@ -96,15 +104,15 @@ final class NetworkLoop implements AutoCloseable {
     }
 
     /**
-     * The leader has told something.
+     * Queues messages of the leader.
      *
-     * @param confirm gets the version that the leader wants confirmed, once the news are applied
+     * @param confirm gets the version that the leader wants confirmed, once the messages are applied
      */
     void learn(List<NetworkNews> messages, LongConsumer confirm) {
         inbox.add(() -> messages.forEach(news -> {
             learn(news);
-            if (news.getComplete() && !told) {
-                told = true;
+            if (news.getComplete() && !hasCompleteState) {
+                hasCompleteState = true;
                 firstNews.running = false;
                 audit.running = false;
                 audit.start(Duration.ZERO);
@@ -132,7 +140,7 @@ final class NetworkLoop implements AutoCloseable {
         return done;
     }
 
-    /** Something has changed that is no fact of the leader. */
+    /** Applies the state again after a local change, such as a released host port. */
     void applyAgain() {
         inbox.add(() -> changed = true);
     }
@@ -164,12 +172,14 @@ final class NetworkLoop implements AutoCloseable {
         }
     }
 
-    /** Running tasks get their names back at once. */
+    /**
+     * Loads the saved facts and starts the name server, so that running tasks resolve names before a leader answers.
+     */
     private void resume() throws InterruptedException {
         learn(NetworkNews.newBuilder().addAllFacts(saved.load()).build());
         firstNews.start(FIRST_NEWS);
-        if (Names.exists(Gateway.NAMESPACE) && !state.joined().isEmpty()) {
-            answers.know(Directory.of(state.joined()));
+        if (KernelNames.exists(Gateway.NAMESPACE) && !state.joined().isEmpty()) {
+            answers.know(NameDirectory.of(state.joined()));
             problems.attempt("name server", () -> listen(1));
         }
     }
@@ -177,7 +187,7 @@ final class NetworkLoop implements AutoCloseable {
     private void act() throws InterruptedException {
         if (audit.expires()) {
             kernel.audit();
-            if (told) {
+            if (hasCompleteState) {
                 problems.attempt("leftovers", kernel::clean);
             }
             changed = true;
@@ -202,12 +212,15 @@ final class NetworkLoop implements AutoCloseable {
         }
     }
 
-    /** Names come last: a connection to a virtual address without rules would wait for seconds. */
+    /**
+     * Updates the kernel, then the names: a connection to a virtual address that has no rules yet would hang for
+     * seconds.
+     */
     private void apply() throws InterruptedException {
         changed = false;
         applied = kernel.apply();
         if (namesChanged) {
-            answers.know(Directory.of(state.joined()));
+            answers.know(NameDirectory.of(state.joined()));
             namesChanged = false;
         }
         if (kernel.gatewayGeneration() > 0) {
@@ -231,14 +244,14 @@ final class NetworkLoop implements AutoCloseable {
         }
     }
 
-    /** Whether nobody waits for the step any more. */
+    /** Attempts a step, and returns whether it is finished: done, failed or cancelled. */
     private boolean attempt(Waiting one) {
         if (one.done().isDone()) {
             return true;
         }
         try {
             return one.step().attempt() && one.done().complete(true);
-        } catch (IOException | RuntimeException e) { // concerns this task alone
+        } catch (IOException | RuntimeException e) { // fails only this step, not the loop
             return one.done().completeExceptionally(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -259,7 +272,10 @@ final class NetworkLoop implements AutoCloseable {
         });
     }
 
-    /** Leaves everything in the kernel as it is. Waits for the thread, since a successor needs its sockets. */
+    /**
+     * Stops the loop and leaves the kernel as it is. Waits for the thread, since the next loop needs the name server's
+     * port.
+     */
     @Override
     public void close() throws InterruptedException {
         closed = true;

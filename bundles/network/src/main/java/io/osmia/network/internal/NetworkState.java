@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** All that the leader has told of the networks of this node. Not thread-safe. */
+/** The facts that the leader has sent about the networks of this node. Not thread-safe. */
 final class NetworkState {
 
     private final String self;
@@ -24,7 +24,7 @@ final class NetworkState {
         this.self = self;
     }
 
-    /** Returns the ids of the networks about which something is different now. */
+    /** Applies a message, and returns the ids of the networks that it changed. */
     Set<String> learn(NetworkNews news) {
         Set<String> changed = new TreeSet<>();
         Set<String> gone = new HashSet<>(news.getGoneList());
@@ -62,7 +62,7 @@ final class NetworkState {
         return new TreeSet<>(networks.keySet());
     }
 
-    /** A network in which this node has an address. */
+    /** The network with this id, if this node has an address in it. */
     Optional<KnownNetwork> get(String id) {
         return Optional.ofNullable(networks.get(id))
                 .filter(network -> network.info().isPresent() && network.own().isPresent());
@@ -82,7 +82,7 @@ final class NetworkState {
         return tasks;
     }
 
-    /** This node has no address there any more; it is told everything again when it has one. */
+    /** Drops a network that this node has left. The leader sends all its facts again when the node returns. */
     void forget(String id) {
         networks.remove(id);
         facts.values().removeIf(fact -> KnownNetwork.idOf(fact).equals(id));

@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps the rules between the world and the tasks, in the gateway and on the machine. Not thread-safe. */
+/**
+ * Maintains the rules for published ports and for the outgoing traffic of tasks, in the gateway and on the machine. Not
+ * thread-safe.
+ */
 final class PortPublisher {
 
     private static final Logger LOG = LoggerFactory.getLogger(PortPublisher.class);
@@ -19,16 +22,16 @@ final class PortPublisher {
     private final Flows flows;
     private final InstalledTable inGateway;
     private final InstalledTable onMachine;
-    private final Forwarding forwarding;
+    private final IpForwarding forwarding;
     private final ForwardChains chains;
 
-    /** The publications with UDP, as the gateway's flows have them; null when that is unknown. */
-    private @Nullable List<Publication> tracked;
+    /** The UDP publications for which the gateway's stale flows were last removed; null before the first time. */
+    private @Nullable List<PortPublication> tracked;
 
-    /** The ports that the machine's rules were written for; null when the machine has to be looked at again. */
-    private @Nullable List<Publication.Port> opened;
+    /** The ports that the machine's rules were written for; null when these rules have to be checked again. */
+    private @Nullable List<PortPublication.Port> opened;
 
-    private List<Listener> conflicts = List.of();
+    private List<ListeningPort> conflicts = List.of();
     private boolean machineFlowsDue;
     private boolean chainsDue = true;
     private boolean upgraded;
@@ -39,25 +42,29 @@ final class PortPublisher {
         this.flows = flows;
         this.inGateway = new InstalledTable(machine.in(Gateway.NAMESPACE));
         this.onMachine = new InstalledTable(machine);
-        this.forwarding = new Forwarding(Path.of("/proc/sys/net/ipv4/conf"), folder);
+        this.forwarding = new IpForwarding(Path.of("/proc/sys/net/ipv4/conf"), folder);
         this.chains = new ForwardChains(machine, ForwardChains.LEGACY_TABLES);
     }
 
-    /** The gateway comes first, so that the machine passes it no port that it does not know. */
-    void keep(List<KnownNetwork> networks, List<Publication> publications) throws IOException, InterruptedException {
+    /**
+     * Writes the rules, those of the gateway first, so that the machine forwards no port that the gateway does not
+     * know.
+     */
+    void keep(List<KnownNetwork> networks, List<PortPublication> publications)
+            throws IOException, InterruptedException {
         inGateway.keep(GatewayRules.table(networks, publications));
-        List<Publication.Port> ports = publications.stream().flatMap(one -> one.ports().stream()).toList();
+        List<PortPublication.Port> ports = publications.stream().flatMap(one -> one.ports().stream()).toList();
         if (!ports.equals(opened)) {
             open(publications);
             opened = ports;
         }
     }
 
-    private void open(List<Publication> publications) throws IOException, InterruptedException {
+    private void open(List<PortPublication> publications) throws IOException, InterruptedException {
         MachineRules rules = rules(publications);
-        for (Listener listener : rules.conflicts()) {
+        for (ListeningPort listener : rules.conflicts()) {
             if (!conflicts.contains(listener)) {
-                LOG.warn("networks: this node does not lead port {}/{} to the service that publishes it: another"
+                LOG.warn("networks: this node does not forward port {}/{} to the service that publishes it: another"
                         + " program of the machine listens there; publish another port, or end the program",
                         listener.port(), listener.protocol());
             }
@@ -66,21 +73,21 @@ final class PortPublisher {
         Map<String, List<String>> unrouted = forwarding.unrouted(MachineFacts.interfaces());
         machineFlowsDue |= onMachine.keep(rules.table(unrouted));
         Set<String> forwarded = new TreeSet<>(unrouted.keySet());
-        forwarded.add(Gateway.MACHINE_LINK); // a change of net.ipv4.ip_forward resets it
+        forwarded.add(Gateway.MACHINE_LINK); // enabled each time, since a change of net.ipv4.ip_forward resets it
         forwarding.enable(forwarded);
         if (!upgraded) {
-            // The tables of versions that had the networks in the machine's own namespace.
+            // Removes the tables of earlier versions, which had the networks in the machine's own namespace.
             machine.succeeds("nft", "delete", "table", "ip", "osm_mesh");
             machine.succeeds("nft", "delete", "table", "inet", "osm_guard");
             upgraded = true;
         }
     }
 
-    private static MachineRules rules(List<Publication> publications) throws IOException {
-        return new MachineRules(publications, publications.isEmpty() ? Set.of() : Listener.in(MachineFacts.NET));
+    private static MachineRules rules(List<PortPublication> publications) throws IOException {
+        return new MachineRules(publications, publications.isEmpty() ? Set.of() : ListeningPort.in(MachineFacts.NET));
     }
 
-    /** Lets the gateway's packets pass the firewall rules of others. */
+    /** Adds the rules that let the gateway's packets pass the machine's FORWARD chain. */
     void passFirewall() throws IOException, InterruptedException {
         if (chainsDue) {
             chains.keep();
@@ -89,8 +96,8 @@ final class PortPublisher {
     }
 
     /** Removes the flows that the last {@link #keep} has made stale. */
-    void moveFlows(List<Publication> publications) throws IOException, InterruptedException {
-        List<Publication> udp = GatewayRules.withUdp(publications);
+    void moveFlows(List<PortPublication> publications) throws IOException, InterruptedException {
+        List<PortPublication> udp = GatewayRules.withUdp(publications);
         if (!udp.equals(tracked)) {
             flows.remove(Gateway.NAMESPACE, GatewayRules.stale(udp));
             tracked = udp;

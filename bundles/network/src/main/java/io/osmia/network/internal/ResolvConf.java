@@ -43,8 +43,8 @@ record ResolvConf(List<String> servers, List<String> search, List<String> option
     }
 
     /**
-     * The file for a task on the machine that has this one. Later options overrule earlier ones; {@code ndots:0} makes programs ask
-     * for the name of a service before they append search domains.
+     * The lines of a task's {@code resolv.conf}, derived from this file of the machine. Later options overrule earlier
+     * ones; {@code ndots:0} makes programs ask for the name of a service before they append search domains.
      */
     List<String> forTask(DNSConfig spec) {
         List<String> lines = new ArrayList<>(List.of("nameserver " + ResolverRoute.RESOLVER));
@@ -52,7 +52,7 @@ record ResolvConf(List<String> servers, List<String> search, List<String> option
         if (!domains.isEmpty()) {
             lines.add("search " + String.join(" ", domains));
         }
-        // musl takes the first value of an option, the GNU library the last.
+        // Each option is written once: musl takes its first value, the GNU library its last.
         List<String> chosen = new ArrayList<>();
         Stream.of(options, List.of("ndots:0"), spec.getOptionsList()).flatMap(List::stream).forEach(option -> {
             chosen.removeIf(former -> former.split(":", 2)[0].equals(option.split(":", 2)[0]));

@@ -10,13 +10,13 @@ import java.util.Optional;
 /**
  * The name servers of a task, as addresses in one of its networks.
  *
- * @param asker the task
- * @param server its node
- * @param spare the node that answers while the task's node is stopped; empty when there is none
+ * @param asker the address of the task
+ * @param server the address of its node
+ * @param spare the address of the node that answers while the task's node is stopped; empty when there is none
  */
 record ResolverRoute(String asker, String server, String spare) {
 
-    /** The address at which tasks ask; Docker's, which configurations of proxies name. */
+    /** The name server address inside tasks. It is the same as Docker's, which configurations of proxies often name. */
     static final String RESOLVER = "127.0.0.11";
 
     private record Choice(KnownNetwork network, String spare, long shared) {}

@@ -5,12 +5,16 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Lets a task answer clients whose real address it sees: through the node by which their packets came, since only that one knows the
- * connection. The node is told by the sender of the first packet, and remembered with the connection.
+ * Routes the replies of a task with preserve-source ports back through the node that forwarded the request, since only
+ * that node has the connection's translation. The source MAC of the first packet identifies the node, and is stored as
+ * the connection's mark.
  */
 final class ReturnPath {
 
-    /** Marks of connections are this plus the last bits of the node's address, which differ within the ingress network. */
+    /**
+     * Base of the connection marks. The low 16 bits of a node's address are added; they are unique in the ingress
+     * network.
+     */
     private static final int MARK = 0x10000;
 
     private ReturnPath() {}
@@ -23,7 +27,8 @@ final class ReturnPath {
     static String rules(List<String> nodes) {
         StringBuilder senders = new StringBuilder();
         for (String node : nodes) {
-            senders.append(senders.isEmpty() ? "" : ", ").append(Names.mac(node)).append(" : ").append(mark(node));
+            senders.append(senders.isEmpty() ? "" : ", ").append(KernelNames.mac(node)).append(" : ")
+                    .append(mark(node));
         }
         return """
                 table ip osm_back
@@ -40,9 +45,9 @@ final class ReturnPath {
                 .formatted(senders);
     }
 
-    /** Changes the namespace; repeating it changes nothing. */
+    /** Installs the return routes and rules in the task's namespace. Idempotent. */
     static void keep(Machine machine, String task, List<String> nodes) throws IOException, InterruptedException {
-        Machine inside = machine.in(Names.task(task));
+        Machine inside = machine.in(KernelNames.task(task));
         inside.set("ipv4/conf/all/rp_filter=0", "ipv4/conf/eth0/rp_filter=0");
         String present = inside.run("ip", "rule", "show");
         StringBuilder routes = new StringBuilder();

@@ -12,7 +12,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What the leader has told last, on disk: a node that starts while no manager answers goes on with it. */
+/** The last network facts of the leader, on disk. A node uses them when it starts while no manager answers. */
 final class SavedFacts {
 
     private static final Logger LOG = LoggerFactory.getLogger(SavedFacts.class);
@@ -35,7 +35,7 @@ final class SavedFacts {
         }
     }
 
-    /** Not forced to disk: after a crash of the machine there are no tasks that need it. */
+    /** Saves without a sync: after a crash of the machine no task is left that needs the facts. */
     void save(Collection<NetworkFact> facts) throws IOException {
         Path next = file.resolveSibling("facts.new");
         Files.write(next, NetworkNews.newBuilder().setComplete(true).addAllFacts(facts).build().toByteArray());

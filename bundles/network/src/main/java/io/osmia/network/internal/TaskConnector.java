@@ -34,31 +34,31 @@ import org.slf4j.LoggerFactory;
 final class TaskConnector implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(TaskConnector.class);
-    private static final int PATIENCE_SECONDS = 15;
+    private static final int TIMEOUT_SECONDS = 15;
 
-    /** A blank or a line end would begin something else in {@code resolv.conf}. */
+    /** A valid search domain or option. A blank or a line end would inject another entry into {@code resolv.conf}. */
     private static final Pattern WORD = Pattern.compile("[A-Za-z0-9_.:-]+");
 
     private final Path folder;
     private final Machine machine;
     private final NetworkState state;
     private final HostPortTable hostPorts;
-    private final Kernel kernel;
+    private final KernelSync kernel;
     private final NetworkLoop loop;
 
     /** @param folder the node's folder for networks */
     TaskConnector(String nodeId, Path folder, Machine machine, Tunnel tunnel) {
-        Problems problems = new Problems();
+        NetworkFailures problems = new NetworkFailures();
         this.folder = folder;
         this.machine = machine;
         this.state = new NetworkState(nodeId);
-        this.hostPorts = new HostPortTable(folder, Listener::isFree);
-        this.kernel = new Kernel(machine, state, tunnel, hostPorts, problems, folder);
+        this.hostPorts = new HostPortTable(folder, ListeningPort::isFree);
+        this.kernel = new KernelSync(machine, state, tunnel, hostPorts, problems, folder);
         this.loop = new NetworkLoop(state, kernel, problems, new SavedFacts(folder));
     }
 
     void start() throws IOException {
-        hostPorts.load(Names.namespaces(Names.TASK));
+        hostPorts.load(KernelNames.namespaces(KernelNames.TASK));
         loop.start();
     }
 
@@ -67,11 +67,11 @@ final class TaskConnector implements AutoCloseable {
     }
 
     TaskNetwork of(String taskId) {
-        return new TaskNetwork(Names.path(Names.task(taskId)), resolvConf(taskId).toString());
+        return new TaskNetwork(KernelNames.path(KernelNames.task(taskId)), resolvConf(taskId).toString());
     }
 
     private Path resolvConf(String taskId) {
-        return folder.resolve(Names.task(taskId) + ".conf");
+        return folder.resolve(KernelNames.task(taskId) + ".conf");
     }
 
     void prepare(Task task) throws ExecutorException, InterruptedException {
@@ -115,7 +115,7 @@ final class TaskConnector implements AutoCloseable {
             }
             if (!ports.isEmpty()) {
                 // Without a default route the task can only answer its node, so it does not see the client.
-                Optional<Link> out = TaskNamespace.wayOut(links);
+                Optional<Link> out = TaskNamespace.defaultLink(links);
                 hostPorts.open(task.getId(), TaskHostPorts.newBuilder()
                         .setAddress(out.orElse(links.getLast()).address())
                         .setPreserveSource(out.isPresent())
@@ -134,7 +134,7 @@ final class TaskConnector implements AutoCloseable {
     }
 
     /**
-     * Empty while the leader has not told of the task in each of its networks.
+     * The interfaces that the task needs; empty until the leader has sent the task's address in each of its networks.
      *
      * @throws IOException when this machine cannot have one of the networks
      */
@@ -156,11 +156,11 @@ final class TaskConnector implements AutoCloseable {
     private void await(Task task, Step step) throws ExecutorException, InterruptedException {
         CompletableFuture<Boolean> done = loop.submit(step);
         try {
-            done.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            done.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException e) {
             throw ExecutorException
-                    .temporary("task " + task.getId() + " waits for its networks: no leader has told this"
-                            + " node of them yet, or one of them has no address left for the node");
+                    .temporary("task " + task.getId() + " waits for its networks: the leader has not sent them"
+                            + " to this node yet, or one of them has no address left for the node");
         } catch (ExecutionException e) {
             Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
             throw new ExecutorException(
@@ -183,14 +183,14 @@ final class TaskConnector implements AutoCloseable {
         } catch (IOException e) {
             LOG.warn("networks: task {}: {}", taskId, e.toString());
         }
-        if (Names.exists(Names.task(taskId))) {
+        if (KernelNames.exists(KernelNames.task(taskId))) {
             new TaskNamespace(machine, taskId).remove();
         }
     }
 
     void leave() throws InterruptedException {
         try {
-            loop.leave().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            loop.leave().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException | ExecutionException e) {
             LOG.warn("networks: not all interfaces and rules are removed: {}", e.toString());
         }

@@ -13,10 +13,10 @@ import java.util.regex.Pattern;
 /** The namespace of one task, with an interface for each of its networks. */
 final class TaskNamespace {
 
-    /** One whose other end is in the switch of a network: a container may have others. */
-    private static final Pattern INTERFACE = Pattern.compile("(?m)^\\d+: (\\w+)@.* link-netns " + Names.NETWORK);
+    /** Matches an interface whose peer is in the switch of a network; a container may have other interfaces too. */
+    private static final Pattern INTERFACE = Pattern.compile("(?m)^\\d+: (\\w+)@.* link-netns " + KernelNames.NETWORK);
 
-    /** In a container that has interfaces of its engine. */
+    /** Name of the interface in an attached container, whose engine already uses {@code eth0}. */
     private static final String GUEST = "osm0";
 
     private final Machine machine;
@@ -25,7 +25,7 @@ final class TaskNamespace {
 
     TaskNamespace(Machine machine, String taskId) {
         this.machine = machine;
-        this.namespace = Names.task(taskId);
+        this.namespace = KernelNames.task(taskId);
         this.inside = machine.in(namespace);
     }
 
@@ -33,14 +33,14 @@ final class TaskNamespace {
     record Link(OverlayNetwork network, NetworkPeer own, String address) {}
 
     /** The link of the default route: the first network that is not internal; the ingress network only when there is no other. */
-    static Optional<Link> wayOut(List<Link> links) {
+    static Optional<Link> defaultLink(List<Link> links) {
         return links.stream()
                 .filter(link -> !link.network().getInternal() && (!link.network().getIngress() || links.size() == 1))
                 .findFirst();
     }
 
     /**
-     * Makes the namespace, or gives the holder's namespace its name.
+     * Creates the task's namespace, or registers the namespace of the process {@code holder} under the task's name.
      *
      * @return whether the namespace is new
      */
@@ -59,7 +59,7 @@ final class TaskNamespace {
         return true;
     }
 
-    /** Adds an interface to a container that somebody else has connected to the rest of the world. */
+    /** Adds an interface to an attached container, and leaves its default route alone. */
     void join(Link link) throws IOException, InterruptedException {
         addMissing(GUEST, link);
     }
@@ -70,7 +70,7 @@ final class TaskNamespace {
             addMissing("eth" + i, links.get(i));
         }
         inside.run("ip", "link", "set", "lo", "up");
-        Optional<Link> out = wayOut(links);
+        Optional<Link> out = defaultLink(links);
         if (out.isPresent()) {
             inside.run("ip", "route", "replace", "default", "via", out.get().own().getAddress());
         }
@@ -83,27 +83,30 @@ final class TaskNamespace {
     }
 
     private void add(String name, Link link) throws IOException, InterruptedException {
-        Machine inSwitch = machine.in(Names.network(link.network().getVni()));
-        String port = Names.port(link.address());
-        String mac = Names.mac(link.address());
-        int mtu = Overlay.mtu(link.network(), link.own());
+        Machine inSwitch = machine.in(KernelNames.network(link.network().getVni()));
+        String port = KernelNames.port(link.address());
+        String mac = KernelNames.mac(link.address());
+        int mtu = OverlaySwitches.mtu(link.network(), link.own());
         int bits = Subnet.parse(link.network().getSubnet()).orElseThrow().bits();
-        inSwitch.succeeds("ip", "link", "del", port); // of an attempt that was interrupted
+        inSwitch.succeeds("ip", "link", "del", port); // may be left from an interrupted attempt
         inSwitch.batch("ip", """
                 link add %1$s mtu %2$d type veth peer name %3$s address %4$s mtu %2$d netns %5$s
                 link set %1$s master br0 up
                 """.formatted(port, mtu, name, mac, namespace));
-        inSwitch.batch("bridge", Overlay.staticPort(port, mac));
+        inSwitch.batch("bridge", OverlaySwitches.staticPort(port, mac));
         inside.batch("ip", "addr replace %s/%d dev %s%nlink set %s up%n".formatted(link.address(), bits, name, name));
     }
 
-    /** Removes the interfaces, and the namespace unless somebody else holds it. A container that keeps running loses the rules too. */
+    /**
+     * Removes the interfaces, and the namespace unless a process still uses it. An attached container that keeps
+     * running loses the rules too.
+     */
     void remove() throws InterruptedException {
         String interfaces = inside.shows("ip", "-o", "link", "show", "type", "veth");
         for (MatchResult one : INTERFACE.matcher(interfaces).results().toList()) {
             inside.succeeds("ip", "link", "del", one.group(1));
             if (one.group(1).equals(GUEST)) {
-                TaskRules.remove(inside);
+                TaskRulesInstaller.remove(inside);
             }
         }
         machine.succeeds("ip", "netns", "del", namespace);

@@ -12,16 +12,17 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * The encrypted way to other nodes (WireGuard), for networks that ask for it. Each node has an address in it that follows from its id,
- * and packets of encrypted networks are sent to these addresses only. The device is in the gateway, so its addresses depend neither on
- * the machine's firewall nor on its settings for IPv6; its socket is on the machine. The key never leaves the node. Not thread-safe.
+ * The WireGuard tunnel to other nodes, for encrypted networks. Each node's tunnel address is derived from its id, and
+ * packets of encrypted networks are sent to these addresses only. The device is in the gateway, so its addresses depend
+ * neither on the machine's firewall nor on its settings for IPv6; its socket is on the machine. The key never leaves
+ * the node. Not thread-safe.
  */
 final class Tunnel {
 
     static final int DEFAULT_PORT = 51_820;
 
-    /** What WireGuard adds to a packet over IPv6. */
-    static final int ENVELOPE = 80;
+    /** Bytes that WireGuard adds to a packet over IPv6. */
+    static final int OVERHEAD = 80;
 
     private static final String PREFIX = "fd6f:736d:6961:1";
     private static final int GROUPS = 4;
@@ -81,13 +82,13 @@ final class Tunnel {
     }
 
     /**
-     * Makes the way to these nodes, and to no others.
+     * Configures the tunnel for exactly these peers.
      *
      * @param own this node
      * @param peers as {@link KnownNetwork#encryptedPeers}
      */
     void keep(NetworkPeer own, Collection<NetworkPeer> peers) throws IOException, InterruptedException {
-        device = Names.tunnel(own.getMachine());
+        device = KernelNames.tunnel(own.getMachine());
         StringBuilder config = new StringBuilder("[Interface]\nPrivateKey = " + Files.readString(keyFile).strip()
                 + "\nListenPort = " + port + "\n");
         StringBuilder routes = new StringBuilder();
@@ -108,16 +109,19 @@ final class Tunnel {
         gateway.set("ipv6/conf/" + device + "/disable_ipv6=0");
         gateway.run(config.toString(), List.of("wg", "syncconf", device, "/dev/stdin"));
         gateway.batch("ip", "link set %1$s mtu %2$d up%naddr replace %3$s/128 dev %1$s nodad%n"
-                .formatted(device, Overlay.underlay(own).getMTU() - ENVELOPE, address(self)));
+                .formatted(device, OverlaySwitches.underlay(own).getMTU() - OVERHEAD, address(self)));
         gateway.batch("ip", routes);
         configured = config.toString();
     }
 
-    /** The kernel's device, or that of wireguard-go where the kernel has none. Earlier versions left theirs on the machine. */
+    /**
+     * Creates the device, with wireguard-go where the kernel has no WireGuard, and moves it into the gateway. A device
+     * that an earlier version left on the machine is reused.
+     */
     private void make() throws IOException, InterruptedException {
         if (!machine.succeeds("ip", "link", "show", "dev", device)) {
             // wireguard-go would only write this failure to its own log.
-            if (!Listener.isFree("udp", port)) {
+            if (!ListeningPort.isFree("udp", port)) {
                 throw new IOException("another program has UDP port " + port
                         + ", which WireGuard needs; set wireguard.port in io.osmia.network.cfg");
             }
@@ -128,7 +132,7 @@ final class Tunnel {
         machine.run("ip", "link", "set", device, "netns", Gateway.NAMESPACE);
     }
 
-    /** Removes the device; a program behind it ends with it. */
+    /** Removes the device, which also ends its wireguard-go process. */
     void remove() throws InterruptedException {
         if (!device.isEmpty()) {
             gateway.succeeds("ip", "link", "del", device);

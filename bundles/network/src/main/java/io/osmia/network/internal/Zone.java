@@ -22,7 +22,7 @@ record Zone(String suffix, Subnet subnet, Map<String, List<String>> addresses, M
 
     private static final String TASKS = "tasks.";
 
-    /** A name of a service hides an equal host name. */
+    /** Builds the zone of a network. The name of a service hides an equal host name. */
     static Zone of(KnownNetwork network) {
         OverlayNetwork info = network.info().orElseThrow();
         Map<String, List<String>> addresses = hostnames(network);
@@ -55,7 +55,10 @@ record Zone(String suffix, Subnet subnet, Map<String, List<String>> addresses, M
         return new Zone("." + lower(info.getName()), Subnet.parse(info.getSubnet()).orElseThrow(), addresses, names);
     }
 
-    /** While a task is replaced, two have the same host name; it stands for the one that serves, else for the one that starts. */
+    /**
+     * The addresses of each host name. While a task is replaced, two tasks have the same host name; the serving task
+     * wins over the starting one.
+     */
     private static Map<String, List<String>> hostnames(KnownNetwork network) {
         Map<String, List<String>> serving = new HashMap<>();
         Map<String, List<String>> all = new HashMap<>();
@@ -76,7 +79,7 @@ record Zone(String suffix, Subnet subnet, Map<String, List<String>> addresses, M
         return name.toLowerCase(Locale.ROOT);
     }
 
-    /** Empty for an unknown name; an empty list for a name without any task. */
+    /** The addresses of a name. Absent for an unknown name; an empty list for a name without any task. */
     Optional<List<String>> find(String name) {
         String key = lower(name);
         return Optional.ofNullable(addresses.get(key))
@@ -89,7 +92,7 @@ record Zone(String suffix, Subnet subnet, Map<String, List<String>> addresses, M
         return Subnet.address(address).stream().anyMatch(subnet::contains);
     }
 
-    /** The name of an address, with that of the network. */
+    /** The name of an address, followed by the name of the network. */
     Optional<String> name(String address) {
         return Optional.ofNullable(names.get(address)).map(name -> name + suffix);
     }

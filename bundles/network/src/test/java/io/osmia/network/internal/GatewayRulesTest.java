@@ -2,7 +2,7 @@ package io.osmia.network.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.network.internal.Flows.Flow;
-import io.osmia.network.internal.Publication.Port;
+import io.osmia.network.internal.PortPublication.Port;
 import java.util.List;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
@@ -21,11 +21,11 @@ class GatewayRulesTest {
             Facts.task("ingress", "b", "web", "other", "10.1.0.8", true),
             Facts.task("ingress", "c", "web", "other", "10.1.0.6", false));
 
-    private List<Publication> publications(Publication... ofTasks) {
-        return Publication.all(state.joined(), List.of(ofTasks));
+    private List<PortPublication> publications(PortPublication... ofTasks) {
+        return PortPublication.all(state.joined(), List.of(ofTasks));
     }
 
-    private String parts(List<Publication> publications) {
+    private String parts(List<PortPublication> publications) {
         RuleTable table = GatewayRules.table(state.joined(), publications);
         return table.changeFrom(table.withoutParts());
     }
@@ -49,8 +49,8 @@ class GatewayRulesTest {
     void portsThatNoKernelCanHaveAndPortsOfOthersAreLeftOut() {
         state.learn(Facts
                 .news(Facts.publishing("odd", Facts.tcp(1, 1).setProtocolValue(7), Facts.tcp(2, 0), Facts.tcp(3, 3))));
-        Publication late = new Publication("t_x", List.of(new Port("tcp", 8080, 1, true)), List.of("10.2.0.4"));
-        assertThat(publications(late)).flatMap(Publication::ports).map(Port::key)
+        PortPublication late = new PortPublication("t_x", List.of(new Port("tcp", 8080, 1, true)), List.of("10.2.0.4"));
+        assertThat(publications(late)).flatMap(PortPublication::ports).map(Port::key)
                 .containsExactly("tcp . 9090", "tcp . 3", "tcp . 8080", "udp . 5353");
     }
 

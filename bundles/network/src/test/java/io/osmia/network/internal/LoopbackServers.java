@@ -41,18 +41,18 @@ final class LoopbackServers implements AutoCloseable {
     }
 
     static Message question(String name, int type) {
-        return Message.newQuery(Record.newRecord(Answers.absolute(name).orElseThrow(), type, DClass.IN));
+        return Message.newQuery(Record.newRecord(DnsResolver.absolute(name).orElseThrow(), type, DClass.IN));
     }
 
     static Message found(Message question, int addresses) {
-        return Answers.reply(question, Rcode.NOERROR, IntStream.rangeClosed(1, addresses)
+        return DnsResolver.reply(question, Rcode.NOERROR, IntStream.rangeClosed(1, addresses)
                 .<Record>mapToObj(i -> new ARecord(question.getQuestion().getName(), DClass.IN, 9,
                         InetAddress.ofLiteral("192.168.0." + i)))
                 .toList());
     }
 
     static Behaviour failing(int code) {
-        return (question, byTcp) -> Answers.reply(question, code, List.of());
+        return (question, byTcp) -> DnsResolver.reply(question, code, List.of());
     }
 
     /** Starts a server, and returns its address. */
@@ -76,7 +76,7 @@ final class LoopbackServers implements AutoCloseable {
         return address.getHostString();
     }
 
-    private void repeat(Problems.Work work) {
+    private void repeat(NetworkFailures.Work work) {
         Thread thread = Thread.ofVirtual().start(() -> {
             try {
                 while (true) {

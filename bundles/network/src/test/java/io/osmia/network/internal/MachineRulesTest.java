@@ -2,7 +2,7 @@ package io.osmia.network.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.network.internal.Flows.Flow;
-import io.osmia.network.internal.Publication.Port;
+import io.osmia.network.internal.PortPublication.Port;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +15,7 @@ import org.xbill.DNS.Flags;
 
 class MachineRulesTest {
 
-    private static final List<Publication> PUBLISHED = List.of(new Publication("s_a", List.of(
+    private static final List<PortPublication> PUBLISHED = List.of(new PortPublication("s_a", List.of(
             new Port("tcp", 8080, 80, true), new Port("tcp", 4242, 80, false), new Port("tcp", 80, 80, false),
             new Port("tcp", 8081, 80, false), new Port("udp", 4789, 80, false), new Port("udp", 40000, 80, false)),
             List.of("10.1.0.7")));
@@ -37,8 +37,8 @@ class MachineRulesTest {
                   100: 00000000:12B5 00000000:0000 07 00000000:00000000 00:00000000 00000000     0
                   101: 00000000:9C40 00000000:0000 07 00000000:00000000 00:00000000 00000000     0
                 """);
-        MachineRules rules = new MachineRules(PUBLISHED, Listener.in(folder));
-        assertThat(rules.conflicts()).extracting(Listener::key).containsExactly("tcp . 4242", "udp . 4789");
+        MachineRules rules = new MachineRules(PUBLISHED, ListeningPort.in(folder));
+        assertThat(rules.conflicts()).extracting(ListeningPort::key).containsExactly("tcp . 4242", "udp . 4789");
         RuleTable table = rules.table(Map.of("eth0", List.of("eth1")));
         assertThat(table.changeFrom(table.withoutParts())).isEqualTo("""
                 add element ip osm_node ports { tcp . 80, tcp . 8080, tcp . 8081, udp . 40000 }
@@ -52,7 +52,7 @@ class MachineRulesTest {
     @Test
     void flowsFollowThePorts() {
         String own = "192.168.1.2";
-        assertThat(new MachineRules(PUBLISHED, Set.of(new Listener("udp", 4789, "127.0.0.53"))).stale(Set.of(own)))
+        assertThat(new MachineRules(PUBLISHED, Set.of(new ListeningPort("udp", 4789, "127.0.0.53"))).stale(Set.of(own)))
                 .accepts(new Flow("udp", own, 40000, own, 40000),
                         new Flow("udp", "127.0.0.1", 4789, "127.0.0.1", 4789),
                         new Flow("udp", own, 514, Gateway.ADDRESS, 514),

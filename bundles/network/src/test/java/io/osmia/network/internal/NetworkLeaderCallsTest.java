@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
-class LeaderCallsTest {
+class NetworkLeaderCallsTest {
 
     @Test
     void partsOfAStateArriveTogetherAlsoFromALeaderOfAnEarlierVersion() throws Exception {
@@ -35,7 +35,8 @@ class LeaderCallsTest {
                 }).build().start();
         ManagedChannel channel = InProcessChannelBuilder.forName("leader").build();
         BlockingQueue<Integer> sizes = new LinkedBlockingQueue<>();
-        try (LeaderCalls calls = new LeaderCalls(channel, (messages, confirm) -> sizes.add(messages.size()))) {
+        try (NetworkLeaderCalls calls =
+                new NetworkLeaderCalls(channel, (messages, confirm) -> sizes.add(messages.size()))) {
             assertThat(List.of(sizes.take(), sizes.take(), sizes.take())).containsExactly(2, 2, 1);
             assertThat(calls.awaitWithdrawal("t", Duration.ofMinutes(1)).getCode())
                     .isEqualTo(Status.Code.UNIMPLEMENTED);

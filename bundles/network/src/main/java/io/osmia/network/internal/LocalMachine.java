@@ -13,25 +13,28 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** The programs of this machine. Thread-safe. */
-final class Programs implements Machine {
+/** Runs programs as child processes of the node, with a time limit. Thread-safe. */
+final class LocalMachine implements Machine {
 
     private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
     private static final int LONGEST_MESSAGE = 500;
 
     private final Duration limit;
 
-    /** Reading and writing a pipe can be neither interrupted nor limited in time, so the caller does not do it. */
+    /**
+     * Threads for the pipes of the programs, since reading and writing a pipe can be neither interrupted nor limited in
+     * time.
+     */
     private final ExecutorService pipes = new ThreadPoolExecutor(
             0, Integer.MAX_VALUE, 2, TimeUnit.SECONDS, new SynchronousQueue<>(),
             Thread.ofPlatform().name("networks-pipe-", 0).daemon(true).factory());
 
-    Programs() {
+    LocalMachine() {
         this(Duration.ofSeconds(20));
     }
 
     /** @param limit the time after which a program is killed */
-    Programs(Duration limit) {
+    LocalMachine(Duration limit) {
         this.limit = limit;
     }
 
@@ -72,7 +75,7 @@ final class Programs implements Machine {
         try (OutputStream in = process.getOutputStream()) {
             in.write(input.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-            // It has ended already; its exit code tells why.
+            // The program has ended already; its exit code tells why.
         }
     }
 }

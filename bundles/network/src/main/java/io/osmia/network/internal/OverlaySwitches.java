@@ -16,42 +16,42 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Keeps the switches of networks as they should be. Each is a bridge in a namespace of its own, out of reach of whatever else filters
- * packets on this machine, with a VXLAN to the other nodes. It learns nothing from packets: where each address is stands in tables that
- * are written here, so no task can take the place of another one. Not thread-safe.
+ * Creates and repairs the switch of each network: a bridge in its own namespace, where no packet filter of the machine
+ * reaches it, with a VXLAN to the other nodes. Address learning is off and all table entries are static, so no task can
+ * take over the address of another one. Not thread-safe.
  */
-final class Overlay {
+final class OverlaySwitches {
 
     static final int PORT = 4789;
 
-    /** The port of encrypted networks, in the gateway; only the tunnel leads there. */
+    /** VXLAN port of encrypted networks. It is open only in the gateway, and reachable only through the tunnel. */
     private static final int ENCRYPTED_PORT = 4790;
 
-    /** What VXLAN adds to a packet, over IPv4 and over IPv6. */
-    private static final int ENVELOPE = 50;
+    /** Bytes that VXLAN adds to a packet, over IPv4 and over IPv6. */
+    private static final int OVERHEAD = 50;
 
-    private static final int ENVELOPE_6 = 70;
+    private static final int OVERHEAD_IPV6 = 70;
 
     private static final int USUAL_MTU = 1500;
-    private static final Pattern WAY = Pattern.compile(
+    private static final Pattern FDB_ENTRY = Pattern.compile(
             "02:42:([0-9a-f]{2}):([0-9a-f]{2}):([0-9a-f]{2}):([0-9a-f]{2}) dst ([0-9a-f.:]+) .*self");
 
     private final Machine machine;
 
-    /** By number of the network: the machine behind each address, as the kernel knows it. */
+    /** By VXLAN id: the destination of each remote address, as the kernel has it. */
     private final Map<Integer, Map<String, String>> known = new HashMap<>();
 
-    /** This node in each network, as it was when its switch was made or found. */
+    /** By VXLAN id: this node's entry at the time when the switch was created or verified. */
     private final Map<Integer, NetworkPeer> self = new HashMap<>();
 
-    Overlay(Machine machine) {
+    OverlaySwitches(Machine machine) {
         this.machine = machine;
     }
 
-    /** The greatest packet of the network. */
+    /** The MTU of the network on this node. */
     static int mtu(OverlayNetwork network, NetworkPeer own) throws IOException {
         NetworkInterface underlay = underlay(own);
-        int envelope = network.getEncrypted() ? Tunnel.ENVELOPE + ENVELOPE_6 : ENVELOPE;
+        int envelope = network.getEncrypted() ? Tunnel.OVERHEAD + OVERHEAD_IPV6 : OVERHEAD;
         if (network.getMtu() > underlay.getMTU() - envelope) {
             throw new IOException("packets of network " + network.getName() + " may have " + network.getMtu()
                     + " bytes, and interface " + underlay.getName() + " carries " + (underlay.getMTU() - envelope));
@@ -71,7 +71,7 @@ final class Overlay {
         return underlay;
     }
 
-    /** Makes the switch, unless it is there, and brings its tables up to date. */
+    /** Creates the switch unless it exists, and updates its tables. */
     void keep(KnownNetwork network) throws IOException, InterruptedException {
         OverlayNetwork info = network.info().orElseThrow();
         NetworkPeer own = network.own().orElseThrow();
@@ -87,28 +87,28 @@ final class Overlay {
             keepBridge(vni, mtu);
             keepVxlan(info, network.local(), mtu);
             keepGatewayPort(vni, own.getAddress(), subnet.bits(), mtu);
-            known.put(vni, ways(vni));
+            known.put(vni, destinations(vni));
             self.put(vni, own);
         }
         remotes(vni, network.remotes());
     }
 
-    /** Lets the next {@link #keep} look at the kernel again. */
+    /** Makes the next {@link #keep} read the kernel's tables again. */
     void audit() {
         known.clear();
     }
 
     private Machine inSwitch(int vni) {
-        return machine.in(Names.network(vni));
+        return machine.in(KernelNames.network(vni));
     }
 
-    // Each of the three parts is repaired by itself, so that the interfaces of tasks stay. A part is set up last: one that is up is
-    // complete.
+    // Creates the bridge unless it is up. Bridge, VXLAN and gateway port are repaired separately, so that the
+    // interfaces of tasks stay. Each is set up as its last step, so a device that is up is complete.
 
     private void keepBridge(int vni, int mtu) throws IOException, InterruptedException {
         if (inSwitch(vni).shows("ip", "link", "show", "dev", "br0", "up").isBlank()) {
             remove(vni);
-            machine.run("ip", "netns", "add", Names.network(vni));
+            machine.run("ip", "netns", "add", KernelNames.network(vni));
             inSwitch(vni).batch("ip",
                     "link add br0 mtu %d type bridge mcast_snooping 0%nlink set br0 up%n".formatted(mtu));
         }
@@ -129,21 +129,24 @@ final class Overlay {
         home.batch("ip", """
                 link add vx%1$d mtu %2$d type vxlan id %1$d local %3$s dstport %4$d nolearning proxy
                 link set vx%1$d netns %5$s name vx0
-                """.formatted(vni, mtu, local, info.getEncrypted() ? ENCRYPTED_PORT : PORT, Names.network(vni)));
+                """.formatted(vni, mtu, local, info.getEncrypted() ? ENCRYPTED_PORT : PORT, KernelNames.network(vni)));
         inside.batch("ip", "link set vx0 master br0\n");
         inside.batch("bridge", "link set dev vx0 learning off flood off mcast_flood off neigh_suppress on\n");
         inside.batch("ip", "link set vx0 up\n");
     }
 
-    /** Deleting the former port also takes the interface and route away that earlier versions gave the machine. */
+    /**
+     * Connects the gateway to the switch. Deleting the former port also removes the interface and route that earlier
+     * versions gave the machine.
+     */
     private void keepGatewayPort(int vni, String address, int bits, int mtu) throws IOException, InterruptedException {
         Machine gateway = machine.in(Gateway.NAMESPACE);
         Machine inside = inSwitch(vni);
-        String name = Names.gatewayInterface(vni);
+        String name = KernelNames.gatewayInterface(vni);
         if (gateway.shows("ip", "addr", "show", "dev", name, "up").contains(" " + address + "/")) {
             return;
         }
-        String mac = Names.mac(address);
+        String mac = KernelNames.mac(address);
         inside.succeeds("ip", "link", "del", "hp0");
         inside.batch("ip", """
                 link add hp0 mtu %1$d type veth peer name %2$s address %3$s mtu %1$d netns %4$s
@@ -161,61 +164,61 @@ final class Overlay {
                 """.formatted(port, mac);
     }
 
-    /** The machine behind each address as the kernel has it. */
-    private Map<String, String> ways(int vni) throws IOException, InterruptedException {
-        Map<String, String> ways = new TreeMap<>();
+    /** Reads the VXLAN destination of each remote address from the kernel. */
+    private Map<String, String> destinations(int vni) throws IOException, InterruptedException {
+        Map<String, String> destinations = new TreeMap<>();
         String table = inSwitch(vni).run("bridge", "fdb", "show", "dev", "vx0");
         Set<String> neighbours = inSwitch(vni).run("ip", "neigh", "show", "dev", "vx0").lines()
                 .map(line -> line.split(" ", 2)[0])
                 .collect(Collectors.toSet());
-        for (MatchResult way : WAY.matcher(table).results().toList()) {
+        for (MatchResult destination : FDB_ENTRY.matcher(table).results().toList()) {
             long address = 0;
             for (int part = 1; part <= 4; part++) {
-                address = address << 8 | Integer.parseInt(way.group(part), 16);
+                address = address << 8 | Integer.parseInt(destination.group(part), 16);
             }
-            ways.put(Subnet.text(address), way.group(5));
+            destinations.put(Subnet.text(address), destination.group(5));
         }
-        ways.keySet().retainAll(neighbours); // written last, so an entry without one is incomplete
-        return ways;
+        destinations.keySet().retainAll(neighbours); // the neighbour entry is written last; without it the address is incomplete
+        return destinations;
     }
 
     private void remotes(int vni, Map<String, String> wanted) throws IOException, InterruptedException {
         Map<String, String> present = known.getOrDefault(vni, Map.of());
-        StringBuilder ways = new StringBuilder();
+        StringBuilder destinations = new StringBuilder();
         StringBuilder neighbours = new StringBuilder();
         wanted.forEach((address, to) -> {
             if (!to.equals(present.get(address))) {
-                String mac = Names.mac(address);
-                ways.append("fdb replace %s dev vx0 dst %s self permanent%n".formatted(mac, to));
-                ways.append("fdb replace %s dev vx0 master static%n".formatted(mac));
+                String mac = KernelNames.mac(address);
+                destinations.append("fdb replace %s dev vx0 dst %s self permanent%n".formatted(mac, to));
+                destinations.append("fdb replace %s dev vx0 master static%n".formatted(mac));
                 neighbours.append("neigh replace %s lladdr %s dev vx0 nud permanent%n".formatted(address, mac));
             }
         });
-        StringBuilder oldWays = new StringBuilder();
+        StringBuilder oldDestinations = new StringBuilder();
         StringBuilder oldNeighbours = new StringBuilder();
         present.forEach((address, to) -> {
             if (!wanted.containsKey(address)) {
-                String mac = Names.mac(address);
-                oldWays.append("fdb del %s dev vx0 dst %s self%n".formatted(mac, to));
-                oldWays.append("fdb del %s dev vx0 master%n".formatted(mac));
+                String mac = KernelNames.mac(address);
+                oldDestinations.append("fdb del %s dev vx0 dst %s self%n".formatted(mac, to));
+                oldDestinations.append("fdb del %s dev vx0 master%n".formatted(mac));
                 oldNeighbours.append("neigh del %s dev vx0%n".formatted(address));
             }
         });
-        known.remove(vni); // unknown until all of it has succeeded
-        inSwitch(vni).batch("bridge", ways);
+        known.remove(vni); // the kernel's tables are unknown until all commands have succeeded
+        inSwitch(vni).batch("bridge", destinations);
         inSwitch(vni).batch("ip", neighbours);
-        forced("bridge", vni, oldWays);
+        forced("bridge", vni, oldDestinations);
         forced("ip", vni, oldNeighbours);
         known.put(vni, new TreeMap<>(wanted));
     }
 
-    /** What is to be removed may be gone already. */
+    /** Runs delete commands and ignores their failures, since an entry may be gone already. */
     private void forced(String program, int vni, StringBuilder lines) throws InterruptedException {
         if (!lines.isEmpty()) {
             try {
                 inSwitch(vni).run(lines.toString(), List.of(program, "-force", "-batch", "-"));
             } catch (IOException e) {
-                // The program says so of each line that found nothing.
+                // The program fails if any entry was missing.
             }
         }
     }
@@ -226,6 +229,6 @@ final class Overlay {
         // The kernel removes a namespace later; until then the number of the VXLAN and the gateway's interface would be taken.
         inSwitch(vni).succeeds("ip", "link", "del", "vx0");
         inSwitch(vni).succeeds("ip", "link", "del", "hp0");
-        machine.succeeds("ip", "netns", "del", Names.network(vni));
+        machine.succeeds("ip", "netns", "del", KernelNames.network(vni));
     }
 }

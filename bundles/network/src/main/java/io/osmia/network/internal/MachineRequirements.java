@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The requirements of networks on a machine. Tests of the kernel run in a temporary namespace. */
-final class Ability {
+/** Checks the programs and kernel features that networks need. Kernel checks run in a temporary namespace. */
+final class MachineRequirements {
 
     private static final Map<String, String> PACKAGES = new TreeMap<>(Map.of(
             "ip", "iproute2", "bridge", "iproute2", "nft", "nftables", "nsenter", "util-linux", "unshare",
             "util-linux"));
 
-    private Ability() {}
+    private MachineRequirements() {}
 
     /** Why this machine cannot have networks. */
     static Optional<Finding> networks(Machine machine, String user) throws InterruptedException {

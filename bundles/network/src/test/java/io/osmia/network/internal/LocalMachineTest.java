@@ -8,24 +8,25 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
-class ProgramsTest {
+class LocalMachineTest {
 
     /** More than a pipe holds. */
     private static final String LONG = "x".repeat(1 << 20);
 
     @Test
     void aProgramThatNeitherReadsNorEndsIsGivenUp() {
-        assertThatThrownBy(() -> new Programs(Duration.ofMillis(200)).run(LONG, List.of("tail", "-f", "/dev/null")))
+        assertThatThrownBy(() -> new LocalMachine(Duration.ofMillis(200)).run(LONG, List.of("tail", "-f", "/dev/null")))
                 .hasMessageContaining("has not ended");
     }
 
     @Test
     void aProgramMayWriteWhileItReads() throws Exception {
-        assertThat(new Programs().run(LONG, List.of("cat"))).hasSameSizeAs(LONG);
+        assertThat(new LocalMachine().run(LONG, List.of("cat"))).hasSameSizeAs(LONG);
     }
 
     @Test
     void aFailureHasTheOutputOfTheProgram() {
-        assertThatThrownBy(() -> new Programs().run("sh", "-c", "echo no >&2; exit 1")).hasMessageEndingWith(": no");
+        assertThatThrownBy(() -> new LocalMachine().run("sh", "-c", "echo no >&2; exit 1"))
+                .hasMessageEndingWith(": no");
     }
 }

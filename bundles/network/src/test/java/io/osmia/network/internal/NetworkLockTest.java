@@ -7,7 +7,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class ClaimTest {
+class NetworkLockTest {
 
     @TempDir
     Path dir;
@@ -21,18 +21,18 @@ class ClaimTest {
         other = Files.createDirectory(dir.resolve("other"));
     }
 
-    private Claim claim(Path node, boolean inUse) throws Exception {
-        return Claim.of(dir.resolve("claim"), node, inUse);
+    private NetworkLock claim(Path node, boolean inUse) throws Exception {
+        return NetworkLock.of(dir.resolve("claim"), node, inUse);
     }
 
     @Test
     void theSecondNodeIsToldWhoHasTheNetworks() throws Exception {
-        try (Claim first = claim(one, false); Claim second = claim(other, true)) {
+        try (NetworkLock first = claim(one, false); NetworkLock second = claim(other, true)) {
             assertThat(first.objection()).isEmpty();
             assertThat(second.objection())
                     .isEqualTo("the node with state directory " + one + " has the networks of this machine");
         }
-        try (Claim second = claim(other, false); Claim first = claim(one, false)) {
+        try (NetworkLock second = claim(other, false); NetworkLock first = claim(one, false)) {
             assertThat(second.objection()).isEmpty();
             assertThat(first.objection()).contains(other.toString());
         }
@@ -41,12 +41,12 @@ class ClaimTest {
     @Test
     void tasksOfANodeThatIsStoppedKeepTheirNetworks() throws Exception {
         claim(one, false).close();
-        try (Claim second = claim(other, true); Claim first = claim(one, true)) {
+        try (NetworkLock second = claim(other, true); NetworkLock first = claim(one, true)) {
             assertThat(second.objection()).startsWith("tasks of the node with state directory " + one + " may use");
             assertThat(first.objection()).isEmpty();
         }
         Files.delete(one);
-        try (Claim second = claim(other, true)) {
+        try (NetworkLock second = claim(other, true)) {
             assertThat(second.objection()).isEmpty();
         }
     }

@@ -15,14 +15,14 @@ import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
 @Timeout(60)
-class UpstreamTest {
+class UpstreamDnsTest {
 
     private static final Duration NEVER = Duration.ofMinutes(5);
 
     private final LoopbackServers servers = new LoopbackServers();
     private final CountDownLatch secondAsked = new CountDownLatch(1);
 
-    UpstreamTest() throws IOException {}
+    UpstreamDnsTest() throws IOException {}
 
     @AfterEach
     void end() throws Exception {
@@ -30,7 +30,7 @@ class UpstreamTest {
     }
 
     private Optional<Message> ask(Duration headStart, Duration limit, String... addresses) throws InterruptedException {
-        return new Upstream(servers.port(), headStart, limit)
+        return new UpstreamDns(servers.port(), headStart, limit)
                 .ask(LoopbackServers.question("a.test", Type.A), List.of(addresses), Namespaces.MACHINE);
     }
 
@@ -77,11 +77,11 @@ class UpstreamTest {
         });
         String second = servers.start((question, byTcp) -> {
             secondAsked.countDown();
-            return Answers.reply(question, Rcode.NXDOMAIN, List.of());
+            return DnsResolver.reply(question, Rcode.NXDOMAIN, List.of());
         });
         String third = servers.start((question, byTcp) -> {
             thirdAsked.countDown();
-            return Answers.reply(question, Rcode.SERVFAIL, List.of());
+            return DnsResolver.reply(question, Rcode.SERVFAIL, List.of());
         });
         assertThat(size(ask(Duration.ofMillis(100), NEVER, slow, second, third))).isOne();
     }

@@ -6,10 +6,13 @@ import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The present failures by subject. A lasting one is logged once, and tasks that wait for its subject name it. Not thread-safe. */
-final class Problems {
+/**
+ * The current failures by subject. A lasting failure is logged once, and becomes the error of the tasks that wait for
+ * its subject. Not thread-safe.
+ */
+final class NetworkFailures {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Problems.class);
+    private static final Logger LOG = LoggerFactory.getLogger(NetworkFailures.class);
 
     private final Map<String, String> reasons = new TreeMap<>();
 

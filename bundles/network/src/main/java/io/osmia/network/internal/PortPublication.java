@@ -15,7 +15,7 @@ import java.util.Set;
  * @param name name of its part in tables
  * @param backends addresses of the tasks; without any, connections are refused
  */
-record Publication(String name, List<Port> ports, List<String> backends) {
+record PortPublication(String name, List<Port> ports, List<String> backends) {
 
     private static final int HIGHEST = 65_535;
 
@@ -51,20 +51,20 @@ record Publication(String name, List<Port> ports, List<String> backends) {
      *
      * @param ofTasks the ports in mode host
      */
-    static List<Publication> all(List<KnownNetwork> networks, List<Publication> ofTasks) {
-        List<Publication> all = new ArrayList<>();
+    static List<PortPublication> all(List<KnownNetwork> networks, List<PortPublication> ofTasks) {
+        List<PortPublication> all = new ArrayList<>();
         for (KnownNetwork network : networks) {
             if (network.ingress()) {
                 Map<String, List<String>> backends = network.backends();
                 for (NetworkService service : network.services()) {
-                    all.add(new Publication("s_" + service.getServiceId().replaceAll("[^A-Za-z0-9]", "_"),
+                    all.add(new PortPublication("s_" + service.getServiceId().replaceAll("[^A-Za-z0-9]", "_"),
                             ports(service), backends.getOrDefault(service.getServiceId(), List.of())));
                 }
             }
         }
         all.addAll(ofTasks);
         Set<String> seen = new HashSet<>();
-        all.replaceAll(one -> new Publication(
+        all.replaceAll(one -> new PortPublication(
                 one.name, one.ports.stream().filter(port -> seen.add(port.key())).toList(), one.backends));
         all.removeIf(one -> one.ports.isEmpty());
         return all;

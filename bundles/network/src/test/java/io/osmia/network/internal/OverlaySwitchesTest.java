@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-class OverlayTest {
+class OverlaySwitchesTest {
 
     private final List<String> commands = new ArrayList<>();
     private final Map<String, String> shown = new TreeMap<>();
@@ -28,14 +28,14 @@ class OverlayTest {
             Facts.peer("back", "me", "10.0.0.2", "127.0.0.1"),
             Facts.peer("back", "other", "10.0.0.3", "192.168.0.2"));
 
-    private void keep(Overlay overlay) throws IOException, InterruptedException {
+    private void keep(OverlaySwitches overlay) throws IOException, InterruptedException {
         commands.clear();
         overlay.keep(state.get("back").orElseThrow());
     }
 
     @Test
     void aSwitchIsMadeOnceAndThenChanged() throws Exception {
-        Overlay overlay = new Overlay(machine);
+        OverlaySwitches overlay = new OverlaySwitches(machine);
         keep(overlay);
         assertThat(commands).contains("ip netns add osm-n-4096").last().isEqualTo("""
                 osm-n-4096 ip -batch -
@@ -63,7 +63,7 @@ class OverlayTest {
     void aNewProcessTakesOverWhatItFinds() throws Exception {
         aSwitchExists();
         shown.put("osm-gw ip addr show dev osm4096 up", "inet 10.0.0.2/24");
-        keep(new Overlay(machine));
+        keep(new OverlaySwitches(machine));
         assertThat(commands).hasSize(2)
                 .allMatch(command -> command.contains("02:42:0a:00:00:09") || command.contains("10.0.0.9"));
     }
@@ -71,7 +71,7 @@ class OverlayTest {
     @Test
     void theSwitchOfAnEarlierVersionKeepsItsTasksAndGetsAPortInTheGateway() throws Exception {
         aSwitchExists();
-        keep(new Overlay(machine));
+        keep(new OverlaySwitches(machine));
         assertThat(commands).contains("osm-n-4096 ip link del hp0")
                 .anyMatch(command -> command.contains("netns osm-gw"))
                 .noneMatch(command -> command.contains("netns del") || command.contains("del vx0"));
@@ -80,7 +80,7 @@ class OverlayTest {
     @Test
     void aStoredNetworkWithAReservedSubnetIsNotMade() {
         state.learn(Facts.news(Facts.network("back", 4096, "127.0.0.0/24")));
-        assertThatThrownBy(() -> keep(new Overlay(machine))).hasMessageContaining("reserved range 127.0.0.0/8");
+        assertThatThrownBy(() -> keep(new OverlaySwitches(machine))).hasMessageContaining("reserved range 127.0.0.0/8");
         assertThat(commands).isEmpty();
     }
 }

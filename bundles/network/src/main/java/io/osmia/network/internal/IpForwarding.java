@@ -14,7 +14,7 @@ import java.util.TreeSet;
  * interface, towards all others; so the interfaces that this node enables are noted in a file, and {@link MachineRules} drops their
  * packets to the others. A machine that forwards on all interfaces already is left as it is. Not thread-safe.
  */
-final class Forwarding {
+final class IpForwarding {
 
     private final Path parameters;
     private final Path file;
@@ -23,7 +23,7 @@ final class Forwarding {
      * @param parameters the folder {@code /proc/sys/net/ipv4/conf}
      * @param folder the node's folder for networks
      */
-    Forwarding(Path parameters, Path folder) {
+    IpForwarding(Path parameters, Path folder) {
         this.parameters = parameters;
         this.file = folder.resolve("forwarding");
     }
@@ -41,10 +41,10 @@ final class Forwarding {
     }
 
     /**
-     * For each interface that only forwards because of this node, the interfaces that it must not reach. An interface may reach
-     * itself, since the kernel can show frames within a bridge to the same rules.
+     * For each interface that only forwards because of this node, the interfaces that it must not reach. An interface
+     * may reach itself, since the kernel can pass frames within a bridge through the same rules.
      *
-     * @param interfaces those that have an address
+     * @param interfaces the machine's interfaces that have an address
      */
     Map<String, List<String>> unrouted(List<String> interfaces) throws IOException {
         Map<String, List<String>> unrouted = new TreeMap<>();

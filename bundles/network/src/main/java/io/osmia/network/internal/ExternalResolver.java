@@ -1,6 +1,6 @@
 package io.osmia.network.internal;
 
-import io.osmia.network.internal.Directory.Asker;
+import io.osmia.network.internal.NameDirectory.DnsClient;
 import io.osmia.wire.Subnet;
 import java.net.InetAddress;
 import java.nio.file.Path;
@@ -18,29 +18,29 @@ import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
 /** Resolves names outside the cluster as the machine does, or with the name servers of the task's spec. Thread-safe. */
-final class OuterNames {
+final class ExternalResolver {
 
     private final Path resolvConf;
     private final Path hosts;
-    private final Upstream upstream;
+    private final UpstreamDns upstream;
 
     /** The two files of the machine are read for each question, so that changes take effect at once. */
-    OuterNames(Path resolvConf, Path hosts, Upstream upstream) {
+    ExternalResolver(Path resolvConf, Path hosts, UpstreamDns upstream) {
         this.resolvConf = resolvConf;
         this.hosts = hosts;
         this.upstream = upstream;
     }
 
-    Message answer(Message question, Asker asker) throws InterruptedException {
+    Message answer(Message question, DnsClient asker) throws InterruptedException {
         ResolvConf machine = ResolvConf.read(resolvConf);
         List<String> servers = asker.task().getNameServersList();
         // The servers of a spec may be tasks of the asker's networks, which only the asker can reach.
         String namespace =
-                !servers.isEmpty() && asker.local() ? Names.task(asker.task().getTaskId()) : Namespaces.MACHINE;
+                !servers.isEmpty() && asker.local() ? KernelNames.task(asker.task().getTaskId()) : Namespaces.MACHINE;
         if (servers.isEmpty()) {
             List<Record> listed = listed(question.getQuestion());
             if (!listed.isEmpty()) {
-                return Answers.reply(question, Rcode.NOERROR,
+                return DnsResolver.reply(question, Rcode.NOERROR,
                         question.getQuestion().getType() == Type.A ? listed : List.of());
             }
             servers = machine.servers().isEmpty() ? List.of("127.0.0.1") : machine.servers();
@@ -55,18 +55,21 @@ final class OuterNames {
             }
             if (found.get().getRcode() == Rcode.NOERROR) {
                 List<Record> records = new ArrayList<>(found.get().getSection(Section.ANSWER));
-                records.addFirst(new CNAMERecord(about.getName(), DClass.IN, Answers.TTL, name));
-                return Answers.reply(question, Rcode.NOERROR, records);
+                records.addFirst(new CNAMERecord(about.getName(), DClass.IN, DnsResolver.TTL, name));
+                return DnsResolver.reply(question, Rcode.NOERROR, records);
             }
         }
         return upstream.ask(question, servers, namespace)
-                .orElseGet(() -> Answers.reply(question, Rcode.SERVFAIL, List.of()));
+                .orElseGet(() -> DnsResolver.reply(question, Rcode.SERVFAIL, List.of()));
     }
 
-    /** A name without dots in each search domain: musl appends none with {@code ndots:0}, and nginx never does. */
+    /**
+     * The names to try for a query without dots: one in each search domain. musl appends no domain with
+     * {@code ndots:0}, and nginx never does.
+     */
     private static List<Name> searched(Record about, List<String> domains) {
         return about.getName().labels() == 2 && isAboutAddresses(about)
-                ? domains.stream().flatMap(domain -> Answers.absolute(about.getName() + domain).stream()).toList()
+                ? domains.stream().flatMap(domain -> DnsResolver.absolute(about.getName() + domain).stream()).toList()
                 : List.of();
     }
 
@@ -74,7 +77,10 @@ final class OuterNames {
         return about.getType() == Type.A || about.getType() == Type.AAAA;
     }
 
-    /** The addresses in the machine's hosts file. A loopback address would be the task's own. */
+    /**
+     * The addresses of the name in the machine's hosts file. Loopback addresses are left out: they would lead to the
+     * task itself.
+     */
     private List<Record> listed(Record about) {
         String name = about.getName().toString(true);
         List<Record> records = new ArrayList<>();
@@ -84,7 +90,8 @@ final class OuterNames {
                     && Subnet.parse(words.getFirst() + "/32").isPresent()
                     && !words.getFirst().startsWith("127.")) {
                 records.add(
-                        new ARecord(about.getName(), DClass.IN, Answers.TTL, InetAddress.ofLiteral(words.getFirst())));
+                        new ARecord(about.getName(), DClass.IN, DnsResolver.TTL,
+                                InetAddress.ofLiteral(words.getFirst())));
             }
         }
         return records;

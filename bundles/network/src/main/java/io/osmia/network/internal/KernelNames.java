@@ -10,12 +10,12 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Names of the node's objects in the kernel. They are made of numbers and task ids, so that no text of users gets into a command. */
-final class Names {
+final class KernelNames {
 
     /** Prefix of the gateway's interfaces in the networks. */
     static final String INTERFACE = "osm";
 
-    /** Prefix of the namespaces that are switches. */
+    /** Prefix of the namespaces that hold the bridge of a network. */
     static final String NETWORK = "osm-n-";
 
     /** Prefix of the namespaces of tasks. */
@@ -26,9 +26,9 @@ final class Names {
 
     private static final String NAMESPACES = "/run/netns/";
 
-    private Names() {}
+    private KernelNames() {}
 
-    /** The namespace that is the switch of a network. */
+    /** The namespace that holds the bridge of a network. */
     static String network(int vni) {
         return NETWORK + vni;
     }
@@ -38,7 +38,10 @@ final class Names {
         return INTERFACE + vni;
     }
 
-    /** The WireGuard device. The program behind it needs names that differ between network namespaces too. */
+    /**
+     * The name of the WireGuard device. It contains the address, since wireguard-go needs names that are unique across
+     * network namespaces.
+     */
     static String tunnel(String address) {
         return TUNNEL + hex(address);
     }
@@ -71,7 +74,7 @@ final class Names {
         return found;
     }
 
-    /** The end of a task's interface that is in the switch. */
+    /** The name of the bridge's end of a task's veth pair. */
     static String port(String address) {
         return "t" + hex(address);
     }

@@ -1,6 +1,6 @@
 package io.osmia.network.internal;
 
-import io.osmia.network.internal.Directory.Asker;
+import io.osmia.network.internal.NameDirectory.DnsClient;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -20,10 +20,13 @@ import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
-/** Answers the questions of tasks: about their own networks from memory, all others with {@link OuterNames}. Thread-safe. */
-final class Answers {
+/**
+ * Answers the DNS queries of tasks: names in their own networks from memory, all others with {@link ExternalResolver}.
+ * Thread-safe.
+ */
+final class DnsResolver {
 
-    /** Tasks come and go, so an answer holds for this many seconds only. */
+    /** Lifetime of an answer in seconds; short, because tasks change often. */
     static final long TTL = 2;
 
     private static final int SHORTEST_LIMIT = 512;
@@ -31,24 +34,24 @@ final class Answers {
     private static final Pattern REVERSE =
             Pattern.compile("(\\d+)\\.(\\d+)\\.(\\d+)\\.(\\d+)\\.in-addr\\.arpa", Pattern.CASE_INSENSITIVE);
 
-    private final OuterNames outer;
-    private volatile Directory directory = Directory.EMPTY;
+    private final ExternalResolver outer;
+    private volatile NameDirectory directory = NameDirectory.EMPTY;
 
-    Answers(OuterNames outer) {
+    DnsResolver(ExternalResolver outer) {
         this.outer = outer;
     }
 
-    void know(Directory now) {
+    void know(NameDirectory now) {
         directory = now;
     }
 
     /**
-     * The answer in the format of DNS; empty for a packet that is no question.
+     * Returns the response in DNS wire format, or no bytes if the packet is not a query.
      *
-     * @param from address of the asker
-     * @param whole whether the answer may have any length
+     * @param from address of the querying task
+     * @param whole whether the response may have any length, as over TCP
      */
-    byte[] to(byte[] packet, String from, boolean whole) throws InterruptedException {
+    byte[] respond(byte[] packet, String from, boolean whole) throws InterruptedException {
         Message question;
         try {
             question = new Message(packet);
@@ -58,27 +61,28 @@ final class Answers {
         if (question.getQuestion() == null || question.getHeader().getFlag(Flags.QR)) {
             return new byte[0];
         }
-        Optional<Asker> asker = directory.asker(from);
+        Optional<DnsClient> asker = directory.asker(from);
         Message answer = asker.isEmpty() ? reply(question, Rcode.SERVFAIL, List.of()) : answer(question, asker.get());
         return fitted(answer, whole
                 ? Message.MAXLENGTH
                 : Math.max(SHORTEST_LIMIT, question.getOPT() == null ? 0 : question.getOPT().getPayloadSize()));
     }
 
-    private Message answer(Message question, Asker asker) throws InterruptedException {
+    private Message answer(Message question, DnsClient asker) throws InterruptedException {
         Optional<Message> own = addresses(question, asker).or(() -> reverse(question, asker));
         if (own.isPresent()) {
             own.get().getHeader().setFlag(Flags.AA);
             return own.get();
         }
-        Message answer = asker.leadsOut() ? outer.answer(question, asker) : reply(question, Rcode.NXDOMAIN, List.of());
+        Message answer =
+                asker.resolvesExternal() ? outer.answer(question, asker) : reply(question, Rcode.NXDOMAIN, List.of());
         // A spare name server cannot tell that a name does not exist: the task may be in a network that this node is not in.
         return answer.getRcode() == Rcode.NXDOMAIN && !asker.local() ? reply(question, Rcode.SERVFAIL, List.of())
                 : answer;
     }
 
-    /** In another order each time, since many programs take the first address. */
-    private static Optional<Message> addresses(Message question, Asker asker) {
+    /** Resolves a name in the task's networks. The addresses are shuffled, since many programs take the first one. */
+    private static Optional<Message> addresses(Message question, DnsClient asker) {
         Record about = question.getQuestion();
         return asker.find(about.getName().toString(true)).map(addresses -> {
             List<Record> records = new ArrayList<>();
@@ -91,7 +95,7 @@ final class Answers {
         });
     }
 
-    private static Optional<Message> reverse(Message question, Asker asker) {
+    private static Optional<Message> reverse(Message question, DnsClient asker) {
         Record about = question.getQuestion();
         Matcher parts = REVERSE.matcher(about.getName().toString(true));
         if (about.getType() != Type.PTR || !parts.matches()) {
@@ -100,13 +104,13 @@ final class Answers {
         String address = parts.replaceFirst("$4.$3.$2.$1");
         return asker.zones().stream().filter(zone -> zone.contains(address)).findFirst()
                 .map(zone -> zone.name(address)
-                        .flatMap(Answers::absolute)
+                        .flatMap(DnsResolver::absolute)
                         .map(name -> reply(question, Rcode.NOERROR,
                                 List.of(new PTRRecord(about.getName(), DClass.IN, TTL, name))))
                         .orElseGet(() -> reply(question, Rcode.NXDOMAIN, List.of())));
     }
 
-    /** Empty for a text that DNS cannot carry, such as one that is too long. */
+    /** Parses an absolute DNS name; empty if the text is not a valid one, for example too long. */
     static Optional<Name> absolute(String text) {
         try {
             return Optional.of(Name.fromString(text, Name.root));
@@ -128,7 +132,10 @@ final class Answers {
         return answer;
     }
 
-    /** A truncated answer keeps as many records as fit, since musl before 1.2.4 never asks again by TCP. */
+    /**
+     * Truncates a response to the size limit. It keeps as many records as fit, since musl before 1.2.4 never retries by
+     * TCP.
+     */
     private static byte[] fitted(Message answer, int limit) {
         byte[] wire = answer.toWire();
         if (wire.length <= limit) {

@@ -12,32 +12,34 @@ import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives the networks of a machine to one of its nodes. A second one would take the networks of the first for its own leftovers, and
- * remove them. The claim ends with the process at the latest.
+ * A file lock that lets only one node of a machine manage networks. A second node would mistake the networks of the
+ * first for its own leftovers and remove them. The lock ends with the process at the latest.
  */
-final class Claim implements AutoCloseable {
+final class NetworkLock implements AutoCloseable {
 
     private static final int LONGEST_PATH = 4096;
 
     private final @Nullable FileChannel file;
     private final String objection;
 
-    private Claim(@Nullable FileChannel file, String objection) {
+    private NetworkLock(@Nullable FileChannel file, String objection) {
         this.file = file;
         this.objection = objection;
     }
 
-    /** The file that all nodes of this machine know, for each of its network namespaces. */
+    /** The lock file, shared by all nodes in this network namespace. */
     static Path file() throws IOException {
         String namespace = Files.readSymbolicLink(Path.of("/proc/self/ns/net")).toString().replaceAll("\\D", "");
         return Path.of("/run", "osmia-networks-" + namespace);
     }
 
     /**
-     * @param stateDir of this node
+     * Tries to take the lock.
+     *
+     * @param stateDir this node's state directory, which is written into the file
      * @param inUse whether there are networks in the kernel
      */
-    static Claim of(Path file, Path stateDir, boolean inUse) throws IOException {
+    static NetworkLock of(Path file, Path stateDir, boolean inUse) throws IOException {
         FileChannel channel = FileChannel.open(
                 file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
         String former = read(channel);
@@ -54,11 +56,11 @@ final class Claim implements AutoCloseable {
         }
         channel.truncate(0);
         channel.write(StandardCharsets.UTF_8.encode(stateDir.toString()), 0);
-        return new Claim(channel, "");
+        return new NetworkLock(channel, "");
     }
 
-    static Claim refused(String objection) {
-        return new Claim(null, objection);
+    static NetworkLock refused(String objection) {
+        return new NetworkLock(null, objection);
     }
 
     private static String read(FileChannel channel) throws IOException {
@@ -76,7 +78,7 @@ final class Claim implements AutoCloseable {
         }
     }
 
-    /** Why this node has no networks; empty when it has. */
+    /** Why this node did not get the lock; empty if it holds it. */
     String objection() {
         return objection;
     }

@@ -1,6 +1,6 @@
 package io.osmia.network.internal;
 
-import io.osmia.network.internal.TaskTable.VirtualAddresses;
+import io.osmia.network.internal.TaskRuleTable.VirtualAddresses;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -18,18 +18,21 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps the {@link TaskTable} in the namespace of each task of this node. Not thread-safe. */
-final class TaskRules {
+/** Keeps the {@link TaskRuleTable} in the namespace of each task of this node. Not thread-safe. */
+final class TaskRulesInstaller {
 
-    private static final Logger LOG = LoggerFactory.getLogger(TaskRules.class);
+    private static final Logger LOG = LoggerFactory.getLogger(TaskRulesInstaller.class);
 
-    /** The kernel takes some 15 ms for each change, in which it mostly waits. */
+    /** Tasks whose rules are written concurrently. The kernel takes about 15 ms for each change, mostly waiting. */
     private static final int AT_ONCE = 8;
 
-    /** Not virtual ones, which wait for each other on a busy machine. */
+    /** Platform threads, since virtual threads would delay each other on a busy machine. */
     private static final ThreadFactory THREADS = Thread.ofPlatform().name("task-rules-", 0).daemon(true).factory();
 
-    /** Lets questions to 127.0.0.11 leave the namespace; the table drops packets for loopback addresses from outside. */
+    /**
+     * Kernel parameter that lets DNS queries to 127.0.0.11 leave the namespace; the table drops incoming packets for
+     * loopback addresses.
+     */
     private static final String LOCALNET = "ipv4/conf/all/route_localnet=";
 
     private final Machine machine;
@@ -38,7 +41,7 @@ final class TaskRules {
     private final Map<String, Installed> installed = new HashMap<>();
 
     /** @param present whether there is a namespace with this name */
-    TaskRules(Machine machine, Flows flows, Predicate<String> present) {
+    TaskRulesInstaller(Machine machine, Flows flows, Predicate<String> present) {
         this.machine = machine;
         this.flows = flows;
         this.present = present;
@@ -50,11 +53,11 @@ final class TaskRules {
         private final String namespace;
         private final InstalledTable table;
 
-        /** The virtual addresses as the flows have them; null before the first table. */
+        /** The backends of each virtual address when stale flows were last removed; null before the first table. */
         private @Nullable Map<String, List<String>> tracked;
 
         Installed(String task) {
-            namespace = Names.task(task);
+            namespace = KernelNames.task(task);
             table = new InstalledTable(machine.in(namespace));
         }
 
@@ -64,9 +67,9 @@ final class TaskRules {
                 machine.in(namespace).set(LOCALNET + 1);
                 tracked = Map.of();
             }
-            if (TaskTable.outdatesFlows(tracked, virtual)) {
+            if (TaskRuleTable.outdatesFlows(tracked, virtual)) {
                 try {
-                    flows.remove(namespace, TaskTable.stale(tracked, virtual));
+                    flows.remove(namespace, TaskRuleTable.stale(tracked, virtual));
                 } catch (IOException e) {
                     // The task may have ended. A lasting cause is reported for the gateway's flows.
                     LOG.debug("networks: flows in {} are kept: {}", namespace, e.getMessage());
@@ -77,24 +80,25 @@ final class TaskRules {
     }
 
     /**
-     * Brings the rules of all tasks up to date. Failures of some do not keep the others waiting, and those of a task that has ended
-     * meanwhile do not matter.
+     * Brings the rules of all tasks up to date. A failure for one task does not delay the others, and is ignored if the
+     * task has ended meanwhile.
      *
      * @param tasks the networks of each task
      * @param hostPorts the ports in mode host of a task
      * @return the reason for each task whose rules are not up to date
      */
-    Map<String, String> keep(Map<String, List<KnownNetwork>> tasks, Function<String, List<Publication.Port>> hostPorts)
+    Map<String, String> keep(Map<String, List<KnownNetwork>> tasks,
+            Function<String, List<PortPublication.Port>> hostPorts)
             throws InterruptedException {
         Map<String, ResolverRoute> routes = ResolverRoute.of(tasks);
         Map<List<KnownNetwork>, VirtualAddresses> shared = new HashMap<>();
         Map<String, Future<?>> changes = new TreeMap<>();
         try (ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE, THREADS)) {
             tasks.forEach((task, networks) -> {
-                if (present.test(Names.task(task))) {
+                if (present.test(KernelNames.task(task))) {
                     VirtualAddresses virtual = shared.computeIfAbsent(networks, VirtualAddresses::of);
                     ResolverRoute route = Objects.requireNonNull(routes.get(task));
-                    RuleTable wanted = TaskTable.of(task, networks, virtual, route, hostPorts.apply(task));
+                    RuleTable wanted = TaskRuleTable.of(task, networks, virtual, route, hostPorts.apply(task));
                     Installed rules = installed.computeIfAbsent(task, Installed::new);
                     changes.put(task, threads.submit(() -> {
                         rules.keep(wanted, virtual.backends());
@@ -113,7 +117,7 @@ final class TaskRules {
             try {
                 change.getValue().get();
             } catch (ExecutionException e) {
-                if (present.test(Names.task(change.getKey()))) {
+                if (present.test(KernelNames.task(change.getKey()))) {
                     failures.put(change.getKey(),
                             String.valueOf(Objects.requireNonNullElse(e.getCause(), e).getMessage()));
                 }
@@ -122,7 +126,7 @@ final class TaskRules {
         return failures;
     }
 
-    /** The task has a new namespace. */
+    /** Drops the cached rules of a task, after it got a new namespace. */
     void forget(String task) {
         installed.remove(task);
     }
@@ -138,7 +142,7 @@ final class TaskRules {
     static void remove(Machine inside) throws InterruptedException {
         try {
             inside.set(LOCALNET + 0);
-            inside.run("nft", "delete", "table", "ip", TaskTable.NAME);
+            inside.run("nft", "delete", "table", "ip", TaskRuleTable.NAME);
         } catch (IOException e) {
             // The container has ended, or never had the rules.
         }

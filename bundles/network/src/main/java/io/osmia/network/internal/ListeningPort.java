@@ -12,25 +12,28 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A port on which a process of this machine, or its kernel, waits for others.
+ * A port on which a process of this machine, or its kernel, listens.
  *
  * @param protocol {@code tcp} or {@code udp}
  * @param address empty for all addresses of the machine
  */
-record Listener(String protocol, int port, String address) {
+record ListeningPort(String protocol, int port, String address) {
 
-    /** Number, own address and port, those of the other end, state: 0A is LISTEN, and 07 a UDP socket without another end. */
+    /**
+     * Matches a listening socket in {@code /proc/net/tcp} or {@code udp}. State 0A is LISTEN, and 07 an unconnected UDP
+     * socket.
+     */
     private static final Pattern SOCKET =
             Pattern.compile(" *\\d+: ([0-9A-F]{8}|[0-9A-F]{32}):([0-9A-F]{4}) 0+:0000 (?:0A|07) .*");
 
     private static final String MAPPED = "0000000000000000FFFF0000";
 
-    /** From here on, UDP ports are mostly those of clients, which the kernel has chosen for a moment. */
+    /** First ephemeral port. UDP sockets from here on mostly belong to clients, and are ignored. */
     private static final int CLIENTS = 32_768;
 
-    /** Those of the network namespace that the folder describes, such as {@code /proc/self/net}. */
-    static Set<Listener> in(Path folder) throws IOException {
-        Set<Listener> found = new LinkedHashSet<>();
+    /** Reads the listening ports from a folder such as {@code /proc/self/net}. */
+    static Set<ListeningPort> in(Path folder) throws IOException {
+        Set<ListeningPort> found = new LinkedHashSet<>();
         for (String file : List.of("tcp", "tcp6", "udp", "udp6")) {
             if (Files.exists(folder.resolve(file))) {
                 for (String line : Files.readAllLines(folder.resolve(file))) {
@@ -41,7 +44,7 @@ record Listener(String protocol, int port, String address) {
         return found;
     }
 
-    private static void add(String protocol, Matcher socket, Set<Listener> found) {
+    private static void add(String protocol, Matcher socket, Set<ListeningPort> found) {
         if (!socket.matches()) {
             return;
         }
@@ -53,7 +56,8 @@ record Listener(String protocol, int port, String address) {
             return;
         }
         found.add(
-                new Listener(protocol, port, all ? "" : MachineFacts.address(address.substring(address.length() - 8))));
+                new ListeningPort(protocol, port,
+                        all ? "" : MachineFacts.address(address.substring(address.length() - 8))));
     }
 
     /** Whether a program could listen on this port of all addresses of the machine. Always true for SCTP. */
@@ -75,8 +79,8 @@ record Listener(String protocol, int port, String address) {
         return address.isEmpty();
     }
 
-    /** As {@link Publication.Port#key()}. */
+    /** Protocol and port in the format of {@link PortPublication.Port#key()}. */
     String key() {
-        return Publication.Port.key(protocol, port);
+        return PortPublication.Port.key(protocol, port);
     }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class ForwardingTest {
+class IpForwardingTest {
 
     private static final List<String> INTERFACES = List.of("eth0", "eth1", "vpn0");
 
@@ -32,19 +32,19 @@ class ForwardingTest {
 
     @Test
     void theInterfacesThatTheNodeEnablesReachNoOthersAlsoAfterARestart() throws IOException {
-        Map<String, List<String>> unrouted = new Forwarding(dir, dir).unrouted(INTERFACES);
+        Map<String, List<String>> unrouted = new IpForwarding(dir, dir).unrouted(INTERFACES);
         assertThat(unrouted).isEqualTo(Map.of("eth0", List.of("eth1", "vpn0"), "eth1", List.of("eth0", "vpn0")));
-        new Forwarding(dir, dir).enable(unrouted.keySet());
+        new IpForwarding(dir, dir).enable(unrouted.keySet());
         assertThat(dir.resolve("eth0/forwarding")).hasContent("1");
-        assertThat(new Forwarding(dir, dir).unrouted(INTERFACES)).isEqualTo(unrouted);
-        new Forwarding(dir, dir).restore();
+        assertThat(new IpForwarding(dir, dir).unrouted(INTERFACES)).isEqualTo(unrouted);
+        new IpForwarding(dir, dir).restore();
         assertThat(dir.resolve("eth0/forwarding")).hasContent("0");
         assertThat(dir.resolve("vpn0/forwarding")).hasContent("1");
     }
 
     @Test
     void aMachineThatBecomesARouterIsLeftAlone() throws IOException {
-        Forwarding forwarding = new Forwarding(dir, dir);
+        IpForwarding forwarding = new IpForwarding(dir, dir);
         forwarding.enable(Set.of("eth0"));
         set("all", 1);
         assertThat(forwarding.unrouted(INTERFACES)).isEmpty();

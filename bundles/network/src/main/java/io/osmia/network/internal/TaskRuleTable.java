@@ -1,7 +1,7 @@
 package io.osmia.network.internal;
 
 import io.osmia.network.internal.Flows.Flow;
-import io.osmia.network.internal.Publication.Port;
+import io.osmia.network.internal.PortPublication.Port;
 import io.osmia.network.internal.RuleTable.Element;
 import io.osmia.network.internal.RuleTable.Part;
 import java.util.ArrayList;
@@ -12,16 +12,17 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The rules in the namespace of a task. They lead it from the virtual address of a service to one of its tasks, which so sees the
- * caller's own address; lead it to the name server; and limit the ingress network to published ports.
+ * The rules in the namespace of a task. They translate the virtual address of a service to one of its tasks, which
+ * therefore sees the caller's own address; redirect DNS queries to the node; and limit the ingress network to published
+ * ports.
  */
-final class TaskTable {
+final class TaskRuleTable {
 
     static final String NAME = "osm_vip";
 
     /**
-     * A connection learns of a reset at once, of other refusals after a second. The priority of c_out is ahead of Docker's own
-     * rule for 127.0.0.11 in a container that was connected by hand.
+     * Sets and base chains of the table. TCP is rejected with a reset, which a client notices at once; other refusals
+     * take a second. The priority of c_out precedes Docker's own rule for 127.0.0.11 in an attached container.
      */
     private static final String FRAME = """
               map vips { type ipv4_addr : verdict; }
@@ -43,7 +44,10 @@ final class TaskTable {
               }
             """;
 
-    /** The ingress network is the first of a task. Tasks that share no other network must not reach each other through it. */
+    /**
+     * Additional chains for a task in the ingress network, which is its {@code eth0}. Tasks that share no other network
+     * must not reach each other through it.
+     */
     private static final String INGRESS_FRAME = """
               set published { type inet_proto . inet_service; }
               chain c_ingress_in { type filter hook prerouting priority -150;
@@ -58,7 +62,7 @@ final class TaskTable {
               }
             """;
 
-    private TaskTable() {}
+    private TaskRuleTable() {}
 
     /**
      * The virtual addresses of some networks; all tasks in these networks share them.
@@ -72,7 +76,7 @@ final class TaskTable {
             networks.forEach(network -> all.putAll(network.virtualAddresses()));
             Map<String, Part> parts = new HashMap<>();
             all.forEach((address, backends) -> {
-                String chain = "s_" + Names.hex(address);
+                String chain = "s_" + KernelNames.hex(address);
                 parts.put(chain, backends.isEmpty()
                         ? Part.of(List.of(new Element("idle", address)))
                         : new Part(List.of(new Element("vips", address, "goto " + chain)),
@@ -88,7 +92,7 @@ final class TaskTable {
         Map<String, Part> parts = new HashMap<>(virtual.parts());
         parts.put("resolver", Part.of(List.of(new Element("resolver", ResolverRoute.RESOLVER, route.server()))));
         if (!route.spare().isEmpty()) {
-            // An answer of the spare has to look like one of the server that was asked.
+            // A response of the spare name server has to appear to come from the server that was asked.
             parts.put("spare", Part.of(List.of(new Element("spare", route.spare(), route.server()))));
         }
         Optional<KnownNetwork> ingress = networks.stream().filter(KnownNetwork::ingress).findFirst();

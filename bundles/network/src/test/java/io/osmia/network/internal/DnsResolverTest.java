@@ -20,7 +20,7 @@ import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
 @Timeout(60)
-class AnswersTest {
+class DnsResolverTest {
 
     private static final String ASKER = "10.0.0.4";
     private static final String STRANGER = "10.2.0.4";
@@ -43,7 +43,7 @@ class AnswersTest {
     @TempDir
     private Path dir;
 
-    AnswersTest() throws IOException {}
+    DnsResolverTest() throws IOException {}
 
     @BeforeEach
     void aServiceOfManyTasksAndANameServerOfTheLan() throws IOException {
@@ -54,7 +54,7 @@ class AnswersTest {
                 servers.start((question, byTcp) -> question.getQuestion().getName().toString().endsWith("b.test.")
                         ? LoopbackServers.found(question,
                                 question.getQuestion().getName().toString().startsWith("many") ? 200 : 1)
-                        : Answers.reply(question, Rcode.NXDOMAIN, List.of()));
+                        : DnsResolver.reply(question, Rcode.NXDOMAIN, List.of()));
         Files.writeString(dir.resolve("resolv.conf"), "nameserver " + server + "\nsearch a.test b.test\n");
         Files.writeString(dir.resolve("hosts"), "127.0.1.1 self\n192.168.7.7 nas.example nas # old\n");
     }
@@ -66,11 +66,11 @@ class AnswersTest {
 
     private byte[] answer(byte[] question, String from, boolean whole) throws InterruptedException {
         Duration patience = Duration.ofSeconds(30);
-        Answers answers = new Answers(
-                new OuterNames(dir.resolve("resolv.conf"), dir.resolve("hosts"),
-                        new Upstream(servers.port(), patience, patience)));
-        answers.know(Directory.of(state.joined()));
-        return answers.to(question, from, whole);
+        DnsResolver answers = new DnsResolver(
+                new ExternalResolver(dir.resolve("resolv.conf"), dir.resolve("hosts"),
+                        new UpstreamDns(servers.port(), patience, patience)));
+        answers.know(NameDirectory.of(state.joined()));
+        return answers.respond(question, from, whole);
     }
 
     private Message ask(String name, int type, String from, boolean whole) throws Exception {

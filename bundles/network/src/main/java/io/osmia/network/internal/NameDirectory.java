@@ -8,28 +8,30 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The tasks that may ask this node for names, with the names of their own networks and of no others. Immutable.
+ * The tasks that may query this node's name server, each with the zones of its own networks only. Immutable.
  *
- * @param askers by each of their addresses
+ * @param askers the tasks, by each of their addresses
  */
-record Directory(Map<String, Asker> askers) {
+record NameDirectory(Map<String, DnsClient> askers) {
 
-    static final Directory EMPTY = new Directory(Map.of());
+    static final NameDirectory EMPTY = new NameDirectory(Map.of());
 
     /**
-     * @param local whether the task runs on this node; other nodes may know more of its networks
-     * @param leadsOut whether it may ask for names outside the cluster
+     * A task as a DNS client.
+     *
+     * @param local whether the task runs on this node; if not, it may have networks that this node does not know
+     * @param resolvesExternal whether it may resolve names outside the cluster
      */
-    record Asker(NetworkEndpoint task, boolean local, boolean leadsOut, List<Zone> zones) {
+    record DnsClient(NetworkEndpoint task, boolean local, boolean resolvesExternal, List<Zone> zones) {
 
-        /** The addresses behind a name; empty when none of its networks has the name. */
+        /** The addresses of a name; empty when none of the task's networks has the name. */
         Optional<List<String>> find(String name) {
             return zones.stream().flatMap(zone -> zone.find(name).stream()).findFirst();
         }
     }
 
     /** The ingress network has no names: its tasks cannot reach each other there. */
-    static Directory of(List<KnownNetwork> networks) {
+    static NameDirectory of(List<KnownNetwork> networks) {
         Map<KnownNetwork, Zone> zones = new HashMap<>();
         Map<String, List<KnownNetwork>> byTask = new HashMap<>();
         for (KnownNetwork network : networks) {
@@ -39,21 +41,21 @@ record Directory(Map<String, Asker> askers) {
             network.endpoints()
                     .forEach(task -> byTask.computeIfAbsent(task.getTaskId(), any -> new ArrayList<>()).add(network));
         }
-        Map<String, Asker> askers = new HashMap<>();
+        Map<String, DnsClient> askers = new HashMap<>();
         byTask.forEach((id, own) -> {
             List<KnownNetwork> named = own.stream().filter(zones::containsKey).toList();
             NetworkEndpoint task = own.getFirst().endpoint(id).orElseThrow();
-            Asker asker = new Asker(
+            DnsClient asker = new DnsClient(
                     task,
                     task.getNodeId().equals(own.getFirst().own().orElseThrow().getNodeId()),
                     named.isEmpty() || !named.stream().allMatch(KnownNetwork::internal),
                     named.stream().map(zones::get).toList());
             own.forEach(network -> askers.put(network.endpoint(id).orElseThrow().getAddress(), asker));
         });
-        return new Directory(askers);
+        return new NameDirectory(askers);
     }
 
-    Optional<Asker> asker(String address) {
+    Optional<DnsClient> asker(String address) {
         return Optional.ofNullable(askers.get(address));
     }
 }

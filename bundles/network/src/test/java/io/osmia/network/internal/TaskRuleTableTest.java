@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class TaskTableTest {
+class TaskRuleTableTest {
 
     private final NetworkState state = Facts.state(
             Facts.BACK,
@@ -30,8 +30,9 @@ class TaskTableTest {
     @Test
     void aTaskHasTheVirtualAddressesOfItsNetworksAndOnlyItsPublishedPortsInTheIngressNetwork() {
         assertThat(state.get("ingress").orElseThrow().virtualAddresses()).isEmpty();
-        RuleTable table = TaskTable.of("a", state.joined(), TaskTable.VirtualAddresses.of(state.joined()), route(),
-                List.of());
+        RuleTable table =
+                TaskRuleTable.of("a", state.joined(), TaskRuleTable.VirtualAddresses.of(state.joined()), route(),
+                        List.of());
         assertThat(table.changeFrom(table.withoutParts())).isEqualTo("""
                 add chain ip osm_vip s_0a000002
                 flush chain ip osm_vip s_0a000002
@@ -67,9 +68,9 @@ class TaskTableTest {
     void flowsToAVirtualAddressFollowItsBackends() {
         Map<String, List<String>> before = Map.of("10.0.0.2", List.of("10.0.0.7"), "10.0.0.3", List.of("10.0.0.5"));
         Map<String, List<String>> after = Map.of("10.0.0.2", List.of("10.0.0.8"), "10.0.0.4", List.of("10.0.0.6"));
-        assertThat(TaskTable.outdatesFlows(before, after)).isTrue();
-        assertThat(TaskTable.outdatesFlows(Map.of("v", List.of("a")), Map.of("v", List.of("a", "b")))).isFalse();
-        assertThat(TaskTable.stale(before, after))
+        assertThat(TaskRuleTable.outdatesFlows(before, after)).isTrue();
+        assertThat(TaskRuleTable.outdatesFlows(Map.of("v", List.of("a")), Map.of("v", List.of("a", "b")))).isFalse();
+        assertThat(TaskRuleTable.stale(before, after))
                 .accepts(new Flow("udp", "10.0.0.2", 1, "10.0.0.7", 1), new Flow("udp", "10.0.0.3", 1, "10.0.0.5", 1),
                         new Flow("udp", "10.0.0.4", 1, "10.0.0.4", 1))
                 .rejects(new Flow("udp", "10.0.0.2", 1, "10.0.0.8", 1), new Flow("tcp", "10.0.0.2", 1, "10.0.0.7", 1),

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Brings the kernel of this machine to a {@link NetworkState}. Parts that are correct already are not touched. Not thread-safe. */
-final class Kernel {
+final class KernelSync {
 
     private static final String GATEWAY = "the gateway of this node";
     private static final String RULES = "the rules of this node";
@@ -22,32 +22,32 @@ final class Kernel {
     private final NetworkState state;
     private final Tunnel tunnel;
     private final HostPortTable hostPorts;
-    private final Problems problems;
+    private final NetworkFailures problems;
     private final Gateway gateway;
-    private final Overlay overlay;
+    private final OverlaySwitches overlay;
     private final PortPublisher publisher;
     private final InstalledTable spares;
-    private final TaskRules rules;
+    private final TaskRulesInstaller rules;
 
-    /** Numbers of the networks that have a switch here, by id. */
+    /** VXLAN ids of the networks that have a switch on this node, by network id. */
     private final Map<String, Integer> made = new HashMap<>();
 
     /** Networks whose switch may differ from the state. */
     private final Set<String> due = new TreeSet<>();
 
-    /** The nodes in the return routes of each task that sees the addresses of clients. */
+    /** By id of a task with preserve-source ports: the node addresses for which its return routes were written. */
     private final Map<String, List<String>> returnRoutes = new HashMap<>();
 
     private Map<String, String> failedTasks = Map.of();
 
-    /** Tasks with a namespace that were unknown at the last audit. */
+    /** Tasks that had a namespace but were unknown to the leader at the last audit. */
     private Set<String> strays = Set.of();
 
-    /** Grows with each gateway that this process makes or finds; 0 while there is none. */
+    /** Counts the gateways that this process has created or found; 0 while there is none. */
     private int generation;
 
     /** @param folder the node's folder for networks */
-    Kernel(Machine machine, NetworkState state, Tunnel tunnel, HostPortTable hostPorts, Problems problems,
+    KernelSync(Machine machine, NetworkState state, Tunnel tunnel, HostPortTable hostPorts, NetworkFailures problems,
             Path folder) {
         Flows flows = new Conntrack();
         this.machine = machine;
@@ -56,10 +56,10 @@ final class Kernel {
         this.hostPorts = hostPorts;
         this.problems = problems;
         this.gateway = new Gateway(machine);
-        this.overlay = new Overlay(machine);
+        this.overlay = new OverlaySwitches(machine);
         this.publisher = new PortPublisher(machine, flows, folder);
         this.spares = new InstalledTable(machine.in(Gateway.NAMESPACE));
-        this.rules = new TaskRules(machine, flows, Names::exists);
+        this.rules = new TaskRulesInstaller(machine, flows, KernelNames::exists);
     }
 
     void changed(Set<String> networks) {
@@ -71,12 +71,12 @@ final class Kernel {
     }
 
     /**
-     * Applies the state. A failure of one part does not keep the others from their changes.
+     * Applies the state. A failure of one part does not prevent the changes of the others.
      *
-     * @return whether new connections now go only to the tasks that serve
+     * @return whether new connections now go only to serving tasks
      */
     boolean apply() throws InterruptedException {
-        if (generation == 0 && state.joined().isEmpty() && !Names.exists(Gateway.NAMESPACE)) {
+        if (generation == 0 && state.joined().isEmpty() && !KernelNames.exists(Gateway.NAMESPACE)) {
             return true; // a node without networks leaves its machine as it is
         }
         if (!problems.attempt(GATEWAY, this::keepGateway)) {
@@ -87,7 +87,7 @@ final class Kernel {
                 due.remove(id);
             }
         }
-        List<Publication> publications = publications();
+        List<PortPublication> publications = publications();
         boolean published = publish(publications);
         boolean balanced = problems.attempt("the rules of tasks", this::keepTasks);
         moveFlows(publications);
@@ -97,18 +97,18 @@ final class Kernel {
         return published && balanced;
     }
 
-    private boolean publish(List<Publication> publications) throws InterruptedException {
+    private boolean publish(List<PortPublication> publications) throws InterruptedException {
         boolean published = problems.attempt(RULES, () -> publisher.keep(state.joined(), publications));
         problems.attempt(FIREWALL, publisher::passFirewall);
         return published;
     }
 
-    private void moveFlows(List<Publication> publications) throws InterruptedException {
+    private void moveFlows(List<PortPublication> publications) throws InterruptedException {
         problems.attempt("flows of UDP", () -> publisher.moveFlows(publications));
     }
 
-    List<Publication> publications() {
-        return Publication.all(state.joined(), hostPorts.publications());
+    List<PortPublication> publications() {
+        return PortPublication.all(state.joined(), hostPorts.publications());
     }
 
     private static String subject(String network) {
@@ -140,7 +140,7 @@ final class Kernel {
         }
     }
 
-    /** One tunnel carries all encrypted networks. */
+    /** Configures the WireGuard tunnel with the peers of all encrypted networks, which share it. */
     private void encrypt(NetworkPeer own) throws IOException, InterruptedException {
         if (own.getKey().isEmpty()) {
             throw new IOException("this node cannot encrypt; 'osmia node doctor' on its machine tells why");
@@ -162,7 +162,7 @@ final class Kernel {
         for (KnownNetwork network : state.joined()) {
             for (String task : network.tasksWithSource()) {
                 tasks.add(task);
-                if (Names.exists(Names.task(task)) && !network.nodes().equals(returnRoutes.get(task))) {
+                if (KernelNames.exists(KernelNames.task(task)) && !network.nodes().equals(returnRoutes.get(task))) {
                     ReturnPath.keep(machine, task, network.nodes());
                     returnRoutes.put(task, network.nodes());
                 }
@@ -185,16 +185,16 @@ final class Kernel {
         }
     }
 
-    /** The task has a new namespace, without rules. */
+    /** Drops the cached rules and routes of a task, after it got a new namespace. */
     void forget(String task) {
         rules.forget(task);
         returnRoutes.remove(task);
     }
 
-    /** Repairs the part on the machine, which firewalls and container engines change. */
+    /** Repairs the rules in the machine's own namespace, which firewalls and container engines may change. */
     void auditMachine() throws InterruptedException {
         publisher.auditMachine();
-        List<Publication> publications = publications();
+        List<PortPublication> publications = publications();
         publish(publications);
         moveFlows(publications);
     }
@@ -214,18 +214,18 @@ final class Kernel {
     }
 
     /**
-     * Removes the namespaces of networks and tasks that ended while the node was stopped. Call it only with a complete state. A task
-     * has to be unknown twice, since the leader may not have told of a new one yet.
+     * Removes the namespaces of networks and tasks that ended while the node was stopped. Call it only with a complete
+     * state. A task has to be unknown in two calls, since the leader may not have sent a new task yet.
      */
     void clean() throws IOException, InterruptedException {
-        Set<String> switches = Names.namespaces(Names.NETWORK);
+        Set<String> switches = KernelNames.namespaces(KernelNames.NETWORK);
         state.joined().forEach(network -> switches.remove(Integer.toString(network.info().orElseThrow().getVni())));
         for (String vni : switches) {
             if (vni.matches("\\d{1,8}")) {
                 overlay.remove(Integer.parseInt(vni));
             }
         }
-        Set<String> unknown = Names.namespaces(Names.TASK);
+        Set<String> unknown = KernelNames.namespaces(KernelNames.TASK);
         unknown.removeAll(state.ownTasks().keySet());
         for (String task : unknown) {
             if (strays.contains(task)) {

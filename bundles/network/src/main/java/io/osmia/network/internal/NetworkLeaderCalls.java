@@ -20,25 +20,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The calls about networks that this node makes to the leader, on one connection. Thread-safe. */
-final class LeaderCalls implements AutoCloseable {
+final class NetworkLeaderCalls implements AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(LeaderCalls.class);
+    private static final Logger LOG = LoggerFactory.getLogger(NetworkLeaderCalls.class);
     private static final Pauses PAUSES = Pauses.doubling(Duration.ofMillis(200), Duration.ofMinutes(1));
     private static final int CONFIRM_SECONDS = 10;
 
-    /** Leaders of earlier versions do not mark continued messages, which have this many entries. */
-    private static final int UNMARKED_PART = 1_000;
+    /**
+     * Entries in a full message. Leaders of earlier versions do not mark a message as continued, so this size implies
+     * it.
+     */
+    private static final int FULL_MESSAGE = 1_000;
 
     private final Channel manager;
     private final BiConsumer<List<NetworkNews>, LongConsumer> listener;
     private final StandingCall following;
 
     /** @param listener as {@link NetworkLoop#learn} */
-    LeaderCalls(Channel manager, BiConsumer<List<NetworkNews>, LongConsumer> listener) {
+    NetworkLeaderCalls(Channel manager, BiConsumer<List<NetworkNews>, LongConsumer> listener) {
         this.manager = manager;
         this.listener = listener;
         this.following = StandingCall.begin("network-news", PAUSES, () -> {
-            Following call = new Following();
+            FactStream call = new FactStream();
             NodeNetworksGrpc.newStub(manager)
                     .withMaxInboundMessageSize(Integer.MAX_VALUE)
                     .follow(FollowNetworksRequest.getDefaultInstance(), call);
@@ -46,27 +49,30 @@ final class LeaderCalls implements AutoCloseable {
         });
     }
 
-    /** Half of a complete state would look as if the other networks were gone, so continued messages are collected. */
-    private final class Following extends StandingCall.Call<FollowNetworksRequest, NetworkNews> {
+    /**
+     * The stream of network facts. It collects continued messages, since half of a complete state would look as if the
+     * other networks were gone.
+     */
+    private final class FactStream extends StandingCall.Call<FollowNetworksRequest, NetworkNews> {
 
         private final List<NetworkNews> collected = new ArrayList<>();
 
         @Override
         protected void take(NetworkNews news) {
             collected.add(news);
-            if (!news.getContinued() && news.getFactsCount() + news.getGoneCount() != UNMARKED_PART) {
-                listener.accept(List.copyOf(collected), LeaderCalls.this::confirm);
+            if (!news.getContinued() && news.getFactsCount() + news.getGoneCount() != FULL_MESSAGE) {
+                listener.accept(List.copyOf(collected), NetworkLeaderCalls.this::confirm);
                 collected.clear();
             }
         }
 
         @Override
         protected void ended(Status why) {
-            LOG.debug("networks: no news of the leader for now: {}", why);
+            LOG.debug("networks: the stream from the leader has ended: {}", why);
         }
     }
 
-    /** Not repeated after a failure: the next leader asks again. */
+    /** Tells the leader that this version is applied. A failure is not retried, because the next leader asks again. */
     private void confirm(long version) {
         Thread.ofVirtual().name("network-confirm").start(() -> {
             try {

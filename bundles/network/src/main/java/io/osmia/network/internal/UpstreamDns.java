@@ -25,7 +25,7 @@ import org.xbill.DNS.Rcode;
  * Asks name servers outside the node. The next server is asked as soon as one fails or is slow, and the slow one may still answer.
  * An answer that was truncated is fetched again by TCP. Thread-safe.
  */
-final class Upstream {
+final class UpstreamDns {
 
     private final int port;
     private final Duration headStart;
@@ -34,7 +34,7 @@ final class Upstream {
     /** @param answer empty when the server has failed */
     private record Reply(int server, Optional<Message> answer) {}
 
-    Upstream() {
+    UpstreamDns() {
         // Programs wait 5 s for an answer before they ask again.
         this(NameServer.PORT, Duration.ofMillis(500), Duration.ofMillis(4_500));
     }
@@ -43,15 +43,15 @@ final class Upstream {
      * @param headStart the time after which the next server is asked too
      * @param limit the time after which a question is given up
      */
-    Upstream(int port, Duration headStart, Duration limit) {
+    UpstreamDns(int port, Duration headStart, Duration limit) {
         this.port = port;
         this.headStart = headStart;
         this.limit = limit;
     }
 
     /**
-     * The first answer that finds the name. That a name does not exist counts only when all earlier servers have failed, since the
-     * first server may know private names. Empty when no server answers.
+     * Returns the first response that finds the name. NXDOMAIN counts only when all earlier servers have failed, since
+     * the first server may know private names. Empty when no server answers.
      *
      * @param namespace from where to ask, as for {@link Namespaces#open}
      */

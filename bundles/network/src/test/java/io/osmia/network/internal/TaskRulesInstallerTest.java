@@ -15,12 +15,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 
-class TaskRulesTest {
+class TaskRulesInstallerTest {
 
     private final Set<String> refusing = new TreeSet<>();
     private final Set<String> absent = new ConcurrentSkipListSet<>(Set.of("d"));
     private final Queue<String> changed = new ConcurrentLinkedQueue<>();
-    private final TaskRules rules = new TaskRules(
+    private final TaskRulesInstaller rules = new TaskRulesInstaller(
             (input, command) -> {
                 String task = command.get(1).replace("--net=/run/netns/osm-t-", "");
                 if (refusing.contains(task)) {
@@ -49,7 +49,7 @@ class TaskRulesTest {
 
     private Map<String, String> failures = Map.of();
 
-    private Map<String, String> keep(TaskRules kept) throws InterruptedException {
+    private Map<String, String> keep(TaskRulesInstaller kept) throws InterruptedException {
         return kept.keep(state.ownTasks(), task -> List.of());
     }
 
@@ -71,7 +71,7 @@ class TaskRulesTest {
 
     @Test
     void aTaskMayEndWhileItGetsItsRules() throws Exception {
-        TaskRules late = new TaskRules((input, command) -> {
+        TaskRulesInstaller late = new TaskRulesInstaller((input, command) -> {
             absent.addAll(Set.of("a", "b", "c"));
             throw new IOException("no such namespace");
         }, (namespace, stale) -> {}, this::isThere);
@@ -81,7 +81,7 @@ class TaskRulesTest {
     @Test
     void tasksGetTheirRulesAtTheSameTime() throws Exception {
         CyclicBarrier all = new CyclicBarrier(3);
-        TaskRules together = new TaskRules((input, command) -> {
+        TaskRulesInstaller together = new TaskRulesInstaller((input, command) -> {
             try {
                 all.await(10, TimeUnit.SECONDS);
                 return "";
