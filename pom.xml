@@ -52,6 +52,7 @@
     <module>bundles/raft</module>
     <module>bundles/scheduler</module>
     <module>bundles/shell</module>
+    <module>bundles/console</module>
     <module>bundles/store</module>
     <module>bundles/volumes</module>
     <!-- plugins: they see bundles/api alone -->
@@ -207,6 +208,7 @@
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-roles</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-scheduler</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-shell</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.osmia</groupId><artifactId>osmia-console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-store</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-strategy-binpack</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-strategy-random</artifactId><version>${project.version}</version></dependency>

@@ -12,7 +12,7 @@
 
   <artifactId>osmia-shell</artifactId>
   <name>osmia-shell</name>
-  <description>The command classes: the osmia command line, and the shells inside a node.</description>
+  <description>The commands and their display: the osmia command line, which the console also embeds.</description>
 
   <dependencies>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-client</artifactId></dependency>
@@ -22,15 +22,6 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-transport</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-text</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
-    <!-- inside a node alone -->
-    <dependency><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.gogo.runtime</artifactId></dependency>
-    <dependency><groupId>org.jline</groupId><artifactId>jline</artifactId></dependency>
-    <dependency><groupId>org.apache.sshd</groupId><artifactId>sshd-osgi</artifactId></dependency>
-    <dependency><groupId>org.osgi</groupId><artifactId>osgi.core</artifactId><scope>provided</scope></dependency>
-    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><scope>provided</scope></dependency>
-    <!-- What sshd has Ed25519 from. -->
-    <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.osgi.framework.Bundle;
@@ -34,10 +35,11 @@ final class FelixRuntime {
     private static final String LOCATION = "system:";
 
     /**
-     * This bundle is not started: its activator would replace the standard streams of the whole process, and the shell
-     * only needs its classes.
+     * Bundles that are installed but not started. The node starts the console on demand, which resolves the others. Gogo's
+     * runtime must never be started: its activator would replace the standard streams of the whole process.
      */
-    private static final String ONLY_CLASSES = "org.apache.felix.gogo.runtime";
+    private static final Set<String> ON_DEMAND = Set.of("io.osmia.console", "io.osmia.shell", "picocli", "org.jline",
+            "org.apache.sshd.osgi", "org.apache.felix.gogo.runtime");
 
     /** Time limit from the signal to the end of the process, without the startup and shutdown of the JVM itself. */
     private static final Duration STOP = Duration.ofMillis(9_500);
@@ -181,7 +183,7 @@ final class FelixRuntime {
         }
         for (Bundle bundle : bundles) {
             if (bundle.getHeaders("").get(Constants.FRAGMENT_HOST) == null
-                    && !ONLY_CLASSES.equals(bundle.getSymbolicName())) {
+                    && !ON_DEMAND.contains(bundle.getSymbolicName())) {
                 bundle.start(Bundle.START_ACTIVATION_POLICY);
             }
         }

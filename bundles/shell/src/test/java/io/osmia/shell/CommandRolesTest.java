@@ -6,7 +6,6 @@ import io.osmia.shell.internal.command.CommandTree;
 import io.osmia.shell.internal.command.Entry;
 import io.osmia.shell.internal.command.Standing;
 import io.osmia.shell.internal.filter.Filters;
-import io.osmia.shell.internal.gogo.Consoles;
 import io.osmia.wire.ClientRole;
 import java.io.File;
 import java.io.InputStream;
@@ -80,15 +79,6 @@ class CommandRolesTest {
         assertThat(of("operator")).contains("service create", "plugin install", "cluster join-token",
                 "cluster backup");
         assertThat(roles().values()).isSubsetOf("viewer", "operator", "nobody");
-    }
-
-    @Test
-    void gogoKnowsEachOfThem() {
-        List<String> names = CommandTree.entries(STANDING).stream()
-                .flatMap(entry -> Stream.concat(Stream.of(entry.name()), entry.aliases().stream()))
-                .toList();
-        assertThat(Stream.concat(Consoles.forViewers().stream(), Consoles.forNobody().stream()))
-                .containsExactlyInAnyOrderElementsOf(names);
     }
 
     /** The files would be the node's. */

@@ -3,8 +3,6 @@ package io.osmia.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Timestamp;
 import io.grpc.Status;
-import io.osmia.shell.internal.gogo.Consoles;
-import io.osmia.wire.ClientRole;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Meta;
 import io.osmia.wire.swarmkit.Network;
@@ -25,7 +23,6 @@ import io.osmia.wire.swarmkit.WatchRequest.WatchEntry;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -197,32 +194,5 @@ class EventsTest {
         assertThat(result.err()).isEqualTo("osmia: the manager does not have the changes that would come next"
                 + " (requested index is unavailable due to compaction); without --since it shows new ones\n");
         assertThat(result.code()).isEqualTo(1);
-    }
-
-    @Test
-    void anInterruptionInAShellOfTheNodeEndsTheCommandAndItsCall() throws Exception {
-        cli.watch.end = Status.OK;
-        changes(1, WatchActionKind.WATCH_ACTION_CREATE, Object.newBuilder().setService(web));
-        Consoles.Result result =
-                new Consoles(cli.socket()).interruptedAt(cli.watch.sent, ClientRole.VIEWER,
-                        "events --filter type=service");
-        assertThat(result.err()).isEqualTo("osmia: interrupted\n");
-        assertThat(cli.watch.cancelled.await(60, TimeUnit.SECONDS)).isTrue();
-    }
-
-    @Test
-    void afterAnInterruptionTheTerminalIsAtTheBeginningOfALine() throws Exception {
-        cli.watch.end = Status.OK;
-        changes(1, WatchActionKind.WATCH_ACTION_CREATE, Object.newBuilder().setService(web));
-        assertThat(new Consoles(cli.socket()).interruptedAtTerminal("web1idweb1id\r\n", ClientRole.VIEWER, "events"))
-                .contains("web1idweb1id\r\n^C\r\nosmia: interrupted\r\nnode-1 osmia (viewer)> ");
-    }
-
-    @Test
-    void whoIsNotReadAnyMoreEnds() throws Exception {
-        cli.watch.endless = true;
-        changes(1, WatchActionKind.WATCH_ACTION_CREATE, Object.newBuilder().setService(web));
-        assertThat(new Consoles(cli.socket()).run(ClientRole.VIEWER, "events | head 2").out()).hasLineCount(2);
-        assertThat(cli.watch.cancelled.await(60, TimeUnit.SECONDS)).isTrue();
     }
 }

@@ -7,7 +7,6 @@ import io.grpc.ServerBuilder;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
-import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -22,7 +21,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A gRPC server on a real unix socket, and one of the same name within this process. */
+/** A gRPC server on a real unix socket. */
 final class FakeNode implements AutoCloseable {
 
     private static final Metadata.Key<String> READ = Metadata.Key.of("osmia-read", Metadata.ASCII_STRING_MARSHALLER);
@@ -43,7 +42,6 @@ final class FakeNode implements AutoCloseable {
             builder.sslContext(tls);
         }
         start(builder, reads, services);
-        start(InProcessServerBuilder.forName(socket.toString()), reads, services);
     }
 
     private void start(ServerBuilder<?> builder, List<String> reads, List<? extends BindableService> services)

@@ -1,8 +1,6 @@
 package io.osmia.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.shell.internal.gogo.Consoles;
-import io.osmia.wire.ClientRole;
 import io.osmia.wire.osmia.ExecStart;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.TaskState;
@@ -68,20 +66,5 @@ class TaskExecTest {
         command.interrupt();
         assertThat(command.join(Duration.ofSeconds(60))).isTrue();
         assertThat(cli.execs.cancelled.await(60, TimeUnit.SECONDS)).isTrue();
-    }
-
-    @Test
-    void aProgramEndsWhenNobodyReadsItsOutput() throws Exception {
-        cli.execs.endless = true;
-        assertThat(new Consoles(cli.socket()).run(ClientRole.OPERATOR, "task exec web.1 yes | head 2").out())
-                .isEqualTo("y\ny\n");
-        assertThat(cli.execs.cancelled.await(60, TimeUnit.SECONDS)).isTrue();
-    }
-
-    @Test
-    void whatIsTypedAfterTheEndOfAProgramIsForTheShell() throws Exception {
-        cli.execs.refusal = "there is no program cat";
-        assertThat(new Consoles(cli.socket()).typed(ClientRole.OPERATOR, "task exec -i web.1 cat", "version", "exit"))
-                .contains("there is no program cat", "osmia io.osmia");
     }
 }

@@ -62,6 +62,7 @@ class LayersTest {
             Map.entry("launcher", Set.of("ca", "network", "raft", "roles", "text", "wire")),
             Map.entry("client", Set.of("text", "transport", "wire")),
             Map.entry("shell", Set.of("client", "text", "transport", "wire", "roles")),
+            Map.entry("console", Set.of("shell", "text", "transport", "wire", "roles")),
             // Container engines and a storage driver for tests: on the class path here, but not shipped.
             Map.entry("engines", Set.of("wire")),
             Map.entry("executor.shared", Set.of("api")),
@@ -163,6 +164,16 @@ class LayersTest {
                 .should().onlyDependOnClassesThat().resideInAnyPackage(
                         "java..", "io.osmia.api..", "org.jspecify..", "org.osgi.annotation..",
                         "org.osgi.service.component.annotations..", "org.osgi.service.metatype.annotations..")
+                .check(OsmiaClasses.ALL);
+    }
+
+    /** A node resolves these libraries only when it starts the console. */
+    @Test
+    void onlyTheConsoleKnowsGogoJLineAndSsh() {
+        noClasses().that().resideOutsideOfPackage("io.osmia.console..")
+                .should().dependOnClassesThat().resideInAnyPackage(
+                        "org.apache.felix.gogo..", "org.apache.felix.service.command..", "org.jline..",
+                        "org.apache.sshd..")
                 .check(OsmiaClasses.ALL);
     }
 

@@ -101,6 +101,11 @@ class GuardsIT {
     }
 
     @Test
+    void theFirstShellStartsTheConsole() throws Exception {
+        assertThat(node.cli("shell", "service ls | where name=web | get name").out()).isEqualTo("web\n");
+    }
+
+    @Test
     void aViewerReadsEverythingButTheTokens() throws Exception {
         Path anna = certificate("anna", "viewer");
         assertThat(as(anna, "strategy", "ls").out()).contains("spread");

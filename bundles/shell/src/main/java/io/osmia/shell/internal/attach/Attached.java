@@ -6,6 +6,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import io.osmia.shell.Surroundings;
+import io.osmia.transport.PacedSender;
 import io.osmia.wire.osmia.ShellInput;
 import io.osmia.wire.osmia.ShellOutput;
 import io.osmia.wire.osmia.ShellStart;
@@ -56,7 +57,7 @@ final class Attached {
         return call;
     }
 
-    private static void pass(InputStream from, Paced<ShellInput> to) {
+    private static void pass(InputStream from, PacedSender<ShellInput> to) {
         Thread.ofPlatform().daemon().name("osmia-keys").start(() -> {
             byte[] some = new byte[KEYS];
             try {
@@ -70,7 +71,7 @@ final class Attached {
         });
     }
 
-    private static void resize(RawTerminal terminal, Paced<ShellInput> to) {
+    private static void resize(RawTerminal terminal, PacedSender<ShellInput> to) {
         try {
             to.send(ShellInput.newBuilder().setSize(terminal.size()).build());
         } catch (IOException e) {
@@ -80,7 +81,7 @@ final class Attached {
         }
     }
 
-    private record Call(Paced<ShellInput> input, CompletableFuture<Integer> code) {
+    private record Call(PacedSender<ShellInput> input, CompletableFuture<Integer> code) {
 
         int end() {
             try {
@@ -99,7 +100,7 @@ final class Attached {
         private final PrintStream out;
         private final PrintStream err;
         private final CompletableFuture<Integer> end = new CompletableFuture<>();
-        private @Nullable Paced<ShellInput> input;
+        private @Nullable PacedSender<ShellInput> input;
 
         Output(PrintStream out, PrintStream err) {
             this.out = out;
@@ -108,7 +109,7 @@ final class Attached {
 
         @Override
         public void beforeStart(ClientCallStreamObserver<ShellInput> stream) {
-            input = new Paced<>(stream);
+            input = new PacedSender<>(stream);
         }
 
         @Override

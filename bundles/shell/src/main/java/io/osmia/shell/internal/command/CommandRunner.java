@@ -2,6 +2,7 @@ package io.osmia.shell.internal.command;
 
 import io.grpc.StatusRuntimeException;
 import io.osmia.client.connect.NotReachableException;
+import io.osmia.shell.ExitCode;
 import io.osmia.shell.Surroundings;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.text.Terminal;

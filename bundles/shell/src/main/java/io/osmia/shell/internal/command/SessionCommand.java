@@ -1,5 +1,6 @@
 package io.osmia.shell.internal.command;
 
+import io.osmia.shell.ExitCode;
 import java.util.concurrent.Callable;
 
 /** A command that talks to a node. A failure is an exception; to return is to succeed. */

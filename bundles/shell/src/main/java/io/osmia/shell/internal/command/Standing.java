@@ -53,7 +53,8 @@ public record Standing(@Nullable ClientRole role, List<Entry> more, Consumer<Str
         if (needed == null) {
             throw Failure.refused(
                     "'" + command
-                            + "' has no role, so it is for nobody in a shell of the node; give it at a command line");
+                            + "' has no role and cannot run in a shell of the node; run osmia commands such as"
+                            + " this at the command line, and give commands of plugins the property osmia.command.role");
         }
         throw Failure.refused(
                 "'" + command + "' is for the role " + needed.word() + ", and this is a shell of a " + own.word());

@@ -1,6 +1,6 @@
 package io.osmia.shell.internal.filter;
 
-import io.osmia.shell.internal.command.ExitCode;
+import io.osmia.shell.ExitCode;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.text.TextTable;

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
-import io.osmia.shell.internal.attach.Paced;
+import io.osmia.transport.PacedSender;
 import io.osmia.wire.osmia.ExecInput;
 import io.osmia.wire.osmia.ExecOutput;
 import java.io.PrintStream;
@@ -22,7 +22,7 @@ final class RunningProgram implements ClientResponseObserver<ExecInput, ExecOutp
     private final PrintStream out;
     private final PrintStream err;
     private final CompletableFuture<Integer> exit = new CompletableFuture<>();
-    private @Nullable Paced<ExecInput> input;
+    private @Nullable PacedSender<ExecInput> input;
 
     RunningProgram(PrintStream out, PrintStream err) {
         this.out = out;
@@ -30,7 +30,7 @@ final class RunningProgram implements ClientResponseObserver<ExecInput, ExecOutp
     }
 
     /** Once the call was made. */
-    Paced<ExecInput> input() {
+    PacedSender<ExecInput> input() {
         return Objects.requireNonNull(input);
     }
 
@@ -45,7 +45,7 @@ final class RunningProgram implements ClientResponseObserver<ExecInput, ExecOutp
 
     @Override
     public void beforeStart(ClientCallStreamObserver<ExecInput> stream) {
-        input = new Paced<>(stream);
+        input = new PacedSender<>(stream);
     }
 
     @Override

@@ -100,10 +100,14 @@ final class TaskExec implements Callable<Integer> {
         return session.surroundings().in().equals(System.in);
     }
 
-    private RunningProgram begin(ExecStart.Builder start) throws IOException {
+    private RunningProgram begin(ExecStart.Builder start) {
         RunningProgram program = new RunningProgram(session.out(), session.err());
         session.taskExecs().exec(program);
-        program.input().send(ExecInput.newBuilder().setStart(start).build());
+        try {
+            program.input().send(ExecInput.newBuilder().setStart(start).build());
+        } catch (IOException refusedAtOnce) {
+            program.input().gone(); // exitCode() reports the status of the call
+        }
         return program;
     }
 

@@ -1,0 +1,227 @@
+package io.osmia.console.internal.gogo;
+
+import io.grpc.ManagedChannel;
+import io.osmia.shell.EmbeddedShell;
+import io.osmia.shell.ExitCode;
+import io.osmia.shell.PipeStage;
+import io.osmia.text.Nearest;
+import io.osmia.text.Terminal;
+import io.osmia.text.VisibleText;
+import io.osmia.wire.ClientRole;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.WeakHashMap;
+import java.util.concurrent.CancellationException;
+import org.apache.felix.gogo.runtime.CommandNotFoundException;
+import org.apache.felix.gogo.runtime.CommandSessionImpl;
+import org.apache.felix.gogo.runtime.SyntaxError;
+import org.apache.felix.service.command.Converter;
+import org.apache.felix.service.command.Job;
+import org.apache.felix.service.command.Process;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One Gogo session inside the node: it runs lines and returns their exit codes. One thread passes the lines in; Gogo runs the
+ * commands of a line on threads of its own.
+ */
+final class Console implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Console.class);
+
+    private final GogoCommands commands;
+    private final ClientRole role;
+    private final ManagedChannel manager;
+    private final EmbeddedShell shell;
+    private final RoleProcessor processor;
+    private final CommandSessionImpl session;
+    private final PrintStream out;
+    private final PrintStream err;
+    private final Map<Process, PipeStage.Table> tables = Collections.synchronizedMap(new WeakHashMap<>());
+    private final @Nullable ScreenOutput screen;
+    private volatile Interruption interruption = new Interruption();
+    private volatile int code;
+
+    /**
+     * @param manager the channel of the shell, which {@link #close} shuts down
+     * @param in standard input of the first command of each pipe
+     */
+    Console(GogoCommands commands, ClientRole role, ManagedChannel manager, EmbeddedShell shell, InputStream in,
+            OutputStream out, OutputStream err) {
+        this.commands = commands;
+        this.role = role;
+        this.manager = manager;
+        this.shell = shell;
+        this.processor = new RoleProcessor(this);
+        this.screen = out instanceof ScreenOutput shown ? shown : null;
+        this.out = new PrintStream(out, true, StandardCharsets.UTF_8);
+        this.err = out == err ? this.out : new PrintStream(err, true, StandardCharsets.UTF_8);
+        this.session = new ConsoleSession(processor, in, this.out, this.err);
+        // An asterisk is an asterisk, not the files of the folder that the node was started in.
+        session.put(CommandSessionImpl.OPTION_NO_GLOB, true);
+    }
+
+    ClientRole role() {
+        return role;
+    }
+
+    EmbeddedShell shell() {
+        return shell;
+    }
+
+    GogoCommands commands() {
+        return commands;
+    }
+
+    /** Runs a line. Returns the exit code of its last command. */
+    int execute(String line) {
+        Interruption own = new Interruption();
+        interruption = own;
+        code = ExitCode.DONE;
+        try {
+            @Nullable Object result = session.execute(
+                    role == ClientRole.OPERATOR ? line : ViewerSyntax.parse(line, this::isCommand));
+            if (result != null) {
+                out.println(session.format(result, Converter.INSPECT));
+            }
+        } catch (Refusal e) {
+            say(String.valueOf(e.getMessage()), e.exitCode());
+        } catch (CommandNotFoundException e) {
+            say(unknown(e.getCommand()), ExitCode.USAGE);
+        } catch (SyntaxError | IOException e) {
+            say("the line is not understood: " + e.getMessage(), ExitCode.USAGE);
+        } catch (CancellationException | InterruptedException e) {
+            own.trigger();
+        } catch (Exception e) { // whatever a command of somebody else throws
+            if (!own.isTriggered()) {
+                say(String.valueOf(e.getMessage() == null ? e : e.getMessage()), ExitCode.REFUSED);
+            }
+        }
+        if (own.isTriggered()) {
+            endLine();
+            say("interrupted", ExitCode.REFUSED);
+        }
+        out.flush();
+        err.flush();
+        return code;
+    }
+
+    private String unknown(String command) {
+        return "there is no command '" + command + "'" + (command.equals("osmia")
+                ? "; leave this word out here, as in 'service ls'"
+                : Nearest.withHint(EmbeddedShell.suggestion(command, commandNames()), "'help' lists them"));
+    }
+
+    /** Ends a line that a command has left open, so that what follows begins a new one. */
+    void endLine() {
+        ScreenOutput shown = screen;
+        try {
+            out.flush();
+            if (shown != null) {
+                shown.endLine();
+            }
+        } catch (IOException e) {
+            LOG.debug("shell: nobody sees the end of a line: {}", e.toString());
+        }
+    }
+
+    /** Those that the role may give. */
+    private List<String> commandNames() {
+        return commands.all().stream()
+                .filter(command -> command.role() != null && role.may(command.role()))
+                .map(GogoCommands.Command::function)
+                .toList();
+    }
+
+    /** Exit code of the last command. */
+    int lastCode() {
+        return code;
+    }
+
+    /** Forgets that a command has failed, as that was only a question. */
+    void succeeded() {
+        code = ExitCode.DONE;
+    }
+
+    private boolean isCommand(String word) {
+        int colon = word.indexOf(':');
+        return commands
+                .find(colon < 0 ? GogoCommands.ANY : word.substring(0, colon), word.substring(colon + 1))
+                .isPresent();
+    }
+
+    /** Runs line by line what is read, until its end. Returns the exit code of the last one. */
+    int executeAll(InputStream lines) throws IOException {
+        BufferedReader reader = new BufferedReader(new InputStreamReader(lines, StandardCharsets.UTF_8));
+        int last = ExitCode.DONE;
+        for (String line = reader.readLine(); line != null; line = reader.readLine()) {
+            last = execute(line);
+        }
+        return last;
+    }
+
+    private void say(String message, int exitCode) {
+        err.println(error(message));
+        code = exitCode;
+    }
+
+    private String error(String message) {
+        String line = "osmia: " + VisibleText.message(message);
+        return screen != null ? Terminal.fold(line, columns().orElseThrow()) : line;
+    }
+
+    /** Ends what runs in the foreground. */
+    void interrupt() {
+        Job job = session.foregroundJob();
+        if (job != null) {
+            interruption.trigger();
+            job.interrupt();
+        }
+    }
+
+    /** Runs one of Osmia's commands. Called on the thread of its Gogo process. */
+    void run(String... words) {
+        GogoStage stage = currentStage();
+        ended(stage, shell.run(stage, words));
+    }
+
+    /** Fails the current command without ending the line, so that a command after {@code ||} still runs. */
+    void refused(String message) {
+        GogoStage stage = currentStage();
+        stage.process().err().println(error(message));
+        ended(stage, ExitCode.REFUSED);
+    }
+
+    private GogoStage currentStage() {
+        return new GogoStage(Process.Utils.current(), interruption, tables, this::columns);
+    }
+
+    private void ended(GogoStage stage, int exitCode) {
+        if (stage.isLast()) {
+            code = exitCode;
+        }
+        stage.process().error(exitCode);
+    }
+
+    private OptionalInt columns() {
+        ScreenOutput shown = screen;
+        return shown == null ? OptionalInt.empty() : OptionalInt.of(Math.max(Terminal.USUAL_WIDTH, shown.columns()));
+    }
+
+    @Override
+    public void close() {
+        session.close();
+        processor.stop();
+        manager.shutdownNow();
+    }
+}

@@ -1,0 +1,88 @@
+package io.osmia.console.internal.gogo;
+
+import io.grpc.ManagedChannel;
+import io.osmia.roles.ApiUser;
+import io.osmia.roles.AuditTrail;
+import io.osmia.shell.EmbeddedShell;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.util.function.Function;
+import org.jline.terminal.impl.LineDisciplineTerminal;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Opens consoles in this node, for the control socket and for SSH. */
+public final class Consoles {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Consoles.class);
+    private static final int BUFFER_BYTES = 1_024;
+
+    private final GogoCommands commands;
+    private final Path socket;
+    private final Function<ApiUser, ManagedChannel> channels;
+    private final AuditTrail audit;
+    private final String nodeName;
+    private final Histories histories;
+
+    /**
+     * @param socket the node's control socket, for messages that name it
+     * @param channels opens a channel to this manager
+     * @param nodeName for the prompt
+     */
+    Consoles(GogoCommands commands, Path socket, Function<ApiUser, ManagedChannel> channels, AuditTrail audit,
+            String nodeName, Histories histories) {
+        this.commands = commands;
+        this.socket = socket;
+        this.channels = channels;
+        this.audit = audit;
+        this.nodeName = nodeName;
+        this.histories = histories;
+    }
+
+    Console open(ConsoleUser user, InputStream in, OutputStream out, OutputStream err) {
+        ManagedChannel manager = channels.apply(user.forApi());
+        EmbeddedShell shell =
+                new EmbeddedShell(user.role(), manager, socket, command -> audit.refusal(user.refusalOf(command)));
+        return new Console(commands, user.role(), manager, shell, in, out, err);
+    }
+
+    /** Runs the line or, if it is empty, all lines of the input. Returns the exit code of the last command. */
+    public int run(ConsoleUser user, String line, InputStream in, OutputStream out, OutputStream err)
+            throws IOException {
+        try (Console console = open(user, in, out, err)) {
+            return line.isEmpty() ? console.executeAll(in) : console.execute(line);
+        }
+    }
+
+    /**
+     * Runs an interactive session until the user leaves. Returns the exit code of the last command.
+     *
+     * @param keys the typed bytes; their end means that the user has disconnected
+     */
+    public int atTerminal(ConsoleUser user, LineDisciplineTerminal terminal, InputStream keys) {
+        OutputStream screen = new ScreenOutput(terminal.output(), terminal::getWidth);
+        try (Console console = open(user, new TypedLines(terminal.input()), screen, screen)) {
+            Thread typing = Thread.ofVirtual().name("shell-keys").start(() -> type(keys, terminal, console));
+            try {
+                return RemoteTerminals.interact(console, terminal, nodeName, histories.file(user.role()));
+            } finally {
+                typing.interrupt();
+            }
+        }
+    }
+
+    private static void type(InputStream keys, LineDisciplineTerminal terminal, Console console) {
+        byte[] some = new byte[BUFFER_BYTES];
+        try {
+            for (int count = keys.read(some); count >= 0; count = keys.read(some)) {
+                terminal.processInputBytes(some, 0, count);
+            }
+            console.interrupt();
+            terminal.close();
+        } catch (IOException e) {
+            LOG.debug("shell: no more keys: {}", e.toString());
+        }
+    }
+}

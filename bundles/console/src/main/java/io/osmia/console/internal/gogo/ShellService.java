@@ -1,0 +1,78 @@
+package io.osmia.console.internal.gogo;
+
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import io.osmia.roles.Endpoints;
+import io.osmia.roles.NodeSettings;
+import io.osmia.shell.EmbeddedShell;
+import io.osmia.wire.osmia.ShellInput;
+import io.osmia.wire.osmia.ShellOutput;
+import io.osmia.wire.osmia.ShellsGrpc;
+import java.util.ArrayList;
+import java.util.Dictionary;
+import java.util.Hashtable;
+import java.util.List;
+import org.apache.felix.service.command.CommandProcessor;
+import org.apache.felix.service.command.Function;
+import org.osgi.annotation.bundle.Capability;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.ServiceRegistration;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
+
+/**
+ * Implements {@code osmia.v1.Shells}, and registers the commands of the command line as Gogo commands. The node offers the gRPC
+ * service itself and starts this bundle at the first call.
+ *
+ * <p>Gogo's runtime requires a bundle with the capability {@code shell.implementation}.
+ */
+@Capability(namespace = "org.apache.felix.gogo", name = "shell.implementation", version = "1.0.0", effective = "active")
+@Component(service = {ShellsGrpc.AsyncService.class, ShellService.class}, immediate = true)
+public final class ShellService implements ShellsGrpc.AsyncService {
+
+    private final Consoles consoles;
+    private final List<ServiceRegistration<?>> registered = new ArrayList<>();
+
+    @Activate
+    public ShellService(BundleContext bundles, @Reference NodeSettings settings, @Reference Endpoints endpoints) {
+        this.consoles = new Consoles(new RegisteredCommands(bundles), settings.listenControlApi(), endpoints::openAs,
+                endpoints.audit(), settings.hostname(), new Histories(settings.stateDir().resolve("shell")));
+        // Every role may type the first word; the shell checks the role of the whole command.
+        EmbeddedShell.commands().forEach((name, available) -> register(bundles, name, available ? "viewer" : ""));
+        registerLanguage(bundles);
+    }
+
+    private void registerLanguage(BundleContext bundles) {
+        Dictionary<String, Object> properties = new Hashtable<>();
+        properties.put(CommandProcessor.COMMAND_SCOPE, LanguageCommands.SCOPE);
+        properties.put(CommandProcessor.COMMAND_FUNCTION, LanguageCommands.NAMES.toArray(String[]::new));
+        properties.put(RegisteredCommands.ROLE, "operator");
+        registered.add(bundles.registerService(LanguageCommands.class, new LanguageCommands(), properties));
+    }
+
+    private void register(BundleContext bundles, String name, String role) {
+        Dictionary<String, Object> properties = new Hashtable<>();
+        properties.put(CommandProcessor.COMMAND_SCOPE, RegisteredCommands.SCOPE);
+        properties.put(CommandProcessor.COMMAND_FUNCTION, name);
+        if (!role.isEmpty()) {
+            properties.put(RegisteredCommands.ROLE, role);
+        }
+        registered.add(bundles.registerService(Function.class, new OsmiaCommand(name), properties));
+    }
+
+    public Consoles consoles() {
+        return consoles;
+    }
+
+    @Override
+    public StreamObserver<ShellInput> open(StreamObserver<ShellOutput> response) {
+        return new ShellCall(consoles, (ServerCallStreamObserver<ShellOutput>) response);
+    }
+
+    @Deactivate
+    void end() {
+        registered.forEach(ServiceRegistration::unregister);
+    }
+}

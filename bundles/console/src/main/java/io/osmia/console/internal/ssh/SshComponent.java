@@ -1,0 +1,76 @@
+package io.osmia.console.internal.ssh;
+
+import io.osmia.roles.AuditTrail;
+import io.osmia.roles.Endpoints;
+import io.osmia.roles.NodeSettings;
+import io.osmia.roles.StartFailure;
+import io.osmia.console.internal.gogo.ShellService;
+import io.osmia.text.HostPort;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.jspecify.annotations.Nullable;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.ServiceRegistration;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
+
+/**
+ * Opens the door for SSH while this node is a manager, if the settings say where. Nothing of SSH is loaded if they do not. A door that
+ * was wanted and cannot be opened ends the node.
+ */
+@Component(service = {}, immediate = true)
+public final class SshComponent {
+
+    private @Nullable AutoCloseable listener;
+    private @Nullable ServiceRegistration<StartFailure> failure;
+
+    /** @param endpoints the commands need what answers there */
+    @Activate
+    public SshComponent(
+            BundleContext bundles,
+            @Reference NodeSettings settings,
+            @Reference Endpoints endpoints,
+            @Reference ShellService service) {
+        if (settings.listenSsh().isEmpty()) {
+            return;
+        }
+        try {
+            listener = open(settings, service, endpoints.audit());
+        } catch (IOException e) {
+            failure = bundles.registerService(
+                    StartFailure.class, () -> "ssh: " + e.getMessage(), null);
+        }
+    }
+
+    private static AutoCloseable open(NodeSettings settings, ShellService service, AuditTrail audit)
+            throws IOException {
+        Path folder = settings.stateDir().resolve("ssh");
+        Files.createDirectories(
+                folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        SshListener opened = new SshListener(
+                address(settings.listenSsh()), folder.resolve("host_key"), settings.sshAuthorizedKeys(),
+                service.consoles(), audit);
+        opened.open();
+        return opened;
+    }
+
+    /** Other machines come in only where that was said. */
+    private static HostPort address(String given) {
+        HostPort address = HostPort.parse(given);
+        return address.host().isEmpty() ? address.withHost("127.0.0.1") : address;
+    }
+
+    @Deactivate
+    void close() throws Exception {
+        if (listener != null) {
+            listener.close();
+        }
+        if (failure != null) {
+            failure.unregister();
+        }
+    }
+}

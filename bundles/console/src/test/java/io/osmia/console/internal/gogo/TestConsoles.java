@@ -1,0 +1,254 @@
+package io.osmia.console.internal.gogo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import io.grpc.inprocess.InProcessChannelBuilder;
+import io.osmia.shell.EmbeddedShell;
+import io.osmia.wire.ClientRole;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PipedInputStream;
+import java.io.PipedOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.apache.felix.gogo.runtime.CommandSessionImpl;
+import org.apache.felix.service.command.Process;
+import org.jline.terminal.impl.LineDisciplineTerminal;
+
+/** Consoles without a framework around them. */
+final class TestConsoles {
+
+    /** What a line left behind. */
+    record Result(int code, String out, String err) {}
+
+    private final Path socket;
+    private final List<GogoCommands.Command> others = new ArrayList<>();
+
+    TestConsoles(Path socket) {
+        this.socket = socket;
+    }
+
+    /** A command of somebody else, that says it was called and returns its words. */
+    TestConsoles with(String scope, String name, String role) {
+        others.add(new GogoCommands.Command(scope, name, (session, words) -> "called with " + words,
+                ClientRole.of(role).orElse(null)));
+        return this;
+    }
+
+    private Consoles consoles() {
+        return new Consoles(this::commands, socket, user -> InProcessChannelBuilder.forName(socket.toString()).build(),
+                record -> {}, "node-1", new Histories(socket.resolveSibling("shell")));
+    }
+
+    private static ConsoleUser user(ClientRole role) {
+        return new ConsoleUser("anna", role, "test", "");
+    }
+
+    private List<GogoCommands.Command> commands() {
+        Stream<GogoCommands.Command> own = EmbeddedShell.commands().entrySet().stream()
+                .map(command -> new GogoCommands.Command("osmia", command.getKey(), new OsmiaCommand(command.getKey()),
+                        command.getValue() ? ClientRole.VIEWER : null));
+        Stream<GogoCommands.Command> language = LanguageCommands.NAMES.stream()
+                .map(name -> new GogoCommands.Command(LanguageCommands.SCOPE, name,
+                        (session, words) -> ((CommandSessionImpl) session).invoke(new LanguageCommands(), name, words),
+                        ClientRole.OPERATOR));
+        return Stream.of(own, language, others.stream()).flatMap(some -> some).toList();
+    }
+
+    Result run(ClientRole role, String line) throws IOException {
+        return run(role, line, "");
+    }
+
+    Result run(ClientRole role, String line, String input) throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        InputStream in = new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8));
+        int code = consoles().run(user(role), line, in, out, err);
+        return new Result(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
+    }
+
+    /** What a line prints on a terminal of 80 columns. */
+    String shown(ClientRole role, String line) throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        consoles().run(user(role), line, InputStream.nullInputStream(), new ScreenOutput(out, () -> 80), out);
+        return out.toString(StandardCharsets.UTF_8);
+    }
+
+    /** One command that is interrupted while it prints, and then the line. */
+    Result interrupted(ClientRole role, String line) throws InterruptedException {
+        CountDownLatch waits = new CountDownLatch(1);
+        others.add(new GogoCommands.Command("test", "wait", (session, words) -> {
+            Process.Utils.current().out().println("waits");
+            waits.countDown();
+            try {
+                Thread.sleep(60_000);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                Process.Utils.current().out().println("says it after it was interrupted");
+            }
+            return null;
+        }, role));
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        try (Console console =
+                consoles().open(user(role), InputStream.nullInputStream(), out, err)) {
+            Thread first = Thread.startVirtualThread(() -> console.execute("test:wait"));
+            assertThat(waits.await(10, TimeUnit.SECONDS)).isTrue();
+            console.interrupt();
+            assertThat(first.join(Duration.ofSeconds(10))).isTrue();
+            int code = console.execute(line);
+            return new Result(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
+        }
+    }
+
+    /** The line, which is interrupted at this moment. */
+    Result interruptedAt(CountDownLatch moment, ClientRole role, String line) throws InterruptedException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        AtomicInteger code = new AtomicInteger(-1);
+        try (Console console = consoles().open(user(role), InputStream.nullInputStream(), out, err)) {
+            Thread runs = Thread.startVirtualThread(() -> code.set(console.execute(line)));
+            assertThat(moment.await(60, TimeUnit.SECONDS)).isTrue();
+            console.interrupt();
+            assertThat(runs.join(Duration.ofSeconds(60))).isTrue();
+        }
+        return new Result(code.get(), out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
+    }
+
+    /** All that a terminal shows when somebody types the line, Ctrl-C once this is shown, and exit after that. */
+    String interruptedAtTerminal(String shown, ClientRole role, String line) throws Exception {
+        Screen screen = new Screen();
+        try (PipedOutputStream keys = new PipedOutputStream();
+                InputStream typed = new PipedInputStream(keys);
+                LineDisciplineTerminal terminal = RemoteTerminals.open("dumb", 200, 24, screen)) {
+            Thread session = Thread.startVirtualThread(() -> consoles().atTerminal(user(role), terminal, typed));
+            type(keys, line + "\r");
+            screen.await(shown);
+            type(keys, "\u0003");
+            screen.await("interrupted\r\nnode-1 osmia"); // the prompt
+            type(keys, "exit\r");
+            assertThat(session.join(Duration.ofSeconds(60))).isTrue();
+        }
+        return screen.toString(StandardCharsets.UTF_8);
+    }
+
+    /** All that a terminal shows when an operator types the line, then the input once this is shown, and exit at the next prompt. */
+    String answered(String line, String shown, String input) throws Exception {
+        Screen screen = new Screen();
+        try (PipedOutputStream keys = new PipedOutputStream();
+                InputStream typed = new PipedInputStream(keys);
+                LineDisciplineTerminal terminal = RemoteTerminals.open("dumb", 200, 24, screen)) {
+            Thread session =
+                    Thread.startVirtualThread(() -> consoles().atTerminal(user(ClientRole.OPERATOR), terminal, typed));
+            screen.awaitPrompt();
+            type(keys, line + "\r");
+            screen.await(shown);
+            type(keys, input);
+            screen.awaitPrompt();
+            type(keys, "exit\r");
+            assertThat(session.join(Duration.ofSeconds(60))).isTrue();
+        }
+        return screen.toString(StandardCharsets.UTF_8);
+    }
+
+    /** A session at a terminal in which somebody types these lines, each at a prompt. Returns all that was on the screen. */
+    String typed(ClientRole role, String... lines) throws IOException {
+        Screen screen = new Screen();
+        try (LineDisciplineTerminal terminal = RemoteTerminals.open("ansi", 100, 30, screen)) {
+            consoles().atTerminal(user(role), terminal, new Typist(screen, lines));
+        }
+        return screen.toString(StandardCharsets.UTF_8);
+    }
+
+    private static void type(OutputStream keys, String text) throws IOException {
+        keys.write(text.getBytes(StandardCharsets.UTF_8));
+        keys.flush();
+    }
+
+    /** Tells whoever waits for something on it. */
+    private static final class Screen extends ByteArrayOutputStream {
+
+        private int seen;
+
+        @Override
+        public synchronized void write(byte[] bytes, int offset, int length) {
+            super.write(bytes, offset, length);
+            notifyAll();
+        }
+
+        @Override
+        public synchronized void write(int b) {
+            super.write(b);
+            notifyAll();
+        }
+
+        /** Waits for a prompt after that of the last time. */
+        synchronized void awaitPrompt() throws InterruptedException {
+            await("> ", seen);
+            seen = toString(StandardCharsets.UTF_8).length();
+        }
+
+        void await(String shown) throws InterruptedException {
+            await(shown, 0);
+        }
+
+        private synchronized void await(String shown, int from) throws InterruptedException {
+            long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
+            while (toString(StandardCharsets.UTF_8).indexOf(shown, from) < 0) {
+                long left = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());
+                assertThat(left).as(this::toString).isPositive();
+                wait(left);
+            }
+        }
+    }
+
+    /** Types when there is a prompt, and then sits there until the session has ended. */
+    private static final class Typist extends InputStream {
+
+        private final Screen screen;
+        private final Deque<String> lines;
+
+        Typist(Screen screen, String... lines) {
+            this.screen = screen;
+            this.lines = new ArrayDeque<>(List.of(lines));
+        }
+
+        @Override
+        public int read() {
+            throw new UnsupportedOperationException("whole lines are typed");
+        }
+
+        @Override
+        public int read(byte[] into, int offset, int length) {
+            try {
+                screen.awaitPrompt();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return -1;
+            }
+            byte[] line = (lines.remove() + "\r").getBytes(StandardCharsets.UTF_8);
+            System.arraycopy(line, 0, into, offset, line.length);
+            return line.length;
+        }
+    }
+
+    /** What may follow; the last word is the one that is being written, empty after a blank. */
+    List<String> complete(ClientRole role, String... words) {
+        List<String> before = List.of(words).subList(0, words.length - 1);
+        ByteArrayOutputStream none = new ByteArrayOutputStream();
+        try (Console console = consoles().open(user(role), InputStream.nullInputStream(), none, none)) {
+            return new LineCompletion(console).after(before, words[words.length - 1]);
+        }
+    }
+}

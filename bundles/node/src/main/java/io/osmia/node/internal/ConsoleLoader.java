@@ -1,0 +1,75 @@
+package io.osmia.node.internal;
+
+import io.grpc.BindableService;
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+import io.osmia.roles.Endpoints;
+import io.osmia.roles.NodeSettings;
+import io.osmia.roles.StartFailure;
+import io.osmia.wire.osmia.ShellInput;
+import io.osmia.wire.osmia.ShellOutput;
+import io.osmia.wire.osmia.ShellsGrpc;
+import java.util.Arrays;
+import org.osgi.framework.Bundle;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.BundleException;
+import org.osgi.framework.ServiceReference;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/**
+ * Starts the console bundle of a manager on demand: at the first {@code osmia shell}, or at once if SSH is configured. Until
+ * then the framework resolves neither that bundle nor the commands, Gogo, JLine and the SSH server.
+ */
+@Component(service = BindableService.class, property = "osmia.listener=local", immediate = true)
+public final class ConsoleLoader extends ShellsGrpc.ShellsImplBase {
+
+    private static final String CONSOLE = "io.osmia.console";
+
+    private final BundleContext bundles;
+
+    /** @param endpoints makes the component start on managers only */
+    @Activate
+    public ConsoleLoader(BundleContext bundles, @Reference NodeSettings settings, @Reference Endpoints endpoints) {
+        this.bundles = bundles;
+        if (!settings.listenSsh().isEmpty()) {
+            try {
+                startConsole();
+            } catch (BundleException e) {
+                bundles.registerService(StartFailure.class, () -> "ssh: " + e.getMessage(), null);
+            }
+        }
+    }
+
+    /** The start is transient, so that the next start of the node is without the console again. */
+    private synchronized void startConsole() throws BundleException {
+        Arrays.stream(bundles.getBundles())
+                .filter(bundle -> CONSOLE.equals(bundle.getSymbolicName()))
+                .findFirst()
+                .orElseThrow(() -> new BundleException("the bundle " + CONSOLE + " is not installed"))
+                .start(Bundle.START_TRANSIENT);
+    }
+
+    @Override
+    public StreamObserver<ShellInput> open(StreamObserver<ShellOutput> response) {
+        try {
+            startConsole();
+        } catch (BundleException e) {
+            throw Status.FAILED_PRECONDITION.withDescription("the shell cannot start: " + e.getMessage())
+                    .asRuntimeException();
+        }
+        ServiceReference<ShellsGrpc.AsyncService> reference =
+                bundles.getServiceReference(ShellsGrpc.AsyncService.class);
+        ShellsGrpc.AsyncService console = reference == null ? null : bundles.getService(reference);
+        if (console == null) {
+            throw Status.UNAVAILABLE.withDescription("this manager is starting or stopping; try again")
+                    .asRuntimeException();
+        }
+        try {
+            return console.open(response);
+        } finally {
+            bundles.ungetService(reference);
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package io.osmia.shell;
+
+import io.grpc.Channel;
+import io.osmia.shell.internal.command.CommandRunner;
+import io.osmia.shell.internal.command.CommandTree;
+import io.osmia.shell.internal.command.Entry;
+import io.osmia.shell.internal.command.Failure;
+import io.osmia.shell.internal.command.Standing;
+import io.osmia.shell.internal.completion.Completion;
+import io.osmia.shell.internal.filter.Filters;
+import io.osmia.shell.internal.text.AtTerminal;
+import io.osmia.shell.internal.text.DockerWords;
+import io.osmia.wire.ClientRole;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The commands of the command line and the filters for pipes, for one session inside a node. Thread-safe. */
+public final class EmbeddedShell {
+
+    private final ClientRole role;
+    private final Standing standing;
+    private final Channel manager;
+    private final Path socket;
+
+    /**
+     * @param manager a channel with the rights of the session's user
+     * @param socket the node's control socket, for messages that name it
+     * @param refusals receives the name of each command that the role may not run
+     */
+    public EmbeddedShell(ClientRole role, Channel manager, Path socket, Consumer<String> refusals) {
+        this.role = role;
+        this.standing = new Standing(role, Filters.ALL, refusals);
+        this.manager = manager;
+        this.socket = socket;
+    }
+
+    /** The first words of all commands, each with whether it is available inside a node. */
+    public static Map<String, Boolean> commands() {
+        Map<String, Boolean> commands = new TreeMap<>(Map.of("help", true));
+        for (Entry entry : CommandTree.entries(new Standing(ClientRole.OPERATOR, Filters.ALL))) {
+            commands.put(entry.name(), entry.role() != null);
+            entry.aliases().forEach(alias -> commands.put(alias, entry.role() != null));
+        }
+        return commands;
+    }
+
+    /** The text "; did you mean ...?" for a mistyped or Docker's command; empty if none of the commands is similar. */
+    public static String suggestion(String typed, Collection<String> commands) {
+        return DockerWords.question(typed, commands);
+    }
+
+    /** Runs a command and returns its {@link ExitCode}. Interrupting the thread ends the command. */
+    public int run(PipeStage stage, String... words) {
+        PrintStream err = stage.columns().isPresent()
+                ? new AtTerminal.Screen(stage.err(), true)
+                : new PrintStream(stage.err(), true, StandardCharsets.UTF_8);
+        return new CommandRunner(surroundings(new PipeInput(stage), new PipeOutput(stage), err), standing).run(words);
+    }
+
+    /**
+     * Checks the role for a command of another bundle, and reports a refusal as {@link #run} does.
+     *
+     * @param needed null if the command declares no role
+     * @return the error message; empty if the command may run
+     */
+    public Optional<String> refusal(String command, @Nullable ClientRole needed) {
+        try {
+            standing.check(command, needed);
+            return Optional.empty();
+        } catch (Failure refused) {
+            return Optional.of(refused.getMessage());
+        }
+    }
+
+    /**
+     * The words that may follow in a command.
+     *
+     * @param words the complete words so far, at least one
+     * @param begun the beginning of the next word; the result is not filtered by it
+     */
+    public List<String> completions(List<String> words, String begun) {
+        // With --help the tree contains all subcommands, not only the named ones.
+        String[] withHelp = Stream.concat(words.stream(), Stream.of("--help")).toArray(String[]::new);
+        CommandTree tree = CommandTree.of(surroundings(System.in, System.out, System.err), standing, withHelp);
+        return new Completion(tree, role, manager).next(words, begun);
+    }
+
+    private Surroundings surroundings(InputStream in, PrintStream out, PrintStream err) {
+        return new Surroundings(in, out, err, Map.of("SWARM_SOCKET", socket.toString()), "", InstantSource.system(),
+                EmbeddedShell::sleep, place -> manager);
+    }
+
+    private static void sleep(Duration pause) {
+        try {
+            Thread.sleep(pause);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CancellationException("interrupted");
+        }
+    }
+}

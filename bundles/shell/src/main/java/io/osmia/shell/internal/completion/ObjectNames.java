@@ -1,0 +1,103 @@
+package io.osmia.shell.internal.completion;
+
+import io.grpc.Channel;
+import io.grpc.StatusRuntimeException;
+import io.osmia.client.NodeName;
+import io.osmia.shell.internal.command.NodeNames;
+import io.osmia.shell.internal.command.TaskTexts;
+import io.osmia.wire.TaskFacts;
+import io.osmia.wire.osmia.ListPluginsRequest;
+import io.osmia.wire.osmia.PluginsGrpc;
+import io.osmia.wire.swarmkit.ControlGrpc;
+import io.osmia.wire.swarmkit.ListNetworksRequest;
+import io.osmia.wire.swarmkit.ListNodesRequest;
+import io.osmia.wire.swarmkit.ListServicesRequest;
+import io.osmia.wire.swarmkit.ListTasksRequest;
+import io.osmia.wire.swarmkit.ListVolumesRequest;
+import io.osmia.wire.swarmkit.Service;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Lists the names of objects for completion. The list is empty if the manager does not answer within two seconds. */
+final class ObjectNames {
+
+    private static final int SECONDS = 2;
+
+    private final Channel manager;
+
+    ObjectNames(Channel manager) {
+        this.manager = manager;
+    }
+
+    /** @param kind the label of a parameter in the help, such as SERVICE */
+    List<String> of(String kind) {
+        try {
+            return switch (kind) {
+                case "SERVICE", "SERVICE=REPLICAS" -> names(services());
+                case "NODE" -> names(nodes());
+                case "TASK" -> names(tasks());
+                case "NETWORK" -> names(networks());
+                case "VOLUME" -> names(volumes());
+                case "PLUGIN" -> names(plugins());
+                default -> List.of();
+            };
+        } catch (StatusRuntimeException e) {
+            return List.of(); // running the command will report the error
+        }
+    }
+
+    private static List<String> names(Stream<String> names) {
+        return names.filter(name -> !name.isEmpty()).sorted().distinct().toList();
+    }
+
+    private Stream<String> services() {
+        return control().listServices(ListServicesRequest.getDefaultInstance()).getServicesList().stream()
+                .map(service -> service.getSpec().getAnnotations().getName());
+    }
+
+    private Stream<String> nodes() {
+        return control().listNodes(ListNodesRequest.getDefaultInstance()).getNodesList().stream()
+                .map(NodeName::of);
+    }
+
+    private Stream<String> tasks() {
+        NodeNames nodes = NodeNames.of(
+                control().listNodes(ListNodesRequest.getDefaultInstance()).getNodesList());
+        Set<String> replicatedJobs =
+                control().listServices(ListServicesRequest.getDefaultInstance()).getServicesList().stream()
+                        .filter(service -> service.getSpec().hasReplicatedJob())
+                        .map(Service::getId)
+                        .collect(Collectors.toSet());
+        return control().listTasks(ListTasksRequest.getDefaultInstance()).getTasksList().stream()
+                .filter(TaskFacts::isWanted)
+                .map(task -> TaskTexts.name(
+                        task, replicatedJobs.contains(task.getServiceId()) ? "" : nodes.get(task.getNodeId())));
+    }
+
+    private Stream<String> networks() {
+        return control().listNetworks(ListNetworksRequest.getDefaultInstance()).getNetworksList().stream()
+                .map(network -> network.getSpec().getAnnotations().getName());
+    }
+
+    private Stream<String> volumes() {
+        return control().listVolumes(ListVolumesRequest.getDefaultInstance()).getVolumesList().stream()
+                .map(volume -> volume.getSpec().getAnnotations().getName());
+    }
+
+    private Stream<String> plugins() {
+        return PluginsGrpc.newBlockingStub(manager)
+                .withDeadlineAfter(SECONDS, TimeUnit.SECONDS)
+                .listPlugins(ListPluginsRequest.getDefaultInstance())
+                .getPluginsList()
+                .stream()
+                .map(plugin -> plugin.getName());
+    }
+
+    private ControlGrpc.ControlBlockingStub control() {
+        return ControlGrpc.newBlockingStub(manager)
+                .withDeadlineAfter(SECONDS, TimeUnit.SECONDS);
+    }
+}
