@@ -12,7 +12,10 @@ import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Whether a task still is what its service asks for (rule 3.5). Also answers {@code ListTasks.up_to_date} (rule 1.3.9). */
+/**
+ * Decides whether a task is outdated for its service (rule 3.5). Also answers {@code ListTasks.up_to_date} (rule
+ * 1.3.9).
+ */
 public final class DirtyCheck {
 
     private final BiPredicate<Placement, Node> placement;
@@ -31,7 +34,7 @@ public final class DirtyCheck {
         return dirtyOn(service, task, () -> node);
     }
 
-    /** The same; the node is looked up only where the answer depends on it. */
+    /** Like {@link #dirty}, but looks up the node only if the answer depends on it. */
     public boolean dirtyOn(Service service, Task task, Supplier<@Nullable Node> place) {
         if (service.hasSpecVersion()
                 && task.hasSpecVersion()
@@ -43,7 +46,7 @@ public final class DirtyCheck {
         }
         TaskSpec wanted = service.getSpec().getTask();
         TaskSpec actual = task.getSpec();
-        if (onlyPlacementMoved(wanted, actual)) {
+        if (onlyPlacementChanged(wanted, actual)) {
             @Nullable Node node = place.get();
             if (node != null && placement.test(wanted.getPlacement(), node)) {
                 return false;
@@ -53,10 +56,10 @@ public final class DirtyCheck {
             wanted = withoutPullOptions(wanted);
             actual = withoutPullOptions(actual);
         }
-        return !wanted.equals(actual) || endpointMoved(service, task);
+        return !wanted.equals(actual) || endpointChanged(service, task);
     }
 
-    private static boolean onlyPlacementMoved(TaskSpec wanted, TaskSpec actual) {
+    private static boolean onlyPlacementChanged(TaskSpec wanted, TaskSpec actual) {
         return !wanted.getPlacement().equals(actual.getPlacement())
                 && wanted.toBuilder()
                         .clearPlacement()
@@ -64,7 +67,7 @@ public final class DirtyCheck {
                         .equals(actual.toBuilder().clearPlacement().build());
     }
 
-    /** Its image is there already: how to pull it no longer matters. */
+    /** Whether the task already has its image, so that changed pull options do not matter. */
     private static boolean pulled(Task task) {
         int observed = task.getStatus().getState().getNumber();
         return task.getSpec().hasContainer()
@@ -82,8 +85,8 @@ public final class DirtyCheck {
         return spec.toBuilder().setContainer(container).build();
     }
 
-    /** An absent endpoint spec and an empty one ask for the same. */
-    private static boolean endpointMoved(Service service, Task task) {
+    /** Whether the endpoint spec has changed. An absent spec equals an empty one. */
+    private static boolean endpointChanged(Service service, Task task) {
         return task.hasEndpoint()
                 && !task.getEndpoint().getSpec().equals(service.getSpec().getEndpoint());
     }

@@ -10,17 +10,17 @@ public final class JobIteration {
 
     private JobIteration() {}
 
-    /** Whether such a service runs to its end, rather than for ever. */
+    /** Whether the service is a replicated or a global job. */
     public static boolean isJob(ServiceSpec spec) {
         return spec.hasReplicatedJob() || spec.hasGlobalJob();
     }
 
-    /** A new service; with its first iteration if it is a job. */
+    /** Gives a new job its first iteration; returns other services unchanged. */
     public static Service first(Service created, Timestamp now) {
         return isJob(created.getSpec()) ? with(created, 0, now) : created;
     }
 
-    /** A service whose spec was replaced; with its next iteration if it is a job. A job has no update status (rule 3.3.6). */
+    /** Gives an updated job its next iteration and no update status (rule 3.3.6); returns other services unchanged. */
     public static Service next(Service changed, Timestamp now) {
         return isJob(changed.getSpec())
                 ? with(changed, changed.getJobStatus().getJobIteration().getIndex() + 1, now)

@@ -7,8 +7,8 @@ import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
 import io.osmia.wire.swarmkit.Version;
 
 /**
- * A service whose spec is replaced (rule 1.4.18). What it was before is kept for a rollback; a version that never got through is
- * nothing to go back to, and another scale or label neither begins a paused update again nor hides that older version.
+ * Replaces the spec of a service, and keeps the former spec for a rollback (rule 1.4.18). A spec whose update was
+ * paused is not kept. Changing only replicas or labels neither resumes a paused update nor replaces the kept spec.
  */
 public final class Revision {
 
@@ -17,7 +17,7 @@ public final class Revision {
     /**
      * The service with a new spec.
      *
-     * @param read the version that the client has read, which becomes that of the spec
+     * @param read the service version that the client has read, which becomes the spec version
      */
     public static Service of(Service stored, ServiceSpec spec, Version read) {
         Service.Builder changed = stored.toBuilder().setSpec(spec).setSpecVersion(read);
@@ -42,12 +42,12 @@ public final class Revision {
         return changed.clearUpdateStatus().build();
     }
 
-    /** Whether both specs ask for the same tasks, though maybe for another number of them. */
+    /** Whether both specs describe the same tasks; the number of replicas may differ. */
     public static boolean sameTasks(ServiceSpec one, ServiceSpec other) {
         return one.getTask().equals(other.getTask()) && one.getEndpoint().equals(other.getEndpoint());
     }
 
-    /** A paused update goes on when the same spec is submitted again, or one with other settings for updates. */
+    /** Whether a paused update resumes: it does when the same spec is submitted again, or other update settings. */
     private static boolean resumes(ServiceSpec stored, ServiceSpec spec) {
         return stored.equals(spec)
                 || stored.hasUpdate() != spec.hasUpdate()
@@ -56,7 +56,10 @@ public final class Revision {
                 || !stored.getRollback().equals(spec.getRollback());
     }
 
-    /** The former spec with what has changed since: a rollback brings the old tasks, in the number that is wanted now. */
+    /**
+     * Applies the changes between {@code stored} and {@code spec} to the kept spec, so that a rollback restores the old
+     * tasks with the current number of replicas.
+     */
     private static ServiceSpec carried(ServiceSpec former, ServiceSpec stored, ServiceSpec spec) {
         ServiceSpec.Builder carried = former.toBuilder();
         for (FieldDescriptor field : ServiceSpec.getDescriptor().getFields()) {

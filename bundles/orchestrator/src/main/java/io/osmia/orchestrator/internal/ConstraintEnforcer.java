@@ -27,22 +27,25 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rejects tasks that their node no longer suits, after the node has changed (rule 3.9). What a change of the service asks for
- * is the updater's concern: a constraint that no node meets must not end, at the next change of any node, the tasks that the
- * update has not reached.
+ * Rejects the tasks of a changed node if it no longer satisfies their constraints or reservations (rule 3.9). Changed
+ * constraints of a service are left to the updater: otherwise a constraint that no node meets would end, at the next
+ * change of any node, the tasks that the update has not reached.
  */
 public final class ConstraintEnforcer implements Reconciler {
 
     private final PlacementCheck placement;
-    private final DirtyCheck dirt;
-    /** Nodes as they were before they changed, or as they are when nobody knows that; of a paused one until it is active. */
+    private final DirtyCheck dirtyCheck;
+    /**
+     * The state of each changed node before its change, or its current state after a start. The entry of a paused or
+     * drained node is kept until the node is active.
+     */
     private final SortedMap<String, Node> nodes = new TreeMap<>();
-    /** Ids of the nodes to look at. */
+    /** Ids of the nodes whose tasks have to be checked. */
     private final SortedSet<String> changed = new TreeSet<>();
 
     public ConstraintEnforcer(PlacementCheck placement) {
         this.placement = placement;
-        this.dirt = new DirtyCheck(this::meets);
+        this.dirtyCheck = new DirtyCheck(this::meets);
     }
 
     @Override
@@ -85,22 +88,22 @@ public final class ConstraintEnforcer implements Reconciler {
     }
 
     private void enforce(View view, Node node, Node former, List<Edit> edits) {
-        Balance balance = new Balance(node);
+        RemainingResources remaining = new RemainingResources(node);
         for (Task task : view.find(Table.TASKS, By.node(node.getId()))) {
-            if (!concerned(task)) {
+            if (!holdsResources(task)) {
                 continue;
             }
-            if (!suits(view, task, node, former) || !balance.take(task)) {
+            if (!suits(view, task, node, former) || !remaining.take(task)) {
                 edits.add(new TaskEdits.Reject(task.getId()));
             }
-            if (balance.exhausted()) {
+            if (remaining.exhausted()) {
                 return;
             }
         }
     }
 
-    /** A task of a global service that waits for room on its node has none of it yet. */
-    private static boolean concerned(Task task) {
+    /** Whether the task holds resources of its node. A global task that is still PENDING there does not. */
+    private static boolean holdsResources(Task task) {
         int desired = task.getDesiredState().getNumber();
         return desired >= TaskState.ASSIGNED_VALUE
                 && desired <= TaskState.COMPLETE_VALUE
@@ -115,7 +118,7 @@ public final class ConstraintEnforcer implements Reconciler {
             return meets(own, node);
         }
         return meets(service.getSpec().getTask().getPlacement(), node)
-                || (meets(own, node) && dirt.dirty(service, task, former));
+                || (meets(own, node) && dirtyCheck.dirty(service, task, former));
     }
 
     private boolean meets(Placement wanted, Node node) {

@@ -19,45 +19,50 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replacements that are prepared (desired READY) and wait for their turn: for a delay, and for the tasks before them to
- * stop, but not longer than the old-task timeout or their grace period, which run beside the delay (rule 3.4.4). Only those that
- * a commit or the time has touched are looked at.
+ * Starts replacements that wait with the desired state READY. Each waits for its restart delay and, at the same time,
+ * for the former tasks of its slot to stop, at most for the old-task timeout or their grace period (rule 3.4.4). A
+ * replacement is only checked after a commit that concerns it, or at its deadline.
  *
- * <p>A task on a DOWN node may still run. Its replacement waits as long as it has no node itself: a desired state cannot be taken
- * back, and the node that it gets may be the returning one.
+ * <p>A task on a DOWN node may still run. Its replacement waits as long as it has no node itself: a desired state
+ * cannot be taken back, and the node that it gets may be the returning one.
  */
 final class DelayedStarts {
 
     /**
-     * @param patience how long to wait for the old tasks
+     * The conditions for the start of one replacement.
+     *
+     * @param maxWait how long to wait for the old tasks
      * @param timeout when that time ends; null while the task has no node and an old one is on a DOWN node, which has
      *     not got the order to stop
      */
-    private record Start(List<String> olds, Instant notBefore, Duration patience, @Nullable Instant timeout) {
+    private record Start(List<String> olds, Instant notBefore, Duration maxWait, @Nullable Instant timeout) {
 
         Start with(@Nullable Instant end) {
-            return new Start(olds, notBefore, patience, end);
+            return new Start(olds, notBefore, maxWait, end);
         }
     }
 
     private final Duration oldTaskTimeout;
     private final SortedMap<String, Start> waiting = new TreeMap<>();
     private final SortedMap<String, SortedSet<String>> byOld = new TreeMap<>();
-    private final Timetable timetable = new Timetable();
+    private final DeadlineQueue deadlines = new DeadlineQueue();
 
     DelayedStarts(Duration oldTaskTimeout) {
         this.oldTaskTimeout = oldTaskTimeout;
     }
 
-    /** Adds one in place of an earlier one for the same task, whose grace period may hold for those before it too. */
+    /**
+     * Schedules the start of a task, and replaces its earlier entry. The task's own grace period counts for the wait,
+     * since the old tasks get it too if it is longer.
+     */
     void add(Task task, List<Task> before, Duration delay, Instant now) {
         String id = task.getId();
         cancel(id);
         List<String> olds = before.stream().map(Task::getId).toList();
-        Duration patience = before.isEmpty() ? Duration.ZERO : Grace.over(with(before, task), oldTaskTimeout);
-        waiting.put(id, new Start(olds, now.plus(delay), patience, now.plus(patience)));
+        Duration maxWait = before.isEmpty() ? Duration.ZERO : StopGracePeriod.over(with(before, task), oldTaskTimeout);
+        waiting.put(id, new Start(olds, now.plus(delay), maxWait, now.plus(maxWait)));
         olds.forEach(old -> byOld.computeIfAbsent(old, k -> new TreeSet<>()).add(id));
-        timetable.set(id, now);
+        deadlines.set(id, now);
     }
 
     private static List<Task> with(List<Task> before, Task task) {
@@ -68,25 +73,25 @@ final class DelayedStarts {
         return waiting.containsKey(task);
     }
 
-    /** A task was changed or removed. */
+    /** Rechecks the start of a changed or removed task, and the starts that wait for it. */
     void taskTouched(String task, Instant now) {
         if (waiting.containsKey(task)) {
-            timetable.set(task, now);
+            deadlines.set(task, now);
         }
-        byOld.getOrDefault(task, new TreeSet<>()).forEach(t -> timetable.set(t, now));
+        byOld.getOrDefault(task, new TreeSet<>()).forEach(t -> deadlines.set(t, now));
     }
 
-    /** A node went down or was removed. */
+    /** Rechecks the starts that wait for tasks on a node that went DOWN or was removed. */
     void nodeLost(View view, String node, Instant now) {
         if (!byOld.isEmpty()) {
             view.find(Table.TASKS, By.node(node)).forEach(t -> taskTouched(t.getId(), now));
         }
     }
 
-    /** What is to be started now. */
+    /** The edits that start the tasks whose wait is over. */
     List<Edit> due(View view, Instant now) {
         List<Edit> edits = new ArrayList<>();
-        for (String id = timetable.takeDue(now); id != null; id = timetable.takeDue(now)) {
+        for (String id = deadlines.takeDue(now); id != null; id = deadlines.takeDue(now)) {
             Start start = waiting.get(id);
             Task task = view.get(Table.TASKS, id);
             if (start == null || task == null || !TaskStates.desires(task, TaskState.READY)) {
@@ -99,14 +104,14 @@ final class DelayedStarts {
         return edits;
     }
 
-    /** Whether the task may start. If it may not, the timetable or a change of one of the tasks causes the next look. */
+    /** Whether the task may start. If not, it is checked again at its deadline, or when it or an old task changes. */
     private boolean isDue(View view, Task task, Start start, Instant now) {
         List<Task> olds = start.olds().stream()
                 .flatMap(old -> Stream.ofNullable(view.get(Table.TASKS, old)))
                 .filter(old -> !TaskStates.stopped(view, old))
                 .toList();
         long unreachable = olds.stream().filter(old -> TaskStates.unreachable(view, old)).count();
-        Instant timeout = Objects.requireNonNullElse(start.timeout(), now.plus(start.patience()));
+        Instant timeout = Objects.requireNonNullElse(start.timeout(), now.plus(start.maxWait()));
         boolean stopping = olds.size() > unreachable;
         boolean unplaced = unreachable > 0 && task.getNodeId().isEmpty() && !TaskStates.dead(task);
         waiting.put(task.getId(), start.with(unplaced ? null : timeout));
@@ -115,14 +120,14 @@ final class DelayedStarts {
         }
         Instant earliest = stopping && timeout.isAfter(start.notBefore()) ? timeout : start.notBefore();
         if (now.isBefore(earliest)) {
-            timetable.set(task.getId(), earliest);
+            deadlines.set(task.getId(), earliest);
             return false;
         }
         return true;
     }
 
     private void cancel(String task) {
-        timetable.remove(task);
+        deadlines.remove(task);
         Start start = waiting.remove(task);
         if (start == null) {
             return;
@@ -135,15 +140,15 @@ final class DelayedStarts {
         }
     }
 
-    /** When the next one must be looked at; null for never. */
+    /** The time of the next check; null if none is scheduled. */
     @Nullable
     Instant deadline() {
-        return timetable.first();
+        return deadlines.first();
     }
 
     void clear() {
         waiting.clear();
         byOld.clear();
-        timetable.clear();
+        deadlines.clear();
     }
 }

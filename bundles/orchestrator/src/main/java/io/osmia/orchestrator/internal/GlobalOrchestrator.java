@@ -18,7 +18,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Keeps one task of each global service on each node that is to have one (rule 3.2). */
+/** Keeps one task of each global service on each eligible node (rule 3.2). */
 public final class GlobalOrchestrator extends ServiceOrchestrator {
 
     public GlobalOrchestrator(Ids ids, PlacementCheck placement, Duration oldTaskTimeout) {
@@ -68,15 +68,15 @@ public final class GlobalOrchestrator extends ServiceOrchestrator {
                         view, service, restarts.rules(), placement, node, there.getOrDefault(id, List.of()));
                 edits.addAll(edits(view, service, plan, now));
                 if (plan.keep().stream().anyMatch(slot -> check.dirty(view, service, slot))) {
-                    // the updater's to replace, in its turn
-                    look(id);
+                    // the updater replaces the outdated task at its own pace
+                    mark(id);
                 }
             }
         }
         return edits;
     }
 
-    /** Restarted where it was, unless the node is no longer to have it (rule 3.2.5). */
+    /** Restarts the task on its node, unless the node is no longer eligible (rule 3.2.5). */
     @Override
     List<Edit> taskEnded(View view, Service service, Task task, Instant now) {
         if (!owns(service.getSpec())) {

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
-/** Brings a global service to one task on each node that is to have one (rules 3.2.2, 3.2.3). */
+/** Plans one task of a global service on each eligible node (rules 3.2.2, 3.2.3). */
 final class GlobalPlan {
 
     private final View view;
@@ -38,9 +38,9 @@ final class GlobalPlan {
     }
 
     /**
-     * For one node that has changed and may run tasks.
+     * The plan for a single node that has changed and may run tasks.
      *
-     * @param there the tasks of the service on the node, the dead ones too
+     * @param there the tasks of the service on the node, including ended ones
      */
     static Plan of(
             View view, Service service, RestartRules rules, PlacementCheck placement, Node node, List<Task> there) {
@@ -62,7 +62,7 @@ final class GlobalPlan {
     }
 
     private void lookAtAll() {
-        SortedMap<SlotKey, List<Task>> byNode = Slots.of(view, service);
+        SortedMap<SlotKey, List<Task>> byNode = SlotTasks.of(view, service);
         for (Node node : view.find(Table.NODES, By.ALL)) {
             if (!TaskStates.invalid(node)) {
                 SlotKey key = SlotKey.on(service.getId(), node.getId());
@@ -78,7 +78,7 @@ final class GlobalPlan {
 
     private void lookAt(Node node, List<Task> there) {
         SlotKey key = SlotKey.on(service.getId(), node.getId());
-        Optional<Slot> slot = Slots.updatable(key, there, service, rules);
+        Optional<Slot> slot = SlotTasks.updatable(key, there, service, rules);
         Match match = placement.check(service.getSpec().getTask().getPlacement(), node);
         if (match == Match.NO) {
             slot.ifPresent(s -> s.tasks().forEach(this::shutDown));

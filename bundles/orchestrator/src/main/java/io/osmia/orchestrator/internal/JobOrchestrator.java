@@ -34,10 +34,10 @@ public final class JobOrchestrator extends ServiceOrchestrator {
         return JobPlan.of(view, service, restarts.rules(), placement);
     }
 
-    /** Another task may have waited for its place. */
+    /** Plans the job again, since the ended task may have held up a new one. */
     @Override
     void leftoverEnded(String serviceId) {
-        look(serviceId);
+        mark(serviceId);
     }
 
     @Override
@@ -55,8 +55,8 @@ public final class JobOrchestrator extends ServiceOrchestrator {
             if (node == null && service != null && service.getSpec().hasGlobalJob()) {
                 edits.add(new TaskEdits.Delete(task.getId()));
             } else if (!Rejections.isOver(task)) {
-                look(task);
-                look(task.getServiceId());
+                mark(task);
+                mark(task.getServiceId());
             }
         }
         return edits;
@@ -82,7 +82,7 @@ public final class JobOrchestrator extends ServiceOrchestrator {
             return List.of();
         }
         if (task.getStatus().getState() == TaskState.COMPLETE || !Jobs.current(service, task)) {
-            look(service.getId());
+            mark(service.getId());
             return List.of();
         }
         boolean stays = service.getSpec().hasReplicatedJob()

@@ -19,18 +19,18 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The tasks that a job needs next (rules 3.3.2 to 3.3.4). Tasks of a former iteration keep their place until they have stopped: two
- * runs of a job do not overlap.
+ * Plans the tasks that a job needs next (rules 3.3.2 to 3.3.4). Tasks of a former iteration count as running until they
+ * have stopped, so two runs of a job do not overlap.
  */
 final class JobPlan {
 
-    /** How far a slot, or a node of a global job, is in the present iteration. */
+    /** The progress of a slot, or of a node of a global job, in the current iteration. */
     private enum Progress {
-        /** It needs a task. */
+        /** The slot needs a task. */
         OPEN,
-        /** It has one, or one that is still to stop. */
+        /** The slot has a task that is to run, or that has not stopped yet. */
         BUSY,
-        /** Its work is done, or was given up as the restart policy says. */
+        /** A task has completed, or the restart policy allows no further attempt. */
         OVER
     }
 
@@ -58,9 +58,9 @@ final class JobPlan {
     }
 
     /**
-     * For one node that has changed.
+     * The plan for a single node that has changed.
      *
-     * @param there the tasks of the global job on the node, the dead ones too
+     * @param there the tasks of the global job on the node, including ended ones
      */
     static Plan of(View view, Service job, RestartRules rules, PlacementCheck placement, Node node, List<Task> there) {
         JobPlan plan = new JobPlan(view, job, rules);
@@ -75,7 +75,7 @@ final class JobPlan {
     private void lookAtSlots(ReplicatedJob asked) {
         SortedSet<SlotKey> taken = new TreeSet<>();
         long busy = 0;
-        for (Map.Entry<SlotKey, List<Task>> slot : Slots.of(view, job).entrySet()) {
+        for (Map.Entry<SlotKey, List<Task>> slot : SlotTasks.of(view, job).entrySet()) {
             tidy(slot.getValue());
             Progress progress = progress(slot.getValue());
             if (progress != Progress.OPEN) {
@@ -93,7 +93,7 @@ final class JobPlan {
     }
 
     private void lookAtNodes(PlacementCheck placement) {
-        SortedMap<SlotKey, List<Task>> byNode = Slots.of(view, job);
+        SortedMap<SlotKey, List<Task>> byNode = SlotTasks.of(view, job);
         for (Node node : view.find(Table.NODES, By.ALL)) {
             List<Task> there = byNode.remove(SlotKey.on(job.getId(), node.getId()));
             lookAt(node, there == null ? List.of() : there, placement);
@@ -117,8 +117,8 @@ final class JobPlan {
     }
 
     /**
-     * Ends what a slot or node does not need: tasks whose work another one has done, and those of former iterations. Of the latter,
-     * the ended ones become history.
+     * Ends the surplus tasks of a slot or node: those beside a completed task, and those of former iterations. Tasks of
+     * former iterations that have already ended stay as history.
      */
     private void tidy(List<Task> tasks) {
         boolean complete = tasks.stream().anyMatch(this::complete);
@@ -157,7 +157,9 @@ final class JobPlan {
                 .orElse(Progress.OPEN);
     }
 
-    /** Whether one of them may still run, even if another one has done the work. A job does not wait for a DOWN node. */
+    /**
+     * Whether one of the tasks may still run, even if another one has completed. A job does not wait for a DOWN node.
+     */
     private boolean isStopping(List<Task> tasks) {
         return tasks.stream().anyMatch(task -> !TaskStates.stopped(view, task) && !TaskStates.unreachable(view, task));
     }

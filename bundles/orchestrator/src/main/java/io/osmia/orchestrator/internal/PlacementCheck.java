@@ -4,7 +4,7 @@ import io.osmia.scheduler.PlacementRules;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Placement;
 
-/** What placement constraints say of a node; see {@link PlacementRules#check}. */
+/** Evaluates placement constraints for a node; see {@link PlacementRules#check}. */
 @FunctionalInterface
 public interface PlacementCheck {
 

@@ -3,17 +3,17 @@ package io.osmia.orchestrator.internal;
 import java.util.List;
 
 /**
- * What brings a service to the tasks that it asks for.
+ * The changes that give a service the tasks of its spec.
  *
  * @param create slots or nodes that get a task
- * @param shutDown ids of tasks that are to end and stay as history
- * @param remove ids of tasks that are to end and go
- * @param reap ids of tasks that have ended and go at once
+ * @param shutDown ids of tasks to stop and keep as history
+ * @param remove ids of tasks to stop and then delete
+ * @param reap ids of ended tasks to delete at once
  * @param keep the slots that stay, for the updater
  */
 record Plan(List<SlotKey> create, List<String> shutDown, List<String> remove, List<String> reap, List<Slot> keep) {
 
-    /** So many changes of each kind are made before other services get their turn: a big one does not hold up the rest. */
+    /** Most changes of each kind in one step, so that a large service does not hold up the others. */
     static final int AT_ONCE = 1000;
 
     Plan {
@@ -24,7 +24,7 @@ record Plan(List<SlotKey> create, List<String> shutDown, List<String> remove, Li
         keep = List.copyOf(keep);
     }
 
-    /** How many steps it takes. */
+    /** The number of steps of this plan. */
     int steps() {
         int most = Math.max(Math.max(create.size(), shutDown.size()), Math.max(remove.size(), reap.size()));
         return Math.ceilDiv(most, AT_ONCE);

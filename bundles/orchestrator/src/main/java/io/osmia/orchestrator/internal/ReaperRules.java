@@ -18,8 +18,9 @@ final class ReaperRules {
     private ReaperRules() {}
 
     /**
-     * Whether the task goes without regard to history: told to go and gone, or lost and of no service, or the connection of a
-     * container that has ended. One that its node refused stays until whoever asked for it has read why (rule 3.7.5).
+     * Whether the task is deleted regardless of the history limit: it was to be removed and has stopped, is orphaned
+     * and has no service, or is an ended network attachment. A rejected attachment stays until its client has read the
+     * reason (rule 3.7.5).
      */
     static boolean useless(Task task) {
         if (TaskStates.desires(task, TaskState.REMOVE)) {
@@ -32,23 +33,23 @@ final class ReaperRules {
     }
 
     /**
-     * Adds what must go from a slot, oldest first.
+     * Adds edits that delete a slot's tasks beyond the history limit, oldest first.
      *
-     * @param most tasks in all with which there is room for history
-     * @return whether the slot need not be looked at again before it gets another task
+     * @param most the cluster's task limit; with more tasks than that, slots keep no history
+     * @return whether the slot needs no further pruning until it gets another task
      */
     static boolean prune(View view, SlotKey slot, long most, List<Edit> edits) {
         Service service = view.get(Table.SERVICES, slot.service());
         if (service == null) {
-            return true; // no history (rule 3.7.5)
+            return true; // a removed service keeps no history (rule 3.7.5)
         }
         long limit = view.count(Table.TASKS) > most ? 1 : limit(view, service);
-        List<Task> tasks = Slots.tasks(view, slot);
+        List<Task> tasks = SlotTasks.tasks(view, slot);
         long surplus = tasks.size() - Math.max(1, limit);
         if (limit < 0 || surplus <= 0) {
             return true;
         }
-        // Where nothing is to run, the last one says whether that is right.
+        // If no task is to run, the newest one stays: it tells the orchestrator whether the slot needs a restart.
         boolean atRest = tasks.stream().noneMatch(TaskStates::runnable);
         List<Task> old = tasks.stream()
                 .sorted(TaskStates.BY_CREATION)
@@ -59,7 +60,10 @@ final class ReaperRules {
         return tasks.size() - old.size() <= 1;
     }
 
-    /** Whether it is a completion that its job counts: without it the slot would run again (rule 3.7.3). */
+    /**
+     * Whether the task is a completion of the job's current iteration. Without it the slot would run again (rule
+     * 3.7.3).
+     */
     private static boolean counts(Service service, Task task) {
         return Jobs.is(service)
                 && Jobs.current(service, task)

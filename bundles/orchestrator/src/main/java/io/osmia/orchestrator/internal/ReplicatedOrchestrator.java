@@ -32,11 +32,11 @@ public final class ReplicatedOrchestrator extends ServiceOrchestrator {
         return ReplicatedPlan.of(view, service, restarts.rules(), most);
     }
 
-    /** The tasks of a node that must not run them are replaced elsewhere (rule 3.1.5). */
+    /** Replaces the tasks of a node that is missing, DOWN or drained (rule 3.1.5). */
     @Override
     List<Edit> nodeChanged(View view, String nodeId, Instant now) {
         if (TaskStates.invalid(view.get(Table.NODES, nodeId))) {
-            view.find(Table.TASKS, By.node(nodeId)).stream().filter(TaskStates::runnable).forEach(this::look);
+            view.find(Table.TASKS, By.node(nodeId)).stream().filter(TaskStates::runnable).forEach(this::mark);
         }
         return List.of();
     }

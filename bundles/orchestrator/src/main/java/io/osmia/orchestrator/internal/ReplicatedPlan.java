@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Brings a replicated service to its number of slots (rule 3.1.3). */
+/** Plans the slots to create and to remove for a replicated service (rule 3.1.3). */
 final class ReplicatedPlan {
 
     private final View view;
@@ -22,12 +22,12 @@ final class ReplicatedPlan {
     private ReplicatedPlan(View view, Service service, RestartRules rules) {
         this.view = view;
         this.service = service;
-        Slots.of(view, service)
-                .forEach((key, all) -> Slots.updatable(key, all, service, rules)
+        SlotTasks.of(view, service)
+                .forEach((key, all) -> SlotTasks.updatable(key, all, service, rules)
                         .ifPresentOrElse(live::add, () -> dead.put(key, all)));
     }
 
-    /** @param most slots that it is brought to: a former build may have stored a service that asks for more */
+    /** @param most upper limit of slots, since an earlier version may have stored a service with more replicas */
     static Plan of(View view, Service service, RestartRules rules, long most) {
         return new ReplicatedPlan(view, service, rules).plan(most);
     }
@@ -44,17 +44,20 @@ final class ReplicatedPlan {
         return new Plan(create, List.of(), remove, reap, live);
     }
 
-    /** The last go first: what is left of this plan, should it be given up half-way, is in the order of the next one. */
+    /**
+     * Removes surplus slots, the least wanted first. If this plan is dropped half-way, the next plan then keeps the
+     * same slots.
+     */
     private Plan shrink(int wanted) {
         List<Slot> order = ScaleDown.order(live);
         clearDead();
         for (Slot slot : order.subList(wanted, order.size()).reversed()) {
-            Slots.tasks(view, slot.key()).forEach(this::remove);
+            SlotTasks.tasks(view, slot.key()).forEach(this::remove);
         }
         return new Plan(List.of(), List.of(), remove, reap, order.subList(0, wanted));
     }
 
-    /** The lowest numbers that no live slot has; the remains of a dead slot stay as history where it is used again. */
+    /** The lowest slot numbers that no live slot has. If a dead slot is used again, its tasks stay as history. */
     private List<SlotKey> free(long missing) {
         List<SlotKey> free = new ArrayList<>();
         int next = 0;
@@ -69,7 +72,9 @@ final class ReplicatedPlan {
         return free;
     }
 
-    /** What ended goes at once; what may still be running on a node is first brought to its end, then reaped (3.7.4). */
+    /**
+     * Clears the dead slots. Ended tasks are deleted at once; tasks that may still run are stopped first (rule 3.7.4).
+     */
     private void clearDead() {
         for (List<Task> remains : dead.values()) {
             for (Task task : remains) {

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** When the copies of services with a limited number of attempts were restarted (rule 3.4.3). */
+/** The restart times of each slot, for services with a limited number of attempts (rule 3.4.3). */
 final class RestartHistory {
 
     private record Entries(Version version, List<Instant> times) {}
 
     private final SortedMap<SlotKey, Entries> history = new TreeMap<>();
 
-    /** Notes a replacement; a new spec version, or another iteration of a job, begins a new count. */
+    /** Records a restart. A new spec version, or another iteration of a job, begins a new count. */
     void add(SlotKey key, Task replacement, Instant time) {
         if (limited(replacement)) {
             entries(key, version(replacement)).times().add(time);
@@ -31,17 +31,22 @@ final class RestartHistory {
         return known;
     }
 
-    /** A rolled back service has a former spec version again; an iteration never comes back. */
+    /**
+     * The version for which restarts are counted. Jobs use their iteration, since a rollback brings a former spec
+     * version back.
+     */
     private static Version version(Task task) {
         return task.hasJobIteration() ? task.getJobIteration() : task.getSpecVersion();
     }
 
-    /** How often the copy was restarted with the task's version. */
+    /** How often the slot was restarted with the task's version. */
     int count(SlotKey key, Task task) {
         return times(key, task).size();
     }
 
-    /** How often it was restarted with the task's version strictly between the times; forgets what was before. */
+    /**
+     * How often the slot was restarted with the task's version strictly between the two times. Drops earlier entries.
+     */
     int count(SlotKey key, Task task, Instant from, Instant to) {
         List<Instant> times = times(key, task);
         times.removeIf(t -> t.isBefore(from));
@@ -53,7 +58,10 @@ final class RestartHistory {
         return known != null && known.version().equals(version(task)) ? known.times() : new ArrayList<>();
     }
 
-    /** Rebuilds the count of one copy from what the store still has: each of its latest tasks that followed a failed one. */
+    /**
+     * Rebuilds the history of a slot from its stored tasks: each task of the newest version that follows one that ended
+     * by itself counts as a restart.
+     */
     void rebuild(SlotKey key, List<Task> tasks) {
         List<Task> all = tasks.stream().sorted(TaskStates.BY_CREATION).toList();
         int first = all.size() - 1;

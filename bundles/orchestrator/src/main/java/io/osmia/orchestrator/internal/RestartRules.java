@@ -9,7 +9,7 @@ import io.osmia.wire.swarmkit.TaskState;
 import java.time.Duration;
 import java.time.Instant;
 
-/** What the restart policy of a task says (rules 3.4.2 and 12.7). */
+/** Evaluates the restart policy of a task (rules 3.4.2 and 12.7). */
 final class RestartRules {
 
     private final RestartHistory history;
@@ -18,7 +18,7 @@ final class RestartRules {
         this.history = history;
     }
 
-    /** Whether the task is to be replaced now that it has ended. What was ended from outside uses up no attempt. */
+    /** Whether the ended task is to be replaced. Only a task that ended by itself needs a remaining attempt. */
     boolean wants(Service service, Task task) {
         return conditionMet(service, task)
                 && (!TaskStates.endedByItself(task) || attemptsLeft(SlotKey.of(service, task), task));

@@ -17,12 +17,12 @@ public final class RestartSupervisor {
     public static final Duration OLD_TASK_TIMEOUT = Duration.ofSeconds(60);
 
     private final TaskFactory tasks;
-    private final Versions versions;
+    private final NewTaskSpecs versions;
     private final RestartHistory history = new RestartHistory();
     private final RestartRules rules = new RestartRules(history);
     private final DelayedStarts starts;
 
-    RestartSupervisor(TaskFactory tasks, Versions versions, Duration oldTaskTimeout) {
+    RestartSupervisor(TaskFactory tasks, NewTaskSpecs versions, Duration oldTaskTimeout) {
         this.tasks = tasks;
         this.versions = versions;
         this.starts = new DelayedStarts(oldTaskTimeout);
@@ -41,8 +41,8 @@ public final class RestartSupervisor {
     }
 
     /**
-     * Ends the task and, where its policy wants that, puts a replacement into the same slot or on the same node. A task that
-     * itself still waits for its start is left for later: its start brings it back here (rule 3.4.1).
+     * Shuts the task down and, if its policy allows, creates a replacement in the same slot or on the same node. A task
+     * that still waits for its own start is skipped, and handled when that start is due (rule 3.4.1).
      */
     List<Edit> restart(View view, Service service, Task old, Instant now) {
         if (!TaskStates.runnable(old) || starts.contains(old.getId())) {
@@ -60,25 +60,28 @@ public final class RestartSupervisor {
         return List.of(new TaskEdits.Replace(List.of(old.getId()), replacement));
     }
 
-    /** The task, those of its slot on DOWN nodes, and those that it waited for itself if it has not begun. */
+    /**
+     * The tasks that the replacement has to wait for: the old task, stopping tasks of its slot on DOWN nodes, and, if
+     * the old task never started, the tasks that it waited for.
+     */
     private static List<Task> before(View view, SlotKey key, Task old) {
         boolean waited = TaskStates.desires(old, TaskState.READY);
-        return Slots.tasks(view, key).stream()
+        return SlotTasks.tasks(view, key).stream()
                 .filter(task -> task.getId().equals(old.getId())
                         || (TaskStates.stopping(view, task) && (waited || TaskStates.unreachable(view, task))))
                 .toList();
     }
 
-    /** A node that must not run the task is left without delay; one that went DOWN too, which SwarmKit does not do. */
+    /** The restart delay; zero if the node is missing, drained or DOWN. SwarmKit does delay for a DOWN node. */
     private static Duration delay(View view, Task old) {
         return TaskStates.onInvalidNode(view, old) ? Duration.ZERO : RestartRules.delay(old);
     }
 
-    /** Takes a replacement up again that a former leader left waiting (rule 3.8). */
+    /** Schedules the start of a replacement that a former leader left waiting (rule 3.8). */
     void resume(View view, Task waiting, List<Task> slot, Instant now) {
         List<Task> olds =
                 slot.stream().filter(task -> TaskStates.stopping(view, task)).toList();
-        // The delay is for what ended by itself, and not for what an update or a lost node replaces.
+        // The delay only follows a task that ended by itself, not one that an update or a lost node displaced.
         boolean displaced = olds.stream()
                 .anyMatch(old -> TaskStates.onInvalidNode(view, old) && !TaskStates.unreachable(view, old))
                 || slot.stream()

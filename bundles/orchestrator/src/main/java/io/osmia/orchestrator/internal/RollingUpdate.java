@@ -23,13 +23,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One update of one service under way (rules 3.6.5 to 3.6.7). Takes its dirty slots in order, as many at a time as the
- * config allows; looks at each slot again when its turn comes. Outlives changes of the service that ask for the same tasks.
+ * The running update of one service (rules 3.6.5 to 3.6.7). It replaces the outdated slots in order, as many at a time
+ * as the parallelism allows, and checks each slot again just before. It continues after changes of the service that do
+ * not affect the tasks.
  */
 final class RollingUpdate {
 
-    /** A slot in work: the task it waits for, and since when there is only the delay to wait for. */
-    private record Work(String task, @Nullable Instant since) {}
+    /**
+     * A slot that is being updated.
+     *
+     * @param task id of its new task
+     * @param since start of the update delay; null while the new task does not run yet
+     */
+    private record SlotProgress(String task, @Nullable Instant since) {}
 
     private static final Comparator<Task> BY_SPEC =
             Comparator.comparingLong((Task task) -> task.getSpecVersion().getIndex()).thenComparing(Task::getId);
@@ -40,13 +46,19 @@ final class RollingUpdate {
     private final UpdateFailures failures;
     private final NavigableSet<SlotKey> waiting = new TreeSet<>();
 
-    /** Those that wait and had nothing running when they came: they go first, so that no others stand still beside them. */
+    /**
+     * Waiting slots without a running task. They are updated first, so that no working slot is stopped while they are
+     * down.
+     */
     private final NavigableSet<SlotKey> idle = new TreeSet<>();
 
-    /** Those that wait with several tasks: an update that starts first was given up there, and nobody else ends the older ones. */
+    /**
+     * Waiting slots with several tasks, left by an abandoned start-first update. This update has to stop their older
+     * tasks.
+     */
     private final NavigableSet<SlotKey> doubled = new TreeSet<>();
 
-    private final SortedMap<SlotKey, Work> busy = new TreeMap<>();
+    private final SortedMap<SlotKey, SlotProgress> busy = new TreeMap<>();
 
     private Service service;
     private UpdateRules rules;
@@ -86,8 +98,8 @@ final class RollingUpdate {
     }
 
     /**
-     * Waits also for the slots that an update in whose place this one comes was working on, unless they are to be replaced
-     * again: a change of mind must not make more slots stand still at a time than the config allows.
+     * Takes over the slots in progress of the update that this one replaces, unless they are outdated again. Otherwise
+     * a second update could take more slots down at a time than the parallelism allows.
      */
     void inherit(RollingUpdate former) {
         former.busy.forEach((key, work) -> {
@@ -99,27 +111,27 @@ final class RollingUpdate {
     }
 
     /**
-     * Waits also for slots that stand still because an update that is not there any more emptied them: one of a former leader, or
-     * one that was paused. They may be anywhere, since idle slots go first.
+     * Counts slots as in progress if their new task does not run yet and its update no longer exists: that of a former
+     * leader, or a paused one. Such slots may have any number, since idle slots are updated first.
      */
-    void takeUp(View view, Collection<Slot> slots) {
+    void adopt(View view, Collection<Slot> slots) {
         for (Slot slot : slots) {
             Task clean = check.clean(view, service, slot).orElse(null);
             if (clean != null && !waiting.contains(slot.key()) && !runs(clean) && replaces(view, slot.key(), clean)) {
-                busy.put(slot.key(), new Work(clean.getId(), null));
+                busy.put(slot.key(), new SlotProgress(clean.getId(), null));
                 failures.watch(clean.getId());
             }
         }
     }
 
-    /** Whether the task came in the place of one that the service does not ask for any more; a new slot had none. */
+    /** Whether the task's slot also has an outdated task, which a newly created slot does not. */
     private boolean replaces(View view, SlotKey key, Task task) {
-        return others(Slots.tasks(view, key), task).stream().anyMatch(t -> check.dirty(view, service, t));
+        return others(SlotTasks.tasks(view, key), task).stream().anyMatch(t -> check.dirty(view, service, t));
     }
 
     /**
-     * Takes up what a former leader had in work: the slots before the first outdated one, as many as the config allows. So
-     * neither the delay nor an early end of their tasks is forgotten. The others before it count as updated.
+     * Continues the update of a former leader. The last slots before the first outdated one, up to the parallelism,
+     * count as in progress, so that their delay and monitoring continue. Earlier slots count as updated.
      */
     void resume(View view, Collection<Slot> slots, Instant now) {
         List<Slot> done = slots.stream()
@@ -132,35 +144,37 @@ final class RollingUpdate {
             if (clean.isPresent()) {
                 failures.expect();
             }
-            if (clean.isPresent() && room()) {
+            if (clean.isPresent() && belowParallelism()) {
                 Task task = clean.get();
                 Instant since = task.getStatus().getState() == TaskState.RUNNING ? runningSince(task, now) : null;
-                busy.put(slot.key(), new Work(task.getId(), since));
+                busy.put(slot.key(), new SlotProgress(task.getId(), since));
                 failures.watch(task.getId(), since);
             }
         }
     }
 
-    /** Not after now: the clock of the former leader may have been ahead. */
+    /** When the task began to run, but not later than now: the clock of the former leader may have been ahead. */
     private static Instant runningSince(Task task, Instant now) {
         Instant reported = TaskStates.reported(task);
         return reported.isAfter(now) ? now : reported;
     }
 
-    /** Whether the service still asks for the tasks that this update brings, whatever else may have changed. */
+    /**
+     * Whether this update can continue for the newer service: it has the same tasks, and is a rollback if this is one.
+     */
     boolean continues(Service newer) {
         return Revision.sameTasks(service.getSpec(), newer.getSpec())
                 && rules.rollback() == UpdateRules.of(newer).rollback();
     }
 
-    /** Goes on with the newer form of the service, and with what has become outdated meanwhile. */
+    /** Continues with the newer service, and adds the slots that have become outdated. */
     void follow(Service newer, Collection<Slot> dirty) {
         service = newer;
         rules = UpdateRules.of(newer);
         add(dirty);
     }
 
-    /** A task of the service was changed. */
+    /** Checks a changed task of the service for a failure. */
     void observe(Task task, Instant now) {
         failures.observe(task, rules, now);
     }
@@ -170,8 +184,9 @@ final class RollingUpdate {
     }
 
     /**
-     * Whether somebody should look once more for outdated slots, since all are done that were known: nodes may have changed
-     * meanwhile, or a task failed beside the old one. Says so once: a task that fails for ever is no reason to go on for ever.
+     * Whether to search once more for outdated slots after all known ones are done: nodes may have changed, or a new
+     * task may have failed beside its old one. True only once, so that a task that always fails cannot prolong the
+     * update for ever.
      */
     boolean asksForReview() {
         boolean asks = watchedSince != null && !reviewed;
@@ -179,21 +194,21 @@ final class RollingUpdate {
         return asks;
     }
 
-    /** Goes as far as it can. */
+    /** Returns the edits for all steps of the update that are possible now. */
     List<Edit> advance(View view, Instant now) {
         List<Edit> edits = new ArrayList<>();
         List<SlotKey> inWork = List.copyOf(busy.keySet());
-        inWork.forEach(key -> busy.computeIfPresent(key, (k, work) -> goOn(view, k, work, now, edits)));
+        inWork.forEach(key -> busy.computeIfPresent(key, (k, work) -> advanceSlot(view, k, work, now, edits)));
         doubled.removeIf(key -> !waiting.contains(key) || isSingle(view, key, edits));
         if (failures.tooMany(rules)) {
             over = true;
-            Slots.of(view, service).values().forEach(tasks -> leaveToOld(view, tasks, edits));
+            SlotTasks.of(view, service).values().forEach(tasks -> leaveToOld(view, tasks, edits));
             edits.add(UpdateReport.failed(service, rules, failures.last()));
             return edits;
         }
-        while (room() && !waiting.isEmpty()) {
+        while (belowParallelism() && !waiting.isEmpty()) {
             while (!idle.isEmpty() && wanted(view, idle.first()).stream().anyMatch(RollingUpdate::runs)) {
-                idle.removeFirst(); // it has begun to run meanwhile, and waits for its turn like the others
+                idle.removeFirst(); // the slot has a running task by now, and loses its priority
             }
             SlotKey next = idle.isEmpty() ? waiting.first() : idle.removeFirst();
             waiting.remove(next);
@@ -205,7 +220,10 @@ final class RollingUpdate {
         return edits;
     }
 
-    /** Ends what is older than the newest task that runs; false while a newer one has yet to. */
+    /**
+     * Stops the slot's tasks that are older than its newest running task. Returns false while a still newer task has
+     * yet to run.
+     */
     private static boolean isSingle(View view, SlotKey key, List<Edit> edits) {
         List<Task> tasks = wanted(view, key);
         Task newest = tasks.stream().filter(RollingUpdate::runs).max(BY_SPEC).orElse(null);
@@ -219,32 +237,33 @@ final class RollingUpdate {
         return older.size() + 1 >= tasks.size();
     }
 
-    /** The number is unsigned: what looks negative here is a great many. */
-    private boolean room() {
+    /** Whether another slot may be updated now. The parallelism is unsigned, and 0 means no limit. */
+    private boolean belowParallelism() {
         return rules.parallelism() == 0 || Long.compareUnsigned(busy.size(), rules.parallelism()) < 0;
     }
 
-    /** When {@link #advance} must be called without any change; null when only a change can help. */
+    /** When {@link #advance} is due by time alone; null if the update only waits for changes of tasks. */
     @Nullable
     Instant deadline() {
         if (watchedSince != null) {
             return watchedSince.plus(rules.watch());
         }
         return busy.values().stream()
-                .map(Work::since)
+                .map(SlotProgress::since)
                 .flatMap(Stream::ofNullable)
                 .min(Instant::compareTo)
                 .map(since -> since.plus(rules.delay()))
                 .orElse(null);
     }
 
-    /** What is left to do in the slot; null when it is done. */
-    private @Nullable Work goOn(View view, SlotKey key, Work work, Instant now, List<Edit> edits) {
-        Work left = work.since() == null ? await(view, key, work, now, edits) : work;
+    /** Advances a slot in progress, and returns its new state; null when the slot is done. */
+    private @Nullable SlotProgress advanceSlot(View view, SlotKey key, SlotProgress work, Instant now,
+            List<Edit> edits) {
+        SlotProgress left = work.since() == null ? await(view, key, work, now, edits) : work;
         return left.since() != null && !now.isBefore(left.since().plus(rules.delay())) ? null : left;
     }
 
-    private Work await(View view, SlotKey key, Work work, Instant now, List<Edit> edits) {
+    private SlotProgress await(View view, SlotKey key, SlotProgress work, Instant now, List<Edit> edits) {
         Task task = view.get(Table.TASKS, work.task());
         if (task != null) {
             failures.observe(task, rules, now);
@@ -255,14 +274,14 @@ final class RollingUpdate {
         if (task != null && Rejections.byManager(task)) {
             return awaitSuccessor(view, key, work, now);
         }
-        // a task that is being moved from its node has a successor already, which must stay
+        // a task that is being moved from its node already has a successor, which must not be stopped
         if (task != null && runs(task) && TaskStates.runnable(task)) {
             List<Task> others = others(wanted(view, key), task);
             if (!others.isEmpty()) {
                 edits.add(new TaskEdits.Retire(ids(others), task));
             }
         }
-        return new Work(work.task(), now);
+        return new SlotProgress(work.task(), now);
     }
 
     private static boolean runs(Task task) {
@@ -270,7 +289,7 @@ final class RollingUpdate {
     }
 
     private static List<Task> wanted(View view, SlotKey key) {
-        return Slots.tasks(view, key).stream().filter(TaskStates::runnable).toList();
+        return SlotTasks.tasks(view, key).stream().filter(TaskStates::runnable).toList();
     }
 
     private static List<Task> others(List<Task> tasks, Task task) {
@@ -281,7 +300,7 @@ final class RollingUpdate {
         return tasks.stream().map(Task::getId).toList();
     }
 
-    /** The update fails: where a former task still runs, no new one is to come beside it later. */
+    /** After a failure of the update, stops the slot's new tasks that do not run yet, if an old task still runs. */
     private void leaveToOld(View view, List<Task> slot, List<Edit> edits) {
         List<Task> tasks = slot.stream().filter(TaskStates::runnable).toList();
         if (tasks.stream().anyMatch(t -> runs(t) && check.dirty(view, service, t))) {
@@ -291,64 +310,67 @@ final class RollingUpdate {
         }
     }
 
-    /** The new task lost its node before it ran: the slot is done when what stands in for it runs, and that may fail too. */
-    private Work awaitSuccessor(View view, SlotKey key, Work work, Instant now) {
+    /**
+     * Waits for the replacement of a new task that lost its node before it ran. The replacement is monitored for
+     * failure too.
+     */
+    private SlotProgress awaitSuccessor(View view, SlotKey key, SlotProgress work, Instant now) {
         return wanted(view, key).stream()
                 .filter(t -> !check.dirty(view, service, t))
                 .max(TaskStates.BY_TIME)
                 .map(t -> {
                     failures.watch(t.getId());
-                    return new Work(t.getId(), null);
+                    return new SlotProgress(t.getId(), null);
                 })
-                .orElseGet(() -> new Work(work.task(), now));
+                .orElseGet(() -> new SlotProgress(work.task(), now));
     }
 
     private void take(View view, SlotKey key, Instant now, List<Edit> edits) {
-        Slot slot = Slots.updatable(key, Slots.tasks(view, key), service, restarts.rules())
+        Slot slot = SlotTasks.updatable(key, SlotTasks.tasks(view, key), service, restarts.rules())
                 .orElse(null);
-        if (slot == null || Slots.onPausedNode(view, key)) {
+        if (slot == null || SlotTasks.onPausedNode(view, key)) {
             return;
         }
         if (!check.dirty(view, service, slot)) {
-            takeUp(view, List.of(slot));
+            adopt(view, List.of(slot));
             return;
         }
         Optional<Task> clean = check.clean(view, service, slot);
-        Work work =
+        SlotProgress work =
                 clean.map(task -> keep(view, slot, task, now, edits)).orElseGet(() -> replace(view, slot, now, edits));
         failures.watch(work.task());
         busy.put(key, work);
     }
 
-    /** A task as it should be is there already, next to others. */
-    private Work keep(View view, Slot slot, Task clean, Instant now, List<Edit> edits) {
+    /** Updates a slot that already has an up-to-date task beside outdated ones. */
+    private SlotProgress keep(View view, Slot slot, Task clean, Instant now, List<Edit> edits) {
         boolean waits = !TaskStates.desires(clean, TaskState.RUNNING);
         if (!rules.startFirst()) {
             edits.add(new TaskEdits.Retire(ids(others(slot.tasks(), clean)), clean));
             if (waits) {
-                restarts.starts().add(clean, others(Slots.alive(view, slot.key()), clean), Duration.ZERO, now);
+                restarts.starts().add(clean, others(SlotTasks.alive(view, slot.key()), clean), Duration.ZERO, now);
             }
         } else if (waits && !restarts.starts().contains(clean.getId())) {
             restarts.starts().add(clean, List.of(), Duration.ZERO, now);
         }
-        return new Work(clean.getId(), null);
+        return new SlotProgress(clean.getId(), null);
     }
 
-    private Work replace(View view, Slot slot, Instant now, List<Edit> edits) {
+    private SlotProgress replace(View view, Slot slot, Instant now, List<Edit> edits) {
         Task task = tasks.make(view, service, slot.key(), TaskState.READY);
         if (rules.startFirst()) {
-            // What does not run yet, of a version in between, would only come as a third one.
+            // A task of an intermediate version that does not run yet is stopped; it would be a third task in the slot.
             List<Task> unstarted = slot.tasks().stream().filter(t -> !runs(t)).toList();
             edits.add(unstarted.isEmpty() ? new TaskEdits.Create(task) : new TaskEdits.Replace(ids(unstarted), task));
             restarts.starts().add(task, List.of(), Duration.ZERO, now);
         } else {
             edits.add(new TaskEdits.Replace(ids(slot.tasks()), task));
-            restarts.starts().add(task, Slots.alive(view, slot.key()), Duration.ZERO, now);
+            restarts.starts().add(task, SlotTasks.alive(view, slot.key()), Duration.ZERO, now);
         }
-        return new Work(task.getId(), null);
+        return new SlotProgress(task.getId(), null);
     }
 
-    /** After the last slot: keeps an eye on the new tasks for a while, then is done. */
+    /** Completes the update when the monitor period after the last slot has passed. */
     private void watch(Instant now, List<Edit> edits) {
         if (watchedSince == null) {
             watchedSince = now;

@@ -16,9 +16,9 @@ final class ScaleDown {
     private ScaleDown() {}
 
     /**
-     * The slots, first those to keep: a slot is the n-th of the service on its node, and the last on the fullest node go
-     * first. Slots that run are counted before those that do not, lower numbers before higher ones; those that are not on one
-     * node go before all others.
+     * Sorts the slots, those to keep first. The slots on each node are ranked, running ones and lower slot numbers
+     * first, and the highest ranks are removed first. Slots without exactly one task on a node are removed before all
+     * others.
      */
     static List<Slot> order(List<Slot> slots) {
         List<Slot> walk = new ArrayList<>(slots);

@@ -29,14 +29,15 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the orchestrators of all kinds of services share: commits say which services, nodes and ended tasks must be looked at. A
- * pass over them has several parts, each in a state that has the changes of the parts before it, so none acts twice.
+ * Base of the orchestrators for all service modes. Commits mark the services, nodes and ended tasks that need
+ * reconciling. A pass handles them in several parts; each part sees the changes of the parts before it, so nothing is
+ * done twice.
  */
 abstract class ServiceOrchestrator implements Reconciler {
 
     /** The parts of a pass, in their order. */
     private enum Part {
-        /** Only after the start: what a former leader left. */
+        /** Only in the first pass: continues the work of a former leader. */
         TAKE_OVER,
         NODES,
         ENDED_TASKS,
@@ -49,7 +50,7 @@ abstract class ServiceOrchestrator implements Reconciler {
     final RestartSupervisor restarts;
     final SlotCheck check;
     final PlacementCheck placement;
-    /** All services that are looked after here. */
+    /** Ids of all services that this orchestrator owns. */
     final SortedSet<String> known = new TreeSet<>();
 
     private final Updates updates;
@@ -57,7 +58,7 @@ abstract class ServiceOrchestrator implements Reconciler {
     private final SortedSet<String> services = new TreeSet<>();
     private final SortedSet<String> nodes = new TreeSet<>();
     private final SortedSet<String> ended = new TreeSet<>();
-    private final BigPlans plans = new BigPlans();
+    private final PlansInProgress plans = new PlansInProgress();
     private Part next = Part.TAKE_OVER;
 
     ServiceOrchestrator(Ids ids, PlacementCheck placement, Duration oldTaskTimeout) {
@@ -65,28 +66,28 @@ abstract class ServiceOrchestrator implements Reconciler {
         this.tasks = new TaskFactory(ids);
         this.check =
                 new SlotCheck(new DirtyCheck((p, n) -> placement.check(p, n) != PlacementRules.Match.NO));
-        this.restarts = new RestartSupervisor(tasks, new Versions(check), oldTaskTimeout);
+        this.restarts = new RestartSupervisor(tasks, new NewTaskSpecs(check), oldTaskTimeout);
         this.updates = new Updates(check, tasks, restarts, services::add);
     }
 
-    /** Whether services like this are looked after here. */
+    /** Whether this orchestrator is responsible for the service's mode. */
     abstract boolean owns(ServiceSpec spec);
 
-    /** What a service that exists needs (rules 3.1.3, 3.2.2). */
+    /** Plans the tasks of an existing service (rules 3.1.3, 3.2.2). */
     abstract Plan plan(View view, Service service);
 
-    /** What a node that was changed or removed asks for (rules 3.1.5, 3.2.3, 3.2.4). */
+    /** The edits after a node was changed or removed (rules 3.1.5, 3.2.3, 3.2.4). */
     abstract List<Edit> nodeChanged(View view, String nodeId, Instant now);
 
-    /** What becomes of a task that ended or lost its node while it was meant to run. */
+    /** The edits for a task that ended or lost its node while it was meant to run. */
     abstract List<Edit> taskEnded(View view, Service service, Task task, Instant now);
 
-    /** A task of a service ended or went that was not meant to run any more. */
+    /** Called when a task that was no longer meant to run has ended or was deleted. */
     void leftoverEnded(String serviceId) {}
 
-    /** The constraint evaluators have changed: every service is looked at anew. To be called on the loop's thread. */
+    /** Reconciles all services again after a change of the constraint evaluators. Call it on the loop's thread. */
     final void placementChanged() {
-        known.forEach(this::look);
+        known.forEach(this::mark);
     }
 
     @Override
@@ -125,14 +126,14 @@ abstract class ServiceOrchestrator implements Reconciler {
         if (change.kind() == Change.Kind.REMOVE) {
             known.remove(service.getId());
             services.add(service.getId());
-        } else if (!(change.former() instanceof Service former) || asksAnew(former, service)) {
+        } else if (!(change.former() instanceof Service former) || needsReconciling(former, service)) {
             known.add(service.getId());
             services.add(service.getId());
         }
     }
 
-    /** Whether more has changed than what allocator and updater note in a service. */
-    private static boolean asksAnew(Service former, Service service) {
+    /** Whether a change of the service needs reconciling; writes of the allocator and the updater do not. */
+    private static boolean needsReconciling(Service former, Service service) {
         return !former.getSpec().equals(service.getSpec())
                 || !former.getSpecVersion().equals(service.getSpecVersion())
                 || (former.hasUpdateStatus() && !service.hasUpdateStatus());
@@ -162,11 +163,14 @@ abstract class ServiceOrchestrator implements Reconciler {
         }
     }
 
-    /** Whether it runs only after its update, which has left the former task beside it because it failed before. */
+    /**
+     * Whether the task began to run only after its update completed, so that the old task still runs beside it. That
+     * happens when its first attempt failed.
+     */
     private static boolean runsLate(View after, Service service, Task task) {
         return service.getUpdateStatus().getState() == UpdateState.COMPLETED
                 && task.getStatus().getState() == TaskState.RUNNING
-                && Slots.tasks(after, SlotKey.of(service, task)).stream().filter(TaskStates::runnable).count() > 1;
+                && SlotTasks.tasks(after, SlotKey.of(service, task)).stream().filter(TaskStates::runnable).count() > 1;
     }
 
     private void nodeTouched(Change.Kind kind, Node node, View after, Instant now) {
@@ -192,20 +196,20 @@ abstract class ServiceOrchestrator implements Reconciler {
         return new Result(edits, !last);
     }
 
-    private static List<Edit> each(SortedSet<String> ids, Function<String, List<Edit>> look) {
+    private static List<Edit> each(SortedSet<String> ids, Function<String, List<Edit>> handle) {
         List<String> now = List.copyOf(ids);
         ids.clear();
-        return now.stream().flatMap(id -> look.apply(id).stream()).toList();
+        return now.stream().flatMap(id -> handle.apply(id).stream()).toList();
     }
 
-    /** Takes up what a former leader left (rule 3.8). */
+    /** Rebuilds the state of a former leader from the store (rule 3.8). */
     private List<Edit> takeOver(View view, Instant now) {
         List<Edit> edits = new ArrayList<>();
         for (Service service : view.find(Table.SERVICES, By.ALL)) {
             if (owns(service.getSpec())) {
                 known.add(service.getId());
                 services.add(service.getId());
-                Slots.of(view, service).forEach(restarts.history()::rebuild);
+                SlotTasks.of(view, service).forEach(restarts.history()::rebuild);
             }
         }
         for (Task task : view.find(Table.TASKS, By.ALL)) {
@@ -217,18 +221,18 @@ abstract class ServiceOrchestrator implements Reconciler {
                 // The task may still run, so it keeps its reservations, ports and volumes until its node reports the end.
                 edits.add(new TaskEdits.Desire(task.getId(), TaskState.REMOVE));
             } else if (services.contains(task.getServiceId()) && TaskStates.runnable(task)) {
-                takeUp(view, service, task, now);
+                adopt(view, service, task, now);
             }
         }
         return edits;
     }
 
-    private void takeUp(View view, Service service, Task task, Instant now) {
+    private void adopt(View view, Service service, Task task, Instant now) {
         if (TaskStates.dead(task) || TaskStates.onInvalidNode(view, task)) {
             ended.add(task.getId());
         }
         if (TaskStates.desires(task, TaskState.READY) && TaskStates.observed(task) <= TaskState.COMPLETE_VALUE) {
-            restarts.resume(view, task, Slots.tasks(view, SlotKey.of(service, task)), now);
+            restarts.resume(view, task, SlotTasks.tasks(view, SlotKey.of(service, task)), now);
         }
     }
 
@@ -249,13 +253,13 @@ abstract class ServiceOrchestrator implements Reconciler {
         Service asked = service == null ? Service.getDefaultInstance() : service;
         Optional<Plan> step = plans.next(id, asked);
         if (step.isPresent()) {
-            look(id);
+            mark(id);
             return edits(view, service, step.get(), now);
         }
         Plan plan = service == null ? abandon(view, id) : plan(view, service);
         List<Edit> edits = new ArrayList<>(edits(view, service, plans.begin(id, asked, plan), now));
         if (plans.has(id)) {
-            look(id);
+            mark(id);
         }
         if (service != null) {
             edits.addAll(updates.update(view, service, plan.keep(), now));
@@ -263,7 +267,7 @@ abstract class ServiceOrchestrator implements Reconciler {
         return edits;
     }
 
-    /** The service is gone: so must its tasks (rule 3.1.7). */
+    /** Plans the removal of all tasks of a removed service (rule 3.1.7). */
     private Plan abandon(View view, String serviceId) {
         updates.drop(serviceId);
         restarts.history().forgetService(serviceId);
@@ -274,11 +278,15 @@ abstract class ServiceOrchestrator implements Reconciler {
         return new Plan(List.of(), List.of(), remove, List.of(), List.of());
     }
 
-    /** @param service null when it is gone, and then no task is created */
+    /**
+     * Turns a plan into edits.
+     *
+     * @param service null if it was removed; no task is created then
+     */
     final List<Edit> edits(View view, @Nullable Service service, Plan plan, Instant now) {
         List<Edit> edits = new ArrayList<>();
         if (service != null) {
-            Service version = Versions.forNew(service);
+            Service version = NewTaskSpecs.forNew(service);
             plan.create().forEach(key -> edits.add(new TaskEdits.Create(create(view, version, key, now))));
         }
         plan.shutDown().forEach(id -> edits.add(new TaskEdits.Desire(id, TaskState.SHUTDOWN)));
@@ -288,11 +296,11 @@ abstract class ServiceOrchestrator implements Reconciler {
     }
 
     /**
-     * Makes a task that starts at once, or when those have stopped that were in its place: a node that was away for a moment
-     * still runs them, as does one that a service left when it was scaled down and up again.
+     * Creates a task. It starts at once, or after the former tasks of its slot have stopped: these may still run after
+     * a short loss of their node, or when a service was scaled down and up again.
      */
     private Task create(View view, Service service, SlotKey key, Instant now) {
-        List<Task> stopping = Slots.alive(view, key);
+        List<Task> stopping = SlotTasks.alive(view, key);
         if (stopping.isEmpty()) {
             return tasks.make(view, service, key, Jobs.goal(service));
         }
@@ -301,13 +309,13 @@ abstract class ServiceOrchestrator implements Reconciler {
         return task;
     }
 
-    /** Asks for a look at a task, in the next part of this pass. */
-    void look(Task task) {
+    /** Marks a task for {@link Part#ENDED_TASKS}. */
+    void mark(Task task) {
         ended.add(task.getId());
     }
 
-    /** Asks for a look at a service, in this pass or the next one. */
-    void look(String serviceId) {
+    /** Marks a service for {@link Part#SERVICES}, in this pass or the next one. */
+    void mark(String serviceId) {
         services.add(serviceId);
     }
 

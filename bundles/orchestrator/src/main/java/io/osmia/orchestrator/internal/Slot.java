@@ -4,7 +4,7 @@ import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import java.util.List;
 
-/** A copy of a service and the tasks that stand for it, by task id. Several during a replacement (rule 3.1.1). */
+/** One replica of a service with its current tasks, ordered by id. It has several during a replacement (rule 3.1.1). */
 record Slot(SlotKey key, List<Task> tasks) {
 
     Slot {

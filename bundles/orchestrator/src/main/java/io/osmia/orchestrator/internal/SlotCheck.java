@@ -27,7 +27,7 @@ final class SlotCheck {
         return check.dirtyOn(service, task, () -> view.get(Table.NODES, task.getNodeId()));
     }
 
-    /** A task of the slot that is as the service asks for, rather one that is meant to run than one that waits. */
+    /** An up-to-date task of the slot, preferably one with the desired state RUNNING. */
     Optional<Task> clean(View view, Service service, Slot slot) {
         List<Task> clean = slot.tasks().stream()
                 .filter(t -> TaskStates.runnable(t) && !dirty(view, service, t))

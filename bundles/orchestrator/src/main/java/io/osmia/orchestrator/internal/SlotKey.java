@@ -4,7 +4,7 @@ import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 
 /**
- * Which copy of a service a task is: the slot of a replicated service, or the node of a global one.
+ * Identifies a replica: the slot of a replicated service, or the node of a global one.
  *
  * @param service service id
  * @param slot from 1, for replicated jobs from 0; 0 for global services
@@ -12,12 +12,12 @@ import io.osmia.wire.swarmkit.Task;
  */
 record SlotKey(String service, long slot, String node) implements Comparable<SlotKey> {
 
-    /** The same for services of all kinds; the slots of replicated jobs begin with 0 (rule 3.3.2). */
+    /** The key of a task of any service mode. The slots of replicated jobs begin with 0 (rule 3.3.2). */
     static SlotKey of(Service service, Task task) {
         return service.getSpec().hasReplicatedJob() ? replica(task.getServiceId(), task.getSlot()) : of(task);
     }
 
-    /** For services other than replicated jobs. */
+    /** The key of a task that does not belong to a replicated job. */
     static SlotKey of(Task task) {
         return task.getSlot() != 0 ? replica(task.getServiceId(), task.getSlot())
                 : on(task.getServiceId(), task.getNodeId());
@@ -31,10 +31,10 @@ record SlotKey(String service, long slot, String node) implements Comparable<Slo
         return new SlotKey(service, 0, node);
     }
 
-    /** By service, slot and node. */
+    /** Orders by service, slot and node. */
     @Override
     public int compareTo(SlotKey other) {
-        // most comparisons are within a service, and equality is found out sooner than order
+        // most comparisons are within one service, and equals is faster than compareTo
         if (!service.equals(other.service)) {
             return service.compareTo(other.service);
         }

@@ -8,7 +8,7 @@ import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import java.util.List;
 
-/** The changes that orchestrators make to tasks. What has a time stamp gets the time of day of its transaction. */
+/** The changes that orchestrators make to tasks. Timestamps are those of the transaction that applies the edit. */
 final class TaskEdits {
 
     private TaskEdits() {}
@@ -47,8 +47,8 @@ final class TaskEdits {
     }
 
     /**
-     * Stops tasks whose place another one has taken: their desired state becomes SHUTDOWN, and a longer grace period of the
-     * other one holds for them too.
+     * Stops replaced tasks: their desired state becomes SHUTDOWN, and they get the grace period of the successor if
+     * that is longer.
      */
     record Retire(List<String> olds, Task successor) implements Edit {
         Retire {
@@ -60,7 +60,7 @@ final class TaskEdits {
             for (String id : olds) {
                 Task old = tx.get(Table.TASKS, id);
                 if (old != null && old.getDesiredState().getNumber() < TaskState.SHUTDOWN_VALUE) {
-                    Task.Builder retired = Grace.extended(old, successor).toBuilder();
+                    Task.Builder retired = StopGracePeriod.extended(old, successor).toBuilder();
                     tx.update(Table.TASKS, retired.setDesiredState(TaskState.SHUTDOWN).build());
                 }
             }
@@ -112,7 +112,7 @@ final class TaskEdits {
         }
     }
 
-    /** Removes a task, whatever may be left of it on a node. */
+    /** Deletes a task even if it may still run on a node. */
     record Delete(String taskId) implements Edit {
         @Override
         public void apply(Tx tx) {
@@ -127,7 +127,7 @@ final class TaskEdits {
         }
     }
 
-    /** Removes a task if nothing of it can be on a node. */
+    /** Deletes a task, unless it may still run on a node. */
     record Reap(String taskId) implements Edit {
         @Override
         public void apply(Tx tx) {

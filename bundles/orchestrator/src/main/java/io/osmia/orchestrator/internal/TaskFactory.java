@@ -13,7 +13,7 @@ import io.osmia.wire.swarmkit.TaskSpec;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
 
-/** Makes the tasks of a service as its spec stands (rule 2.9). */
+/** Creates tasks from the spec of a service (rule 2.9). */
 final class TaskFactory {
 
     private final Ids ids;

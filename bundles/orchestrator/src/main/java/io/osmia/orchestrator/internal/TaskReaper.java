@@ -21,8 +21,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Removes tasks that have no further use: the history of a slot beyond its limit, and tasks that were told to go and have
- * gone (rule 3.7). Gathers for a moment, then removes many at once.
+ * Deletes the history of a slot beyond its limit, and stopped tasks with the desired state REMOVE (rule 3.7). It
+ * collects them for a moment and deletes them in batches.
  */
 public final class TaskReaper implements Reconciler {
 
@@ -30,9 +30,9 @@ public final class TaskReaper implements Reconciler {
     static final int BATCH_SIZE = 1000;
 
     private final long most;
-    /** Slots that got a task and may now have more than their share. */
+    /** Slots that got a task and may now exceed the history limit. */
     private final SortedSet<SlotKey> dirty = new TreeSet<>();
-    /** Tasks that go whatever their slot holds. */
+    /** Tasks to delete regardless of the history limit. */
     private final SortedSet<String> cleanup = new TreeSet<>();
 
     private @Nullable Instant deadline;
@@ -41,7 +41,9 @@ public final class TaskReaper implements Reconciler {
         this(StoreLimits.ofThisProcess().tasks());
     }
 
-    /** @param most tasks with which slots keep their history; beyond, only the newest of a slot that gets another one */
+    /**
+     * @param most the cluster's task limit; with more tasks than that, a slot that gets a new task loses its history
+     */
     public TaskReaper(long most) {
         this.most = most;
     }

@@ -13,30 +13,33 @@ import java.time.Instant;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
-/** What the two states of a task and the state of its node mean to an orchestrator (rules 2.1, 2.6, 3.1.6). */
+/** Predicates on the states of tasks and their nodes (rules 2.1, 2.6, 3.1.6). */
 final class TaskStates {
 
-    /** When the last report came in; the manager's time counts before the agent's (rule 2.7). */
+    /** Orders tasks by their last report; the manager's time takes precedence over the agent's (rule 2.7). */
     static final Comparator<Task> BY_TIME =
             Comparator.comparing(TaskStates::reported).thenComparing(Task::getId);
 
-    /** The newest last. */
+    /** Orders tasks by creation, the newest last. */
     static final Comparator<Task> BY_CREATION =
             Comparator.comparing(TaskStates::created).thenComparing(Task::getId);
 
     private TaskStates() {}
 
-    /** Meant to run, now or soon, or to have run to its end if it is of a job. */
+    /** Whether the task is meant to run: its desired state is READY or RUNNING, or COMPLETE for a job. */
     static boolean runnable(Task task) {
         return task.getDesiredState().getNumber() <= TaskState.COMPLETE_VALUE;
     }
 
-    /** Observed beyond RUNNING: it will not run again. */
+    /** Whether the task has ended: its observed state is beyond RUNNING. */
     static boolean dead(Task task) {
         return observed(task) > TaskState.RUNNING_VALUE;
     }
 
-    /** Ended, and not because a node was drained or lost, or no longer suits: what a restart policy is for. */
+    /**
+     * Whether the task ended without a drained, lost or unsuitable node being the cause. Only such ends count as
+     * attempts.
+     */
     static boolean endedByItself(Task task) {
         return switch (task.getStatus().getState()) {
             case COMPLETE, FAILED -> true;
@@ -53,12 +56,12 @@ final class TaskStates {
         return task.getDesiredState() == state;
     }
 
-    /** Nothing on any node needs to be stopped before the object may go. */
+    /** Whether the task can be deleted, because no node has to stop it first. */
     static boolean reapable(Task task) {
         return Rejections.isOver(task) || neverBegins(task);
     }
 
-    /** Nobody wants it any more, and its node has not heard of it. */
+    /** Whether the task was cancelled before it was assigned to a node. */
     private static boolean neverBegins(Task task) {
         return !runnable(task) && observed(task) < TaskState.ASSIGNED_VALUE;
     }
@@ -95,12 +98,12 @@ final class TaskStates {
         return node.getSpec().getAvailability() == NodeSpec.Availability.PAUSE;
     }
 
-    /** Told to stop, and may still run. */
+    /** Whether the task was told to stop, and may still run. */
     static boolean stopping(View view, Task task) {
         return !runnable(task) && !stopped(view, task);
     }
 
-    /** Whether nothing of the task can be running any more: it ended, never began, or its node was removed. */
+    /** Whether the task cannot be running any more: it ended, never began, or its node was removed. */
     static boolean stopped(View view, @Nullable Task task) {
         return task == null
                 || reapable(task)

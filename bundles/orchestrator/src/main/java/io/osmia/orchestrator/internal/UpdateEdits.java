@@ -10,14 +10,14 @@ import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The changes that an update makes to its service, if the service still has the spec that the update brings. */
+/** The changes that an update makes to its service. Each is skipped if the service has got another spec meanwhile. */
 final class UpdateEdits {
 
     private static final Logger LOG = LoggerFactory.getLogger(UpdateEdits.class);
 
     private UpdateEdits() {}
 
-    /** Notes the progress of an update. Only UPDATING may appear where there is no status. */
+    /** Writes the update status. Only UPDATING is written to a service without a status. */
     record Progress(String serviceId, ServiceSpec spec, UpdateStatus status) implements Edit {
         @Override
         public void apply(Tx tx) {
@@ -25,7 +25,7 @@ final class UpdateEdits {
             if (service == null || !service.getSpec().equals(spec)) {
                 return;
             }
-            // rules 3.6.3, 3.6.7: a status that is there is not begun again, one that vanished is not completed
+            // rules 3.6.3, 3.6.7: an existing status is not reset to UPDATING, and a cleared one is not completed
             boolean begins = status.getState() == UpdateState.UPDATING;
             if (begins != service.hasUpdateStatus()) {
                 UpdateStatus merged = service.getUpdateStatus().toBuilder()

@@ -23,7 +23,7 @@ final class UpdateFailures {
     private int failures;
     private String last = "";
 
-    /** One slot more is updated. */
+    /** Counts one more slot for the failure ratio. */
     void expect() {
         slots++;
     }
@@ -32,7 +32,11 @@ final class UpdateFailures {
         watched.put(created, NOT_YET);
     }
 
-    /** @param since when it began to run; null when it does not yet */
+    /**
+     * Monitors a new task.
+     *
+     * @param since when it began to run; null if it does not run yet
+     */
     void watch(String created, @Nullable Instant since) {
         watched.put(created, since == null ? NOT_YET : since);
     }

@@ -7,7 +7,7 @@ import io.osmia.wire.swarmkit.UpdateConfig;
 import io.osmia.wire.swarmkit.UpdateStatus;
 import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
 
-/** What an update tells of itself in the service's update status (rules 3.6.3, 3.6.6, 3.6.7). */
+/** Builds the edits of a service's update status (rules 3.6.3, 3.6.6, 3.6.7). */
 final class UpdateReport {
 
     private UpdateReport() {}
@@ -23,7 +23,7 @@ final class UpdateReport {
         return progress(service, status);
     }
 
-    /** A rollback is never rolled back itself. */
+    /** Pauses or rolls back a failed update. A failed rollback is paused, never rolled back itself. */
     static Edit failed(Service service, UpdateRules rules, String task) {
         String reason = " due to failure or early termination of task " + task;
         boolean rollBack = rules.action() == UpdateConfig.FailureAction.ROLLBACK;
@@ -36,7 +36,7 @@ final class UpdateReport {
         return progress(service, status(state, (rollBack ? "rollback paused" : "update paused") + reason));
     }
 
-    /** The status with the time at which it is stored, in the field that its state has for it. */
+    /** The status with {@code now} as its start or completion time, depending on its state. */
     static UpdateStatus at(Timestamp now, UpdateStatus status) {
         return switch (status.getState()) {
             case UPDATING, ROLLBACK_STARTED -> status.toBuilder().setStartedAt(now).build();

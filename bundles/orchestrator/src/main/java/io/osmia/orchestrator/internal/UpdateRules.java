@@ -9,14 +9,14 @@ import io.osmia.wire.swarmkit.UpdateStatus;
 import java.time.Duration;
 
 /**
- * How a service wants to be updated (rules 3.6.4, 12.7).
+ * The effective update or rollback settings of a service (rules 3.6.4, 12.7).
  *
  * @param rollback whether this is a rollback
  * @param parallelism slots at a time; 0 for all
- * @param delay between two slots of one worker
+ * @param delay pause after an updated slot, before the next one takes its place
  * @param action what to do when too many new tasks fail
- * @param monitor how long after it began to run a new task's end counts as a failure, at least; see {@link #watch}
- * @param maxFailureRatio failures per slot that are accepted
+ * @param monitor the configured monitor period; see {@link #watch} for the effective one
+ * @param maxFailureRatio tolerated share of failed slots
  * @param startFirst whether the new task runs before the old one is stopped
  */
 record UpdateRules(
@@ -41,11 +41,11 @@ record UpdateRules(
                 config.getFailureAction(),
                 config.hasMonitor() ? Times.of(config.getMonitor()) : ServiceDefaults.MONITOR,
                 config.getMaxFailureRatio(),
-                config.getOrder() == UpdateConfig.UpdateOrder.START_FIRST && !takesPlace(service));
+                config.getOrder() == UpdateConfig.UpdateOrder.START_FIRST && !sharesHostPort(service));
     }
 
-    /** Whether a new task needs what the old one has on the same node, and can never run beside it. */
-    private static boolean takesPlace(Service service) {
+    /** Whether old and new task need the same host port on the same node, which rules out start-first. */
+    private static boolean sharesHostPort(Service service) {
         return service.getSpec().hasGlobal()
                 && !HostPorts.of(service.getSpec().getEndpoint()).isEmpty();
     }
@@ -58,8 +58,8 @@ record UpdateRules(
     }
 
     /**
-     * How long a new task is watched from the time it runs, and the update after its last slot (rules 3.6.6, 3.6.7): an update
-     * that waits longer between two slots than the monitor period must not overlook what ends while it waits.
+     * The effective monitor period of a new task, and of the update after its last slot (rules 3.6.6, 3.6.7). It is
+     * longer than the delay, so that a task that ends during the delay counts as a failure.
      */
     Duration watch() {
         return delay.compareTo(monitor) >= 0 ? delay.plusSeconds(1) : monitor;

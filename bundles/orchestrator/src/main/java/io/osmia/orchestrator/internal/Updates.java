@@ -22,9 +22,12 @@ final class Updates {
     private final RestartSupervisor restarts;
     private final Consumer<String> review;
     private final SortedMap<String, RollingUpdate> running = new TreeMap<>();
-    private final Timetable timetable = new Timetable();
+    private final DeadlineQueue deadlines = new DeadlineQueue();
 
-    /** @param review told of each service whose slots are all done, so that {@link #update} is called once more for it */
+    /**
+     * @param review gets the id of each service whose slots are all done, so that {@link #update} is called once more
+     *     for it
+     */
     Updates(SlotCheck check, TaskFactory tasks, RestartSupervisor restarts, Consumer<String> review) {
         this.review = review;
         this.check = check;
@@ -32,7 +35,7 @@ final class Updates {
         this.restarts = restarts;
     }
 
-    /** Sees to it that the slots become what the service asks for. */
+    /** Starts, continues or replaces the service's update, depending on its outdated slots. */
     List<Edit> update(View view, Service service, List<Slot> slots, Instant now) {
         RollingUpdate current = running.get(service.getId());
         UpdateState state = service.getUpdateStatus().getState();
@@ -41,12 +44,12 @@ final class Updates {
             return List.of();
         }
         List<Slot> dirty = slots.stream()
-                .filter(s -> check.dirty(view, service, s) && !Slots.onPausedNode(view, s.key()))
+                .filter(s -> check.dirty(view, service, s) && !SlotTasks.onPausedNode(view, s.key()))
                 .sorted(Comparator.comparing(Slot::key))
                 .toList();
         if (current != null && current.continues(service)) {
             current.follow(service, dirty);
-            timetable.set(service.getId(), now);
+            deadlines.set(service.getId(), now);
             return begun(service);
         }
         drop(service.getId());
@@ -59,13 +62,13 @@ final class Updates {
         if (current != null) {
             update.inherit(current);
         }
-        // Also beside one that is there: what waited for its turn there may be as it should be now, and not run yet.
-        update.takeUp(view, slots);
+        // Also when an update is replaced: a slot that waited there may be up to date now, but not running yet.
+        update.adopt(view, slots);
         if (takesOver) {
             update.resume(view, slots, now);
         }
         running.put(service.getId(), update);
-        timetable.set(service.getId(), now);
+        deadlines.set(service.getId(), now);
         return begun(service);
     }
 
@@ -81,19 +84,19 @@ final class Updates {
         return service.hasUpdateStatus() ? List.of() : List.of(UpdateReport.begun(service));
     }
 
-    /** A task was changed or removed. */
+    /** Advances the update of a task's service after the task was changed or removed. */
     void taskTouched(Task task, Instant now) {
         RollingUpdate update = running.get(task.getServiceId());
         if (update != null) {
             update.observe(task, now);
-            timetable.set(task.getServiceId(), now);
+            deadlines.set(task.getServiceId(), now);
         }
     }
 
-    /** What the updates that were touched, or whose time has come, want next. */
+    /** Advances the updates whose tasks have changed or whose deadline has passed, and returns their edits. */
     List<Edit> due(View view, Instant now) {
         List<Edit> edits = new ArrayList<>();
-        for (String id = timetable.takeDue(now); id != null; id = timetable.takeDue(now)) {
+        for (String id = deadlines.takeDue(now); id != null; id = deadlines.takeDue(now)) {
             RollingUpdate update = running.get(id);
             if (update != null) {
                 edits.addAll(update.advance(view, now));
@@ -111,23 +114,23 @@ final class Updates {
         if (update.over()) {
             running.remove(id);
         } else if (deadline != null) {
-            timetable.set(id, deadline);
+            deadlines.set(id, deadline);
         }
     }
 
-    /** Gives the update of a service up; what it has begun stays. */
+    /** Abandons the update of a service; the tasks that it has created stay. */
     void drop(String serviceId) {
         running.remove(serviceId);
-        timetable.remove(serviceId);
+        deadlines.remove(serviceId);
     }
 
     @Nullable
     Instant deadline() {
-        return timetable.first();
+        return deadlines.first();
     }
 
     void clear() {
         running.clear();
-        timetable.clear();
+        deadlines.clear();
     }
 }

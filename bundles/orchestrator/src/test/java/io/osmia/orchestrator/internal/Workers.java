@@ -72,7 +72,7 @@ final class Workers implements Reactor {
         return switch (Scene.image(task)) {
             case "fail" -> in(task, TaskState.FAILED);
             case "flaky" -> {
-                boolean again = Slots.tasks(view, SlotKey.of(task)).stream()
+                boolean again = SlotTasks.tasks(view, SlotKey.of(task)).stream()
                         .anyMatch(t -> t.getStatus().getState() == TaskState.FAILED);
                 yield in(task, again ? TaskState.RUNNING : TaskState.FAILED);
             }

@@ -22,7 +22,10 @@ final class GroupWorker implements AutoCloseable {
     private final ExecutorService thread =
             Executors.newSingleThreadExecutor(Thread.ofVirtual().name("role-manager-group").factory());
 
-    /** @param answers takes each request with why it was refused, or with nothing when it was done; called on this thread */
+    /**
+     * @param answers gets each request with the reason for its refusal, or empty on success; called on the worker's
+     *     thread
+     */
     GroupWorker(MemberChanges changes, BiConsumer<MemberRequest, Optional<String>> answers) {
         this.changes = changes;
         this.answers = answers;
@@ -32,11 +35,11 @@ final class GroupWorker implements AutoCloseable {
         try {
             thread.execute(() -> answers.accept(request, carryOut(request)));
         } catch (RejectedExecutionException e) {
-            LOG.debug("no longer leads: {}", request);
+            LOG.debug("request dropped, this manager no longer leads: {}", request);
         }
     }
 
-    /** Does it; why not, when it was refused. */
+    /** Carries out the request, and returns the reason if it was refused. */
     Optional<String> carryOut(MemberRequest request) {
         try {
             Optional<QuorumLoss> objection = changes.objection(request.raftId());
@@ -45,8 +48,8 @@ final class GroupWorker implements AutoCloseable {
             }
             switch (request) {
                 case MemberRequest.Evict(var raftId, var nodeId) -> changes.remove(raftId);
-                case MemberRequest.HandOver(var raftId, var nodeId) -> {
-                    LOG.info("node {} leads and is to be a worker: another manager is to lead first", nodeId);
+                case MemberRequest.TransferLeadership(var raftId, var nodeId) -> {
+                    LOG.info("node {} is the leader and is being demoted; transferring the leadership first", nodeId);
                     changes.transferLeadership(OptionalLong.empty());
                 }
             }
@@ -56,13 +59,13 @@ final class GroupWorker implements AutoCloseable {
                     ? Optional.empty()
                     : Optional.of(String.valueOf(e.getMessage()));
         } catch (RuntimeException e) {
-            // Top of the thread: an answer must come, or the member would count as asked for ever.
+            // Top of the thread: without an answer the role manager would wait for this request for ever.
             LOG.error("raft member {} of node {} could not be changed", request.raftId(), request.nodeId(), e);
             return Optional.of(e.toString());
         }
     }
 
-    /** Ends it without waiting: what is under way finishes or fails by itself. */
+    /** Stops the thread without waiting; a change in progress finishes or fails by itself. */
     @Override
     public void close() {
         thread.shutdownNow();

@@ -11,6 +11,6 @@ sealed interface MemberRequest {
     /** Takes the member out of the group. */
     record Evict(long raftId, String nodeId) implements MemberRequest {}
 
-    /** The member is this manager, which leads: another is to lead, and to go on from there. */
-    record HandOver(long raftId, String nodeId) implements MemberRequest {}
+    /** Transfers the leadership, because the member to remove is this leader. The next leader removes it. */
+    record TransferLeadership(long raftId, String nodeId) implements MemberRequest {}
 }

@@ -30,9 +30,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings each node's role to the one that is asked for (rule 8.7): looks at nodes that were touched, and every 5 s at those
- * that could not have their way. Changes of the raft group are requested, at most one at a time for each member, and
- * answered by {@link #answered}.
+ * Changes the role of each node to its desired role (rule 8.7). It handles changed nodes at once, and retries refused
+ * changes every 5 s. Changes of the raft group are requested asynchronously, one at a time for each member;
+ * {@link #answered} gets the result.
  */
 final class RoleManager implements Reactor {
 
@@ -47,16 +47,16 @@ final class RoleManager implements Reactor {
     private final RoleRules rules;
     private final Consumer<MemberRequest> group;
 
-    /** Nodes to look at now. */
+    /** Nodes to reconcile now. */
     private final SortedSet<String> touched = new TreeSet<>();
-    /** Nodes to look at again at the next try. */
+    /** Nodes to reconcile at the next retry. */
     private final SortedSet<String> waiting = new TreeSet<>();
     private @Nullable Instant retryAt;
     /** Members whose change is under way, by raft id. */
     private final Set<Long> asked = new HashSet<>();
-    /** Members that are out, whatever the list says yet; raft ids are never used again. */
+    /** Removed members, which the membership list may still show. Raft ids are never used again. */
     private final Set<Long> evicted = new HashSet<>();
-    /** The last reason why a node could not have its way. */
+    /** By node: the last reason why its change was refused, to log it only once. */
     private final SortedMap<String, String> refusals = new TreeMap<>();
 
     /**
@@ -94,7 +94,7 @@ final class RoleManager implements Reactor {
         }
     }
 
-    /** Nodes change often, and seldom their roles. */
+    /** Whether the change concerns the node's role; most changes of nodes do not. */
     private static boolean concerns(Change<?> change, Node node) {
         return change.kind() == Change.Kind.REMOVE
                 || !(change.former() instanceof Node former)
@@ -102,7 +102,7 @@ final class RoleManager implements Reactor {
                 || former.getSpec().getDesiredRole() != node.getSpec().getDesiredRole();
     }
 
-    /** The raft group changed: whoever is in it now is looked at. */
+    /** Reconciles all current members after a change of the raft group. */
     void membersChanged() {
         membership.members().forEach(member -> touched.add(member.nodeId()));
     }
@@ -115,7 +115,7 @@ final class RoleManager implements Reactor {
             waiting.clear();
         }
         if (!touched.isEmpty()) {
-            look(store.view());
+            reconcile(store.view());
         }
         if (waiting.isEmpty()) {
             retryAt = null;
@@ -124,7 +124,7 @@ final class RoleManager implements Reactor {
         }
     }
 
-    private void look(View view) {
+    private void reconcile(View view) {
         SortedMap<String, List<Member>> members = membersByNode();
         List<Assignment> assignments = new ArrayList<>();
         for (String id : List.copyOf(touched)) {
@@ -154,13 +154,13 @@ final class RoleManager implements Reactor {
         }
     }
 
-    /** A change of the raft group was made, or refused for a reason. */
+    /** Handles the result of a request to change the raft group. */
     void answered(MemberRequest request, Optional<String> refusal) {
         String nodeId = request.nodeId();
         asked.remove(request.raftId());
         if (refusal.isPresent()) {
             if (!refusal.get().equals(refusals.put(nodeId, refusal.get()))) {
-                LOG.warn("node {} is to leave the managers and cannot yet, tried again every {} s: {}", nodeId,
+                LOG.warn("node {} cannot leave the managers yet; retrying every {} s: {}", nodeId,
                         RETRY.toSeconds(), refusal.get());
             }
             waiting.add(nodeId);
@@ -172,8 +172,8 @@ final class RoleManager implements Reactor {
                 evicted.add(raftId);
                 touched.add(node);
             }
-            // The next leader goes on; should this one still lead then, it tries again.
-            case MemberRequest.HandOver(var raftId, var node) -> waiting.add(node);
+            // The next leader continues. If this manager still leads at the retry, it repeats the request.
+            case MemberRequest.TransferLeadership(var raftId, var node) -> waiting.add(node);
         }
     }
 
@@ -198,7 +198,7 @@ final class RoleManager implements Reactor {
         }
     }
 
-    /** Unless something else is asked for meanwhile. */
+    /** Writes the role, unless the desired role has changed meanwhile. */
     private static void assign(Tx tx, String nodeId, NodeRole role) {
         Node node = tx.get(Table.NODES, nodeId);
         if (node != null && node.getSpec().getDesiredRole() == role && node.getRole() != role) {

@@ -17,10 +17,10 @@ final class RoleRules {
     }
 
     /**
-     * What is next.
+     * The next step towards the node's desired role.
      *
      * @param node the node; null when it was deleted
-     * @param members what it has in the raft group: nothing, or its member
+     * @param members the node's entry in the raft group, if it has one
      */
     RoleStep next(@Nullable Node node, List<Member> members) {
         if (node == null) {
@@ -31,7 +31,7 @@ final class RoleRules {
         }
         NodeRole desired = node.getSpec().getDesiredRole();
         if (desired == NodeRole.WORKER && !members.isEmpty()) {
-            // Even if it is a worker already: it may have joined with a certificate from before.
+            // Also for a node whose role is WORKER already: it may have joined raft with its former certificate.
             return leave(members.getFirst());
         }
         return node.getRole() == desired ? new RoleStep.Rest() : new RoleStep.Assign(desired);
@@ -40,7 +40,7 @@ final class RoleRules {
     private RoleStep leave(Member member) {
         return new RoleStep.Leave(
                 member.nodeId().equals(self)
-                        ? new MemberRequest.HandOver(member.raftId(), member.nodeId())
+                        ? new MemberRequest.TransferLeadership(member.raftId(), member.nodeId())
                         : new MemberRequest.Evict(member.raftId(), member.nodeId()));
     }
 }

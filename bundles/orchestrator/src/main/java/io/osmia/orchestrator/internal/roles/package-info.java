@@ -1,7 +1,7 @@
 /**
- * Makes of the nodes' roles what is asked for (rule 8.7); not exported. {@link io.osmia.orchestrator.internal.roles.RoleRules}
- * says what is next for one node, {@link io.osmia.orchestrator.internal.roles.RoleManager} when to look and what to do about
- * it; changes of the raft group wait, and so are made on a thread of their own.
+ * Promotes and demotes nodes (rule 8.7); not exported. {@link io.osmia.orchestrator.internal.roles.RoleRules} decides
+ * the next step for a node, and {@link io.osmia.orchestrator.internal.roles.RoleManager} carries it out. Changes of the
+ * raft group block, so they run on their own thread.
  */
 @NullMarked
 package io.osmia.orchestrator.internal.roles;

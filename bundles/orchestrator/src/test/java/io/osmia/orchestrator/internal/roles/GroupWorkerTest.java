@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class GroupWorkerTest {
 
     private static final MemberRequest EVICT = new MemberRequest.Evict(2, "second");
-    private static final MemberRequest HAND_OVER = new MemberRequest.HandOver(1, "leader");
+    private static final MemberRequest HAND_OVER = new MemberRequest.TransferLeadership(1, "leader");
 
     private final Group group = new Group().with(1, "leader", true).with(2, "second", false);
     private final BlockingQueue<Optional<String>> answers = new LinkedBlockingQueue<>();

@@ -151,7 +151,7 @@ class RoleManagerTest {
         managers(SELF, "second", "third");
         begin();
         ask(SELF, NodeRole.WORKER);
-        assertThat(requests).containsExactly(new MemberRequest.HandOver(1, SELF));
+        assertThat(requests).containsExactly(new MemberRequest.TransferLeadership(1, SELF));
         manager.answered(requests.remove(), Optional.empty());
         sim.settle();
         assertThat(role(SELF)).isEqualTo(NodeRole.MANAGER);
@@ -170,7 +170,7 @@ class RoleManagerTest {
         ask(SELF, NodeRole.WORKER);
         refused(requests.remove());
         sim.advance(Duration.ofSeconds(5));
-        assertThat(requests).containsExactly(new MemberRequest.HandOver(1, SELF));
+        assertThat(requests).containsExactly(new MemberRequest.TransferLeadership(1, SELF));
     }
 
     @Test
@@ -180,7 +180,7 @@ class RoleManagerTest {
         ask(SELF, NodeRole.WORKER);
         manager.answered(requests.remove(), Optional.empty());
         sim.advance(Duration.ofSeconds(5));
-        assertThat(requests).containsExactly(new MemberRequest.HandOver(1, SELF));
+        assertThat(requests).containsExactly(new MemberRequest.TransferLeadership(1, SELF));
     }
 
     @Test // rule 8.7.3

@@ -6,13 +6,13 @@ import io.osmia.wire.swarmkit.Task;
 import java.time.Duration;
 import java.util.Collection;
 
-/** The time that a task gets to end by itself before it is killed. */
-final class Grace {
+/** The stop grace period of tasks: the time between the stop signal and SIGKILL. */
+final class StopGracePeriod {
 
-    /** For what follows a kill: the end is seen, reported and stored. */
-    private static final Duration AFTERWARDS = Duration.ofSeconds(10);
+    /** Time after SIGKILL for the node to see the end and for the leader to store its report. */
+    private static final Duration REPORT_MARGIN = Duration.ofSeconds(10);
 
-    private Grace() {}
+    private StopGracePeriod() {}
 
     static Duration of(Task task) {
         return task.getSpec().getContainer().hasStopGracePeriod()
@@ -20,14 +20,17 @@ final class Grace {
                 : ServiceDefaults.STOP_GRACE_PERIOD;
     }
 
-    /** When all of the tasks must have ended, counted from the order to stop; not before the given time. */
+    /**
+     * The longest time from the order to stop until the end of all these tasks is stored; not less than
+     * {@code atLeast}.
+     */
     static Duration over(Collection<Task> tasks, Duration atLeast) {
         return tasks.stream()
-                .map(task -> of(task).plus(AFTERWARDS))
+                .map(task -> of(task).plus(REPORT_MARGIN))
                 .reduce(atLeast, (one, other) -> one.compareTo(other) >= 0 ? one : other);
     }
 
-    /** The task that is to be stopped, with the grace period of the one that takes its place if that is longer. */
+    /** The old task with the grace period of its successor, if that is longer (rule 2.8). */
     static Task extended(Task old, Task successor) {
         if (!old.getSpec().hasContainer() || of(successor).compareTo(of(old)) <= 0) {
             return old;

@@ -6,18 +6,18 @@ import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
 
 /**
- * Which version of a service a new task gets that the updater has not asked for. An update goes from slot to slot so that a
- * version that does not work costs no more than a few of them; a drained node, a crash or a larger scale must not spread it.
+ * Chooses the spec for a task that is created during an update, but not by it. An update goes slot by slot so that a
+ * broken version affects only a few; a drained node, a crash or scaling up must not spread that version.
  */
-final class Versions {
+final class NewTaskSpecs {
 
     private final SlotCheck check;
 
-    Versions(SlotCheck check) {
+    NewTaskSpecs(SlotCheck check) {
         this.check = check;
     }
 
-    /** The service as new slots are to have it: as it was, while the newest version is paused because it fails. */
+    /** The service with the spec for new slots: the previous spec while the update is paused, else the current one. */
     static Service forNew(Service service) {
         return switch (service.getUpdateStatus().getState()) {
             case PAUSED, ROLLBACK_PAUSED -> service.hasPreviousSpec() ? former(service) : service;
@@ -33,7 +33,10 @@ final class Versions {
         return former.build();
     }
 
-    /** The service as a task that ended or lost its node is to have it again: as it was, until the update reaches its slot. */
+    /**
+     * The service with the spec for the replacement of an ended task: that task's own spec until the update reaches its
+     * slot.
+     */
     Service inPlaceOf(View view, Service service, Task old) {
         return switch (service.getUpdateStatus().getState()) {
             case UPDATING, PAUSED, ROLLBACK_PAUSED -> check.dirty(view, service, old) ? as(service, old) : service;

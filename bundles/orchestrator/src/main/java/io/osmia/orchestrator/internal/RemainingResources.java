@@ -9,8 +9,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What a node describes of resources, less what the tasks seen so far hold of it (rule 3.9). */
-final class Balance {
+/** The resources of a node minus the reservations of the tasks that were counted so far (rule 3.9). */
+final class RemainingResources {
 
     private final SortedMap<String, Long> counted = new TreeMap<>();
     private final SortedSet<String> named = new TreeSet<>();
@@ -18,7 +18,7 @@ final class Balance {
     private long memory;
     private boolean exhausted;
 
-    Balance(Node node) {
+    RemainingResources(Node node) {
         Resources offered = node.getDescription().getResources();
         nanoCpus = offered.getNanoCpus();
         memory = offered.getMemoryBytes();
@@ -31,7 +31,7 @@ final class Balance {
         }
     }
 
-    /** Takes the task's share; false when there is not enough, and then nothing is taken. */
+    /** Subtracts the task's reservations. Returns false, and subtracts nothing, if they do not fit. */
     boolean take(Task task) {
         Resources wanted = task.getSpec().getResources().getReservations();
         if (wanted.getNanoCpus() > nanoCpus || wanted.getMemoryBytes() > memory) {
@@ -49,7 +49,7 @@ final class Balance {
         return true;
     }
 
-    /** A generic resource was missing: nothing can be said of the tasks that follow. */
+    /** Whether a task lacked one of its generic resources; the remaining tasks of the node cannot be judged then. */
     boolean exhausted() {
         return exhausted;
     }

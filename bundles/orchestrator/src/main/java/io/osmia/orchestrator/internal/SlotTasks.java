@@ -17,11 +17,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The tasks of a service, by slot or node. */
-final class Slots {
+final class SlotTasks {
 
-    private Slots() {}
+    private SlotTasks() {}
 
-    /** All of them, the dead ones too. */
+    /** All tasks of the service by slot, including ended ones. */
     static SortedMap<SlotKey, List<Task>> of(View view, Service service) {
         SortedMap<SlotKey, List<Task>> slots = new TreeMap<>();
         for (Task task : view.find(Table.TASKS, By.service(service.getId()))) {
@@ -30,7 +30,7 @@ final class Slots {
         return slots;
     }
 
-    /** The tasks of one of them, without a walk over the whole service. */
+    /** The tasks of one slot, found by an index instead of a scan of the service. */
     static List<Task> tasks(View view, SlotKey key) {
         if (key.slot() != 0 || key.node().isEmpty()) {
             return view.find(Table.TASKS, By.slot(key.service(), key.slot()));
@@ -40,7 +40,7 @@ final class Slots {
                 .toList();
     }
 
-    /** Those that may still run, also if they were told to stop. */
+    /** The tasks of a slot that may still run, including those that were told to stop. */
     static List<Task> alive(View view, SlotKey key) {
         return tasks(view, key).stream().filter(task -> !TaskStates.stopped(view, task)).toList();
     }
@@ -53,16 +53,19 @@ final class Slots {
         return Times.of(service.getUpdateStatus().getStartedAt());
     }
 
-    /** A global service's task on a paused node stays as it is: a new one could not start there. */
+    /**
+     * Whether the key is that of a global service on a paused node. Its task is not updated, since a new one could not
+     * start there.
+     */
     static boolean onPausedNode(View view, SlotKey key) {
         Node node = key.node().isEmpty() ? null : view.get(Table.NODES, key.node());
         return node != null && TaskStates.paused(node);
     }
 
     /**
-     * The tasks that stand for a slot: those meant to run, else the newest one if its restart policy wants it to rest, so
-     * that it is replaced when the spec changes and not before (rule 3.1.1). Empty when the slot is dead. A slot that was
-     * scaled away is dead whatever its policy says, and so is one that was at rest when a rollback began.
+     * The current tasks of a slot: those meant to run, or else the newest one if its restart policy does not restart
+     * it, so that it is only replaced when the spec changes (rule 3.1.1). Empty when the slot is dead. A slot that was
+     * scaled away is dead whatever its policy says, and so is an ended one from before the start of a rollback.
      */
     static Optional<Slot> updatable(SlotKey key, List<Task> tasks, Service service, RestartRules rules) {
         List<Task> runnable = tasks.stream().filter(TaskStates::runnable).toList();

@@ -7,8 +7,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** When which thing must be looked at next: one time per id. */
-final class Timetable {
+/** A deadline for each id, ordered by time. */
+final class DeadlineQueue {
 
     private record Due(Instant at, String id) implements Comparable<Due> {
 
@@ -22,7 +22,7 @@ final class Timetable {
     private final SortedMap<String, Instant> times = new TreeMap<>();
     private final SortedSet<Due> order = new TreeSet<>();
 
-    /** Sets its time, in place of an earlier one. */
+    /** Sets or replaces the deadline of an id. */
     void set(String id, Instant at) {
         remove(id);
         times.put(id, at);
@@ -36,7 +36,7 @@ final class Timetable {
         }
     }
 
-    /** Takes out the first one whose time has come; null when there is none. */
+    /** Removes and returns the id with the earliest expired deadline; null when there is none. */
     @Nullable
     String takeDue(Instant now) {
         if (order.isEmpty() || order.first().at().isAfter(now)) {

@@ -6,20 +6,20 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Plans that are carried out in several steps, between which other services get their turn. A plan is made once, by a look at
- * all tasks of its service, so the work is in proportion to the changes. It is given up when the service asks for something else.
+ * Large plans that are carried out in several steps, so that other services are handled in between. A plan is computed
+ * once from all tasks of its service, so each step costs only its own changes. It is dropped when the spec changes.
  */
-final class BigPlans {
+final class PlansInProgress {
 
     private record Begun(Service asked, Plan plan, int next) {}
 
     private final SortedMap<String, Begun> begun = new TreeMap<>();
 
     /**
-     * Takes over a plan.
+     * Stores the plan if it has more than one step.
      *
      * @param asked the service as it is now
-     * @return its first step
+     * @return the first step
      */
     Plan begin(String serviceId, Service asked, Plan plan) {
         if (plan.steps() <= 1) {
@@ -29,7 +29,7 @@ final class BigPlans {
         return plan.step(0);
     }
 
-    /** The next step of the service's plan; empty when there is none, or not for what the service asks for. */
+    /** The next step of the service's plan; empty when there is none, or the service has changed since. */
     Optional<Plan> next(String serviceId, Service asked) {
         Begun current = begun.remove(serviceId);
         if (current == null || !sameDemand(current.asked(), asked) || current.next() >= current.plan().steps()) {
@@ -39,7 +39,10 @@ final class BigPlans {
         return Optional.of(current.plan().step(current.next()));
     }
 
-    /** The next iteration of a job may well have the same spec. */
+    /**
+     * Whether a plan for one service is valid for the other. The job status counts, since the next iteration of a job
+     * may have the same spec.
+     */
     private static boolean sameDemand(Service one, Service other) {
         return one.getSpec().equals(other.getSpec())
                 && one.getJobStatus().equals(other.getJobStatus());
