@@ -40,6 +40,11 @@ public final class Catalog<T> {
         this.calls = calls;
     }
 
+    /** The kind of object in lower case, such as {@code service}. */
+    public String kind() {
+        return kind;
+    }
+
     public List<T> list() {
         return calls.list().apply(List.of(), List.of());
     }

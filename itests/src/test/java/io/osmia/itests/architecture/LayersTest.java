@@ -61,6 +61,8 @@ class LayersTest {
             // a stopped node and for its machine.
             Map.entry("launcher", Set.of("ca", "network", "raft", "roles", "text", "wire")),
             Map.entry("client", Set.of("text", "transport", "wire")),
+            // The front with the Docker Engine API.
+            Map.entry("docker", Set.of("client", "listener", "wire", "roles")),
             Map.entry("shell", Set.of("client", "text", "transport", "wire", "roles")),
             Map.entry("console", Set.of("shell", "text", "transport", "wire", "roles")),
             // Container engines and a storage driver for tests: on the class path here, but not shipped.

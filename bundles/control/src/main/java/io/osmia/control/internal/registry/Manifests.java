@@ -36,6 +36,8 @@ final class Manifests {
                 : List.of(configuration(registry, image, manifest));
         return ResolveImageResponse.newBuilder()
                 .setDigest(pinned ? image.digest() : "sha256:" + Hashing.sha256().hashBytes(document))
+                .setMediaType(Json.text(manifest, "mediaType"))
+                .setSize(document.length)
                 .addAllPlatforms(platforms.stream()
                         .map(Manifests::platform)
                         // Attestations are in an index as images for the system "unknown".

@@ -1,0 +1,80 @@
+package io.osmia.docker.api;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.osmia.wire.swarmkit.WatchActionKind;
+import io.osmia.wire.swarmkit.WatchGrpc;
+import io.osmia.wire.swarmkit.WatchMessage;
+import io.osmia.wire.swarmkit.WatchRequest;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** {@code GET /events}: the changes of a watch, one line for each. */
+final class EventRoutes {
+
+    private static final List<String> TYPES = List.of("service", "node", "network", "secret", "config");
+    /** Keys that select objects of an engine, none of which has events here. */
+    private static final List<String> ENGINE_TYPES = List.of("container", "image", "volume", "plugin", "daemon");
+    private static final int ALL_ACTIONS = WatchActionKind.WATCH_ACTION_CREATE_VALUE
+            | WatchActionKind.WATCH_ACTION_UPDATE_VALUE | WatchActionKind.WATCH_ACTION_REMOVE_VALUE;
+
+    private EventRoutes() {}
+
+    static void addTo(Routes routes) {
+        routes.add("GET /events", EventRoutes::events);
+    }
+
+    private static void events(Request request) throws IOException {
+        Filters filters = request.filters(Stream.of(TYPES, ENGINE_TYPES, List.of("type", "event", "scope", "label"))
+                .flatMap(List::stream).toArray(String[]::new));
+        Instant since = request.time("since").orElse(Instant.MIN);
+        Optional<Instant> until = request.time("until");
+        WatchGrpc.WatchBlockingStub watch = WatchGrpc.newBlockingStub(request.client().channel());
+        if (until.isPresent()) {
+            watch = watch.withDeadlineAfter(Duration.between(Instant.now(), until.get()));
+        }
+        WatchRequest.Builder wanted = WatchRequest.newBuilder().setIncludeOldObject(true);
+        TYPES.forEach(type -> wanted.addEntriesBuilder().setKind(type).setActionValue(ALL_ACTIONS));
+        Iterator<WatchMessage> messages = watch.watch(wanted.build());
+        // The first message confirms the watch, so a client that has the headers misses no change.
+        boolean open = hasNext(messages);
+        OutputStream out = request.exchange().stream(200, "application/json");
+        for (; open; open = hasNext(messages)) {
+            for (WatchMessage.Event change : messages.next().getEventsList()) {
+                Event event = Event.of(change, Instant.now());
+                if (!event.time().isBefore(since) && matches(filters, event)) {
+                    out.write(Response.line(event));
+                }
+            }
+            out.flush();
+        }
+    }
+
+    private static boolean hasNext(Iterator<WatchMessage> messages) {
+        try {
+            return messages.hasNext();
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    private static boolean matches(Filters filters, Event event) {
+        String name = event.attributes().getOrDefault("name", "");
+        return filters.matches("type", event.type()::equals)
+                && filters.matches("event", event.action()::equals)
+                && filters.matches("scope", "swarm"::equals)
+                && filters.matchesLabels("label", event.attributes())
+                && ENGINE_TYPES.stream().allMatch(type -> filters.get(type).isEmpty())
+                && TYPES.stream().allMatch(type -> filters.matches(type, prefix -> type.equals(event.type())
+                        && (event.id().startsWith(prefix) || name.startsWith(prefix))));
+    }
+}

@@ -1,0 +1,83 @@
+package io.osmia.docker.api;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonNull;
+import com.google.gson.JsonObject;
+import com.google.protobuf.Descriptors.EnumDescriptor;
+import io.osmia.docker.api.json.EnumWords;
+import io.osmia.docker.api.json.Json;
+import io.osmia.listener.http.HttpException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/** The parameter {@code filters}. All keys must hold; the values of a key are alternatives, except for labels. */
+record Filters(Map<String, List<String>> values) {
+
+    /** Go's clients send {@code {"name":{"a":true}}}, Python's {@code {"name":["a"]}}. */
+    static Filters parse(String json, Set<String> known) throws HttpException {
+        Map<String, List<String>> values = new HashMap<>();
+        for (Map.Entry<String, JsonElement> filter : Json.parse(json.isBlank() ? "{}" : json).entrySet()) {
+            if (!known.contains(filter.getKey())) {
+                throw new HttpException(400, "invalid filter '" + filter.getKey() + "'; use "
+                        + String.join(", ", new TreeSet<>(known)));
+            }
+            values.put(filter.getKey(), switch (filter.getValue()) {
+                case JsonObject set -> List.copyOf(set.keySet());
+                case JsonArray list when list.asList().stream().allMatch(JsonElement::isJsonPrimitive) ->
+                    list.asList().stream().map(JsonElement::getAsString).toList();
+                case JsonNull _ -> List.of();
+                default -> throw new HttpException(400,
+                        "invalid filter '" + filter.getKey() + "': its value must be an array of strings");
+            });
+        }
+        return new Filters(values);
+    }
+
+    List<String> get(String key) {
+        return values.getOrDefault(key, List.of());
+    }
+
+    /** The numbers of the enum values that the words of this key stand for. */
+    List<Integer> numbers(String key, EnumDescriptor type) {
+        return get(key).stream().map(word -> EnumWords.value(type, key + " filter", word).getNumber()).toList();
+    }
+
+    /** In the form of the gRPC API, where an empty value only asks for the label's presence. */
+    Map<String, String> labels(String key) {
+        Map<String, String> labels = new HashMap<>();
+        for (String label : get(key)) {
+            String[] pair = label.split("=", 2);
+            labels.put(pair[0], pair.length == 2 ? pair[1] : "");
+        }
+        return labels;
+    }
+
+    /** Whether the key is not given, or one of its values passes the test. */
+    boolean matches(String key, Predicate<String> test) {
+        return get(key).isEmpty() || get(key).stream().anyMatch(test);
+    }
+
+    boolean matchesLabels(String key, Map<String, String> labels) {
+        return get(key).stream().map(label -> label.split("=", 2)).allMatch(
+                pair -> pair.length == 2 ? pair[1].equals(labels.get(pair[0])) : labels.containsKey(pair[0]));
+    }
+
+    /** Docker takes a regular expression here. Scripts use its anchors, and so these are supported; the rest is literal. */
+    boolean matchesPart(String key, String text) {
+        return matches(key, part -> ("^" + text + "$").contains(part));
+    }
+
+    boolean matchesFlag(String key, boolean actual) throws HttpException {
+        for (String word : get(key)) {
+            if (!word.matches("(?i)true|false|1|0")) {
+                throw new HttpException(400, "invalid filter '" + key + "=" + word + "'; use true or false");
+            }
+        }
+        return matches(key, word -> word.matches("(?i)true|1") == actual);
+    }
+}

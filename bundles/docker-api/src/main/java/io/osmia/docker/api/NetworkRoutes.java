@@ -1,0 +1,150 @@
+package io.osmia.docker.api;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.osmia.client.OsmiaClient;
+import io.osmia.client.text.GoDuration;
+import io.osmia.docker.api.json.DockerJson;
+import io.osmia.docker.api.json.Json;
+import io.osmia.listener.http.HttpException;
+import io.osmia.wire.Times;
+import io.osmia.wire.swarmkit.Annotations;
+import io.osmia.wire.swarmkit.CreateNetworkRequest;
+import io.osmia.wire.swarmkit.Network;
+import io.osmia.wire.swarmkit.NetworkAttachmentConfig;
+import io.osmia.wire.swarmkit.NetworkSpec;
+import io.osmia.wire.swarmkit.RemoveNetworkRequest;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The networks of the cluster. The local networks of the nodes' engines are not among them. */
+final class NetworkRoutes {
+
+    static final String OVERLAY = "overlay";
+    private static final String SCOPE = "swarm";
+    private static final Set<String> RESERVED_NAMES = Set.of("host", "bridge", "none", "default");
+
+    private NetworkRoutes() {}
+
+    static void addTo(Routes routes) {
+        routes.add("GET /networks/?", NetworkRoutes::list)
+                .add("GET /networks/{}", NetworkRoutes::inspect)
+                .add("POST /networks/create", NetworkRoutes::create)
+                .add("POST /networks/prune", NetworkRoutes::prune)
+                .add("DELETE /networks/{}", request -> {
+                    remove(request, request.object(OsmiaClient::networks));
+                    request.response().empty(204);
+                });
+    }
+
+    private static void list(Request request) throws IOException {
+        Filters filters = request.filters("id", "name", "label", "driver", "scope", "type", "dangling");
+        Set<String> used = filters.get("dangling").isEmpty() ? Set.of() : usedByServices(request);
+        List<Network> shown = new ArrayList<>();
+        for (Network network : request.client().networks().list()) {
+            Annotations annotations = network.getSpec().getAnnotations();
+            if (filters.matchesFlag("dangling", !used.contains(network.getId()) && !network.getSpec().getIngress())
+                    && filters.matchesPart("id", network.getId())
+                    && filters.matchesPart("name", annotations.getName())
+                    && filters.matchesLabels("label", annotations.getLabelsMap())
+                    && filters.matches("driver", OVERLAY::equals)
+                    && filters.matches("scope", SCOPE::equals)
+                    && filters.matches("type", "custom"::equals)) {
+                shown.add(DockerView.of(network));
+            }
+        }
+        request.response().list(shown);
+    }
+
+    private static Set<String> usedByServices(Request request) throws HttpException {
+        return request.client().services().list().stream()
+                .flatMap(service -> service.getSpec().getTask().getNetworksList().stream())
+                .map(NetworkAttachmentConfig::getTarget)
+                .collect(Collectors.toSet());
+    }
+
+    private static void inspect(Request request) throws IOException {
+        if (!Set.of("", SCOPE).contains(request.parameter("scope"))) {
+            throw new HttpException(404, "network " + request.argument() + " not found");
+        }
+        request.response().object(DockerView.of(request.object(OsmiaClient::networks)));
+    }
+
+    private static void create(Request request) throws IOException {
+        JsonObject body = request.body();
+        NetworkSpec.Builder spec = DockerJson.read(body, NetworkSpec.getDefaultInstance()).toBuilder();
+        String name = spec.getAnnotations().getName();
+        if (RESERVED_NAMES.contains(name)) {
+            throw new HttpException(403, name + " is a pre-defined network and cannot be created");
+        }
+        if (!spec.getDriverConfig().getName().equals(OVERLAY) || Json.textAt(body, "Scope").equals("local")
+                || Json.at(body, "ConfigOnly").equals(new JsonPrimitive(true))) {
+            throw new HttpException(400, "network " + name + " would be local to one engine, and this socket serves"
+                    + " the cluster; make an overlay network with --driver overlay");
+        }
+        if (spec.hasIpam() && spec.getIpam().getDriver().getName().isEmpty()) {
+            spec.getIpamBuilder().getDriverBuilder().setName("default");
+        }
+        try {
+            String id = request.control().createNetwork(CreateNetworkRequest.newBuilder().setSpec(spec).build())
+                    .getNetwork().getId();
+            request.response().json(201,
+                    out -> out.beginObject().name("Id").value(id).name("Warning").value("").endObject());
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() == Status.Code.ALREADY_EXISTS && !spec.getIngress()) {
+                throw new HttpException(409, "network with name " + name + " already exists");
+            }
+            throw e;
+        }
+    }
+
+    private static void remove(Request request, Network network) throws HttpException {
+        request.control().removeNetwork(RemoveNetworkRequest.newBuilder().setNetworkId(network.getId()).build());
+    }
+
+    private static void prune(Request request) throws IOException {
+        Filters filters = request.filters("label", "label!", "until");
+        Instant until = filters.get("until").isEmpty() ? Instant.MAX : until(filters.get("until").getFirst());
+        JsonArray removed = new JsonArray();
+        for (Network network : request.client().networks().list()) {
+            Annotations annotations = network.getSpec().getAnnotations();
+            if (!network.getSpec().getIngress()
+                    && !Times.of(network.getMeta().getCreatedAt()).isAfter(until)
+                    && filters.matchesLabels("label", annotations.getLabelsMap())
+                    && (filters.get("label!").isEmpty() || !filters.matchesLabels("label!", annotations.getLabelsMap()))
+                    && removeIfUnused(request, network)) {
+                removed.add(annotations.getName());
+            }
+        }
+        request.response().json("{\"NetworksDeleted\":" + removed + "}");
+    }
+
+    /** Unlike the parameters of other routes, this filter may be a duration before now. */
+    private static Instant until(String text) throws HttpException {
+        try {
+            return Instant.now().minus(Times.of(GoDuration.parse(text)));
+        } catch (IllegalArgumentException notADuration) {
+            return Request.parseTime("until", text);
+        }
+    }
+
+    private static boolean removeIfUnused(Request request, Network network) throws HttpException {
+        try {
+            remove(request, network);
+            return true;
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() == Status.Code.FAILED_PRECONDITION
+                    || e.getStatus().getCode() == Status.Code.NOT_FOUND) {
+                return false;
+            }
+            throw e;
+        }
+    }
+}

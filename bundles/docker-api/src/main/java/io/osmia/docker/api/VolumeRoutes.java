@@ -1,0 +1,94 @@
+package io.osmia.docker.api;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import io.osmia.client.OsmiaClient;
+import io.osmia.docker.api.json.DockerJson;
+import io.osmia.docker.api.json.Json;
+import io.osmia.docker.api.json.SpecMerge;
+import io.osmia.listener.http.HttpException;
+import io.osmia.wire.swarmkit.Annotations;
+import io.osmia.wire.swarmkit.CreateVolumeRequest;
+import io.osmia.wire.swarmkit.RemoveVolumeRequest;
+import io.osmia.wire.swarmkit.UpdateVolumeRequest;
+import io.osmia.wire.swarmkit.Version;
+import io.osmia.wire.swarmkit.Volume;
+import io.osmia.wire.swarmkit.VolumeSpec;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The volumes of the cluster. The local volumes of the nodes' engines are not among them. */
+final class VolumeRoutes {
+
+    private static final String CLUSTER_SPEC = "ClusterVolumeSpec";
+
+    private VolumeRoutes() {}
+
+    static void addTo(Routes routes) {
+        routes.add("GET /volumes", VolumeRoutes::list)
+                .add("GET /volumes/{}", request -> request.response().object(request.object(OsmiaClient::volumes)))
+                .add("POST /volumes/create", VolumeRoutes::create)
+                .add("PUT /volumes/{}", VolumeRoutes::update)
+                .add("DELETE /volumes/{}", VolumeRoutes::remove);
+    }
+
+    private static void list(Request request) throws IOException {
+        Filters filters = request.filters("name", "label", "driver", "dangling");
+        List<Volume> shown = new ArrayList<>();
+        for (Volume volume : request.client().volumes().list()) {
+            Annotations annotations = volume.getSpec().getAnnotations();
+            if (filters.matchesFlag("dangling", volume.getPublishStatusCount() == 0)
+                    && filters.matchesPart("name", annotations.getName())
+                    && filters.matchesLabels("label", annotations.getLabelsMap())
+                    && filters.matches("driver", volume.getSpec().getDriver().getName()::equals)) {
+                shown.add(volume);
+            }
+        }
+        request.response().json(200, out -> {
+            out.beginObject().name("Volumes").beginArray();
+            for (Volume volume : shown) {
+                DockerJson.write(out, volume);
+            }
+            out.endArray().name("Warnings").nullValue().endObject();
+        });
+    }
+
+    private static void create(Request request) throws IOException {
+        JsonObject body = request.body();
+        VolumeSpec spec = DockerJson.read(body, VolumeSpec.getDefaultInstance());
+        if (Json.at(body, CLUSTER_SPEC).isJsonNull()) {
+            throw new HttpException(400, "volume " + spec.getAnnotations().getName() + " would be local to one engine,"
+                    + " which makes it when a task mounts it; for a volume of the cluster add --driver and --type mount");
+        }
+        Volume volume =
+                request.control().createVolume(CreateVolumeRequest.newBuilder().setSpec(spec).build()).getVolume();
+        request.response().json(201, out -> DockerJson.write(out, volume));
+    }
+
+    /** Members that the request does not have keep their values. */
+    private static void update(Request request) throws IOException {
+        JsonElement changes = Json.at(request.body(), "Spec");
+        Version version = request.objectVersion("volume");
+        Volume volume = request.object(OsmiaClient::volumes);
+        JsonObject spec = DockerJson.echo(volume.getSpec(), request.version());
+        if (!(changes instanceof JsonObject members)) {
+            throw new HttpException(400, "invalid JSON: Spec must be an object");
+        }
+        spec.getAsJsonObject(CLUSTER_SPEC).asMap().putAll(members.asMap());
+        request.control().updateVolume(UpdateVolumeRequest.newBuilder()
+                .setVolumeId(volume.getId())
+                .setVolumeVersion(version)
+                .setSpec(SpecMerge.of(volume.getSpec(), spec, request.version()))
+                .build());
+        request.response().empty(200);
+    }
+
+    private static void remove(Request request) throws IOException {
+        request.control().removeVolume(RemoveVolumeRequest.newBuilder()
+                .setVolumeId(request.object(OsmiaClient::volumes).getId())
+                .setForce(request.flag("force"))
+                .build());
+        request.response().empty(204);
+    }
+}
