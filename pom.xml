@@ -39,6 +39,7 @@
     <module>bundles/agent</module>
     <module>bundles/allocator</module>
     <module>bundles/ca</module>
+    <module>bundles/importer</module>
     <module>bundles/listener</module>
     <module>bundles/client</module>
     <module>bundles/control</module>
@@ -183,6 +184,7 @@
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-constraint-engine</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-constraint-expression</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-constraint-node</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.osmia</groupId><artifactId>osmia-importer</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-listener</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-control</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-dispatcher</artifactId><version>${project.version}</version></dependency>

@@ -13,6 +13,7 @@ import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.FeatureLevel;
 import io.osmia.wire.osmia.LoginRequest;
+import io.osmia.wire.osmia.TrialRequest;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
 import io.osmia.wire.swarmkit.CreateVolumeRequest;
@@ -35,7 +36,7 @@ import java.util.stream.Stream;
 final class FeatureGate {
 
     private static final Set<String> METHODS =
-            Set.of("CreateService", "UpdateService", "UpdateCluster", "CreateVolume", "Login");
+            Set.of("CreateService", "UpdateService", "UpdateCluster", "CreateVolume", "Login", "Run");
 
     private FeatureGate() {}
 
@@ -59,6 +60,7 @@ final class FeatureGate {
             case LoginRequest login -> Stream.of(Feature.REGISTRY_LOGIN);
             case CreateServiceRequest create -> Feature.of(create.getSpec()).stream();
             case CreateVolumeRequest create -> Feature.of(create.getSpec()).stream();
+            case TrialRequest trial -> added(trial.getCreateService(), view);
             case UpdateServiceRequest update -> {
                 Service stored = view.get(Table.SERVICES, update.getServiceId());
                 yield stored == null ? Stream.empty()

@@ -14,6 +14,7 @@ import io.osmia.wire.osmia.PluginsGrpc;
 import io.osmia.wire.osmia.RegistriesGrpc;
 import io.osmia.wire.osmia.TaskExecsGrpc;
 import io.osmia.wire.osmia.TaskLogsGrpc;
+import io.osmia.wire.osmia.TrialsGrpc;
 import io.osmia.wire.osmia.VolumesGrpc;
 import io.osmia.wire.swarmkit.CAGrpc;
 import io.osmia.wire.swarmkit.ControlGrpc;
@@ -61,6 +62,7 @@ record KnownService(
             led(NodesGrpc.SERVICE_NAME, NodesGrpc::getServiceDescriptor, KnownService::unavailable),
             led(VolumesGrpc.SERVICE_NAME, VolumesGrpc::getServiceDescriptor, KnownService::unavailable),
             led(RegistriesGrpc.SERVICE_NAME, RegistriesGrpc::getServiceDescriptor, KnownService::unavailable),
+            led(TrialsGrpc.SERVICE_NAME, TrialsGrpc::getServiceDescriptor, KnownService::unavailable),
             led(NodeNetworksGrpc.SERVICE_NAME, NodeNetworksGrpc::getServiceDescriptor, KnownService::unavailable),
             led(NodePluginsGrpc.SERVICE_NAME, NodePluginsGrpc::getServiceDescriptor, KnownService::unavailable),
             led(TaskExecsGrpc.SERVICE_NAME, TaskExecsGrpc::getServiceDescriptor, KnownService::unavailable),

@@ -36,7 +36,7 @@ class ClientRightsTest {
             CONTROL + "CreateService", CONTROL + "UpdateNode", "osmia.v1.Audit/ListAuditRecords",
             "osmia.v1.Plugins/InstallPlugin", "osmia.v1.NodePlugins/RollOut",
             "osmia.v1.TaskExecs/Exec", "osmia.v1.Managers/TransferLeadership",
-            "osmia.v1.Registries/Login", "osmia.v1.Registries/ResolveImage");
+            "osmia.v1.Registries/Login", "osmia.v1.Registries/ResolveImage", "osmia.v1.Trials/Run");
 
     /** Among managers, of nodes, and what gives out keys. */
     private static final List<String> OTHERS = List.of(

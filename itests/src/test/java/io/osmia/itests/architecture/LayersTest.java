@@ -63,7 +63,8 @@ class LayersTest {
             Map.entry("client", Set.of("text", "transport", "wire")),
             // The front with the Docker Engine API.
             Map.entry("docker", Set.of("client", "listener", "wire", "roles")),
-            Map.entry("shell", Set.of("client", "text", "transport", "wire", "roles")),
+            Map.entry("importer", Set.of("wire")),
+            Map.entry("shell", Set.of("client", "importer", "text", "transport", "wire", "roles")),
             Map.entry("console", Set.of("shell", "text", "transport", "wire", "roles")),
             // Container engines and a storage driver for tests: on the class path here, but not shipped.
             Map.entry("engines", Set.of("wire")),

@@ -46,7 +46,7 @@ public final class HostCluster implements AutoCloseable {
     }
 
     /** Gives each node a file below {@code conf/}. */
-    HostCluster with(String file, String text) {
+    public HostCluster with(String file, String text) {
         settings.put(file, text);
         return this;
     }
@@ -58,7 +58,7 @@ public final class HostCluster implements AutoCloseable {
     }
 
     /** Takes over an engine on one of the machines, to end it after the nodes and before the machines. */
-    <T extends PrivateEngine> T own(T engine) {
+    public <T extends PrivateEngine> T own(T engine) {
         engines.add(engine);
         return engine;
     }

@@ -84,6 +84,14 @@ final class Dockerd implements AutoCloseable {
         return run(Files.createDirectories(dir), network.command(command(dir, List.of(flags)).toArray(String[]::new)));
     }
 
+    /** Starts a daemon without a cluster and without a bridge in this network, with a host name of its own. */
+    static Dockerd named(String hostName, Namespace network, Path dir) throws Exception {
+        List<String> command = new ArrayList<>(
+                network.command("unshare", "--uts", "sh", "-c", "hostname $0 && exec \"$@\"", hostName));
+        command.addAll(command(dir, NO_NETWORK));
+        return run(Files.createDirectories(dir), command);
+    }
+
     private static Dockerd run(Path dir, List<String> command) throws Exception {
         Files.writeString(dir.resolve("daemon.json"), "{}");
         Dockerd dockerd = new Dockerd(dir, command);

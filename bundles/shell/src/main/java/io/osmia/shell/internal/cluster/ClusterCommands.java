@@ -20,6 +20,7 @@ public final class ClusterCommands {
                     Entry.command("unlock-key", ClusterUnlockKey::new).calling("CA/GetUnlockKey"),
                     Entry.command("backup", ClusterBackup::new).calling("ManagerState/Backup"),
                     Entry.command("certificate", ClusterCertificate::new),
+                    Entry.command("import", ClusterImport::new),
                     Entry.command("restore", session -> new OfflineCommands.Restore()),
                     Entry.command("recover", session -> new OfflineCommands.Recover())));
 

@@ -1,0 +1,78 @@
+package io.osmia.importer;
+
+import com.google.protobuf.Message;
+import io.grpc.Channel;
+import io.osmia.importer.internal.Change;
+import io.osmia.importer.internal.Destination;
+import io.osmia.importer.internal.NodeLabels;
+import io.osmia.importer.internal.Planner;
+import io.osmia.importer.internal.Trial;
+import io.osmia.wire.swarmkit.StoreSnapshot;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The changes that import a swarm into a cluster. The leader has accepted all of them in a trial. Calls that fail throw
+ * {@link io.grpc.StatusRuntimeException}. Not thread-safe.
+ */
+public final class ImportPlan {
+
+    private final Destination cluster;
+    private final List<Finding> findings = new ArrayList<>();
+    private final List<Change> changes = new ArrayList<>();
+    private final Map<String, String> ids;
+    private int applied;
+
+    private ImportPlan(Destination cluster, NodeLabels nodes, Planner objects) {
+        this.cluster = cluster;
+        this.ids = new HashMap<>(objects.existingIds());
+        findings.addAll(nodes.findings());
+        findings.addAll(objects.findings());
+        // Labels come first, because they decide where the tasks of the new services are placed.
+        changes.addAll(nodes.changes());
+        changes.addAll(objects.changes());
+    }
+
+    /**
+     * Compares the swarm with the cluster, and changes nothing.
+     *
+     * @param channel to a manager; its reads should be linearizable
+     * @param stopped whether services are created without tasks
+     */
+    public static ImportPlan of(Swarm swarm, Channel channel, boolean stopped) {
+        Destination cluster = new Destination(channel);
+        StoreSnapshot existing = cluster.objects();
+        try (Trial trial = new Trial(channel)) {
+            return new ImportPlan(cluster,
+                    new NodeLabels(swarm.objects().getNodesList(), existing.getNodesList()),
+                    new Planner(swarm.objects(), existing, trial, stopped));
+        }
+    }
+
+    /** One finding for each object, in the order of the changes. */
+    public List<Finding> findings() {
+        return List.copyOf(findings);
+    }
+
+    /** The number of changes in the plan. */
+    public int size() {
+        return changes.size();
+    }
+
+    /** The number of changes that {@link #apply} has made. */
+    public int applied() {
+        return applied;
+    }
+
+    /** Makes the changes one by one. After a failure, a new plan has the remaining ones. */
+    public void apply() {
+        while (applied < changes.size()) {
+            Change change = changes.get(applied);
+            Message request = change.request().apply(ids);
+            ids.put(change.swarmId(), cluster.write(request));
+            applied++;
+        }
+    }
+}

@@ -1,0 +1,129 @@
+package io.osmia.importer.internal;
+
+import io.osmia.wire.DockerSocket;
+import io.osmia.wire.swarmkit.ContainerSpec;
+import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.PortConfig;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.ServiceSpec;
+import io.osmia.wire.swarmkit.TaskSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Translates the spec of a swarm's service for another cluster. */
+final class ServiceSpecs {
+
+    /** Keeps a global service from getting tasks, since no node has this id. */
+    static final String STOPPED = "node.id==stopped";
+
+    private static final Pattern NODE_ID =
+            Pattern.compile("\\s*node\\.id\\s*([=!]=)\\s*(\\w+)\\s*", Pattern.CASE_INSENSITIVE);
+
+    private ServiceSpecs() {}
+
+    /**
+     * The spec as a current Docker client would submit it, with host names instead of node ids, which are new in the
+     * cluster.
+     */
+    @SuppressWarnings("deprecation")
+    static ServiceSpec portable(ServiceSpec original, List<Node> nodes) {
+        ServiceSpec.Builder spec = DockerSocket.mark(original).toBuilder().clearNetworks();
+        TaskSpec.Builder task = spec.getTaskBuilder();
+        if (task.getNetworksCount() == 0) {
+            task.addAllNetworks(original.getNetworksList());
+        }
+        for (int i = 0; i < task.getPlacement().getConstraintsCount(); i++) {
+            task.getPlacementBuilder().setConstraints(i, byHostName(task.getPlacement().getConstraints(i), nodes));
+        }
+        return spec.build();
+    }
+
+    private static String byHostName(String constraint, List<Node> nodes) {
+        Matcher byId = NODE_ID.matcher(constraint);
+        if (!byId.matches()) {
+            return constraint;
+        }
+        return nodes.stream()
+                .filter(node -> node.getId().equalsIgnoreCase(byId.group(2)))
+                .map(node -> node.getDescription().getHostname())
+                .filter(name -> !name.isEmpty())
+                .findFirst()
+                .map(name -> "node.hostname" + byId.group(1) + name)
+                .orElse(constraint);
+    }
+
+    /** Replaces the id of each network, secret and config that the spec refers to. */
+    static ServiceSpec withIds(ServiceSpec original, UnaryOperator<String> id) {
+        ServiceSpec.Builder spec = original.toBuilder();
+        TaskSpec.Builder task = spec.getTaskBuilder();
+        task.getNetworksBuilderList().forEach(network -> network.setTarget(id.apply(network.getTarget())));
+        task.getResourceReferencesBuilderList().forEach(used -> used.setResourceId(id.apply(used.getResourceId())));
+        if (task.hasContainer()) {
+            ContainerSpec.Builder container = task.getContainerBuilder();
+            container.getSecretsBuilderList().forEach(secret -> secret.setSecretId(id.apply(secret.getSecretId())));
+            container.getConfigsBuilderList().forEach(config -> config.setConfigId(id.apply(config.getConfigId())));
+            String credentials = container.getPrivileges().getCredentialSpec().getConfig();
+            if (!credentials.isEmpty()) {
+                container.getPrivilegesBuilder().getCredentialSpecBuilder().setConfig(id.apply(credentials));
+            }
+        }
+        return spec.build();
+    }
+
+    /** The ids of the networks, secrets and configs that the spec refers to. */
+    static List<String> references(ServiceSpec spec) {
+        List<String> ids = new ArrayList<>();
+        ServiceSpec unused = withIds(spec, id -> {
+            ids.add(id);
+            return id;
+        });
+        return ids;
+    }
+
+    /** The spec of a service that gets no tasks. */
+    static ServiceSpec stopped(ServiceSpec original) {
+        ServiceSpec.Builder spec = original.toBuilder();
+        switch (spec.getModeCase()) {
+            case REPLICATED -> spec.getReplicatedBuilder().setReplicas(0);
+            case REPLICATED_JOB -> spec.getReplicatedJobBuilder().setTotalCompletions(0);
+            case GLOBAL, GLOBAL_JOB, MODE_NOT_SET ->
+                spec.getTaskBuilder().getPlacementBuilder().addConstraints(STOPPED);
+        }
+        return spec.build();
+    }
+
+    static boolean isJob(ServiceSpec spec) {
+        return spec.hasReplicatedJob() || spec.hasGlobalJob();
+    }
+
+    /** Whether the cluster chooses the number of one of the service's ingress ports. */
+    static boolean hasDynamicPort(ServiceSpec spec) {
+        return spec.getEndpoint().getPortsList().stream().anyMatch(
+                port -> port.getPublishedPort() == 0 && port.getPublishMode() == PortConfig.PublishMode.INGRESS);
+    }
+
+    /** The ways in which the imported service behaves differently from the original. */
+    static List<String> notes(Service original, ServiceSpec portable) {
+        List<String> notes = new ArrayList<>();
+        if (isJob(portable)) {
+            notes.add("a job is not run again; to run it, " + (portable.hasGlobalJob()
+                    ? "remove the constraint " + STOPPED
+                    : "scale it to " + portable.getReplicatedJob().getTotalCompletions()));
+        }
+        if (!portable.getTask().getPlacement().equals(original.getSpec().getTask().getPlacement())) {
+            notes.add("constraints name the host instead of the node's id");
+        }
+        if (hasDynamicPort(portable)) {
+            notes.add("ports without a published number may get another one");
+        }
+        switch (original.getUpdateStatus().getState()) {
+            case UPDATING, PAUSED, ROLLBACK_STARTED, ROLLBACK_PAUSED ->
+                notes.add("an update was unfinished; all tasks get its spec");
+            default -> {}
+        }
+        return notes;
+    }
+}
