@@ -10,7 +10,10 @@ import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.network.HostCluster;
+import io.osmia.wire.swarmkit.GetServiceRequest;
 import io.osmia.wire.swarmkit.JoinTokens;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.Task;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -193,6 +196,24 @@ class ImportIT {
                 "network six refused an IPv6 subnet is not supported yet",
                 "service needs-six refused needs what is not imported: network six",
                 "service shop_web unchanged", "0 changes made.");
+    }
+
+    @Test
+    @Order(6)
+    void dockerStackDeployTakesTheStackOverWithoutReplacingTasks() throws Exception {
+        List<String> before = cluster.running("shop_web").stream().map(Task::getId).toList();
+        Path larger = Files.writeString(dir.resolve("larger.yml"), STACK.replace("replicas: 2", "replicas: 3"));
+
+        String out = run("/usr/bin/docker", "-H", "unix://" + cluster.manager().stateDir().resolve("docker.sock"),
+                "stack", "deploy", "--resolve-image", "never", "-c", larger.toString(), "shop");
+
+        assertThat(out).contains("Updating service shop_web").doesNotContain("Creating");
+        Service web = cluster.manager().control().getService(GetServiceRequest.newBuilder()
+                .setServiceId(cluster.running("shop_web").getFirst().getServiceId())
+                .build()).getService();
+        assertThat(web.getSpec().getTask()).isEqualTo(web.getPreviousSpec().getTask());
+        cluster.awaitRunning("shop_web", 3);
+        assertThat(cluster.running("shop_web")).map(Task::getId).containsAll(before);
     }
 
     @Test
