@@ -12,6 +12,7 @@ import io.osmia.wire.osmia.OsmiaProto;
 import io.osmia.wire.osmia.PlacementProto;
 import io.osmia.wire.osmia.RegistryProto;
 import io.osmia.wire.osmia.ShellProto;
+import io.osmia.wire.osmia.TrialProto;
 import io.osmia.wire.plugin.PluginProto;
 import io.osmia.wire.plugin.TLSAuthorization;
 import io.osmia.wire.swarmkit.CaProto;
@@ -50,6 +51,7 @@ public record MethodRoles(List<String> roles, boolean insecure, ClientAccess.Rol
             PlacementProto.getDescriptor(),
             AccessProto.getDescriptor(),
             RegistryProto.getDescriptor(),
+            TrialProto.getDescriptor(),
             AuditProto.getDescriptor(),
             ShellProto.getDescriptor(),
             ExecProto.getDescriptor());
