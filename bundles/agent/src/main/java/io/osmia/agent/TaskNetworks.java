@@ -17,13 +17,13 @@ public interface TaskNetworks {
     /** Labels for the description of a node that has networks, such as its routes and its key. */
     Map<String, String> labels();
 
-    /** Where executors find the network of a task; its files are there after {@link #prepare}. */
+    /** The paths of the task's network namespace and {@code resolv.conf}; the file exists after {@link #prepare}. */
     TaskNetwork of(String taskId);
 
     /**
-     * Waits until this node knows the networks of the task, and writes what its programs need for finding names.
+     * Waits until this node knows the networks of the task, and writes its {@code resolv.conf}.
      *
-     * @throws ExecutorException temporary; permanent when the task asks for something that there is not
+     * @throws ExecutorException temporary; permanent when the task's DNS settings are invalid
      */
     void prepare(Task task) throws ExecutorException, InterruptedException;
 
@@ -37,13 +37,13 @@ public interface TaskNetworks {
     void connect(Task task, OptionalLong holder, List<PortConfig> hostPorts)
             throws ExecutorException, InterruptedException;
 
-    /** The ports of this machine that lead to a connected task, with the numbers that the node has chosen. */
+    /** The ports in mode host of a connected task, with the numbers that the node has chosen. */
     List<PortConfig> hostPorts(String taskId);
 
     /** Waits until no node sends new connections to a task that is to stop, at most for the configured time. */
     void awaitWithdrawal(String taskId) throws InterruptedException;
 
-    /** Removes everything that was made for the task, as far as it is there. */
+    /** Removes the task's interfaces, ports and files, as far as they exist. */
     void disconnect(String taskId) throws InterruptedException;
 
     /** Removes every trace of the networks from this machine: the node leaves the cluster, and has no tasks any more. */

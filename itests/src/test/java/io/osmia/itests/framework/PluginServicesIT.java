@@ -45,7 +45,7 @@ import org.osgi.service.cm.ConfigurationAdmin;
     "osmia-agent.jar"})
 public class PluginServicesIT {
 
-    private static final String REGISTRY = "io.osmia.agent.internal.hosting.Executors";
+    private static final String REGISTRY = "io.osmia.agent.internal.hosting.ExecutorRegistry";
     private static final String PROCESS = "io.osmia.executor.process";
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);

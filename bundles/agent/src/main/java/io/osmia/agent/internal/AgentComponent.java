@@ -2,8 +2,8 @@ package io.osmia.agent.internal;
 
 import io.osmia.agent.TaskNetworks;
 import io.osmia.agent.Workloads;
-import io.osmia.agent.internal.guests.GuestContainers;
-import io.osmia.agent.internal.hosting.Executors;
+import io.osmia.agent.internal.attachments.AttachmentExecutor;
+import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.journal.TaskJournal;
 import io.osmia.agent.internal.session.Agent;
 import io.osmia.agent.internal.session.MachineMemory;
@@ -51,12 +51,12 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
 public final class AgentComponent implements Workloads, ExecutorExchange {
 
     private final Agent agent;
-    private final Executors executors;
+    private final ExecutorRegistry executors;
     private final HandOver handOver;
     private final Registration credentialChanges;
     private final StorageDrivers drivers;
     private final NodeVolumes volumes;
-    private final GuestContainers guests;
+    private final AttachmentExecutor attachments;
     // guarded by this
     private @Nullable Endpoints own;
 
@@ -69,7 +69,7 @@ public final class AgentComponent implements Workloads, ExecutorExchange {
             @Reference Channels channels,
             @Reference NodeSettings settings,
             @Reference Clock clock,
-            @Reference Executors executors)
+            @Reference ExecutorRegistry executors)
             throws IOException {
         this.executors = executors;
         executors.containersBy(settings.containerExecutor());
@@ -79,8 +79,8 @@ public final class AgentComponent implements Workloads, ExecutorExchange {
                 settings.stateDir().resolve("worker").resolve("volumes"), drivers, this::driversChanged);
         executors.use(volumes);
         String version = version(bundle.getBundle().getVersion());
-        guests = new GuestContainers(version, () -> executors.able(OtherContainers.class));
-        executors.add(guests);
+        attachments = new AttachmentExecutor(version, () -> executors.able(OtherContainers.class));
+        executors.add(attachments);
         Resources resources = Resources.newBuilder()
                 .setMemoryBytes(MachineMemory.total())
                 .addAllGeneric(settings.genericResources())
@@ -125,22 +125,22 @@ public final class AgentComponent implements Workloads, ExecutorExchange {
         }
     }
 
-    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY, unbind = "tellNoMore")
-    void tell(SessionNews listener) {
-        agent.tell(listener);
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY, unbind = "removeSessionListener")
+    void addSessionListener(SessionNews listener) {
+        agent.addSessionListener(listener);
     }
 
-    void tellNoMore(SessionNews listener) {
-        agent.tellNoMore(listener);
+    void removeSessionListener(SessionNews listener) {
+        agent.removeSessionListener(listener);
     }
 
-    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY, unbind = "linkNoMore")
-    void link(ManagerLink listener) {
-        agent.link(listener);
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY, unbind = "removeLinkListener")
+    void addLinkListener(ManagerLink listener) {
+        agent.addLinkListener(listener);
     }
 
-    void linkNoMore(ManagerLink listener) {
-        agent.linkNoMore(listener);
+    void removeLinkListener(ManagerLink listener) {
+        agent.removeLinkListener(listener);
     }
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY, unbind = "networksGone")
@@ -153,7 +153,7 @@ public final class AgentComponent implements Workloads, ExecutorExchange {
         executors.networks().go(networks);
     }
 
-    /** For the other components of this bundle. */
+    /** The agent, for the other components of this bundle. */
     public Agent agent() {
         return agent;
     }
@@ -197,7 +197,7 @@ public final class AgentComponent implements Workloads, ExecutorExchange {
     void stop() {
         credentialChanges.close();
         agent.close();
-        executors.remove(guests);
+        executors.remove(attachments);
         executors.use(TaskVolumes.NONE);
         volumes.close();
         drivers.close();

@@ -1,6 +1,6 @@
 package io.osmia.agent.internal;
 
-import io.osmia.agent.internal.hosting.Executors;
+import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.logs.LogPublishing;
 import io.osmia.agent.internal.session.SessionCall;
 import io.osmia.roles.WorkerRole;
@@ -18,15 +18,15 @@ public final class LogPublishingComponent {
 
     @Activate
     public LogPublishingComponent(
-            @Reference WorkerRole role, @Reference AgentComponent agent, @Reference Executors executors) {
+            @Reference WorkerRole role, @Reference AgentComponent agent, @Reference ExecutorRegistry executors) {
         this.agent = agent;
         publishing = LogPublishing.of(role.nodeId(), agent.agent().worker(), executors);
-        agent.agent().link(publishing);
+        agent.agent().addLinkListener(publishing);
     }
 
     @Deactivate
     void stop() {
-        agent.agent().linkNoMore(publishing);
+        agent.agent().removeLinkListener(publishing);
         publishing.close();
     }
 }

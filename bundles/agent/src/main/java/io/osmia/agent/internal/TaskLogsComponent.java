@@ -2,8 +2,8 @@ package io.osmia.agent.internal;
 
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
+import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.logs.TaskLogsService;
-import io.osmia.agent.internal.hosting.Executors;
 import io.osmia.roles.WorkerRole;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -18,7 +18,7 @@ public final class TaskLogsComponent implements BindableService {
 
     @Activate
     public TaskLogsComponent(
-            @Reference WorkerRole role, @Reference AgentComponent agent, @Reference Executors executors) {
+            @Reference WorkerRole role, @Reference AgentComponent agent, @Reference ExecutorRegistry executors) {
         service = new TaskLogsService(role.nodeId(), agent.agent().worker(), executors);
     }
 

@@ -1,4 +1,4 @@
-/** Programs that clients run beside the tasks of this node. */
+/** The node's side of {@code osmia task exec}. */
 @NullMarked
 package io.osmia.agent.internal.execs;
 

@@ -38,7 +38,7 @@ public final class InstalledExecutor {
     private final Executor executor;
     private final long bundle;
     private final Duration headStart;
-    private final Set<Call<?>> lost = ConcurrentHashMap.newKeySet();
+    private final Set<ExecutorCall<?>> lost = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean used = new AtomicBoolean();
     private final CountDownLatch tried = new CountDownLatch(1);
     // the following are guarded by this
@@ -82,7 +82,7 @@ public final class InstalledExecutor {
         }
     }
 
-    /** The first task has finished its first calls of the executor, or has given up. */
+    /** Releases the waiting tasks: the first task has finished its first calls of the executor, or has given up. */
     public void tried() {
         tried.countDown();
     }
@@ -104,7 +104,7 @@ public final class InstalledExecutor {
             // The executor was not called, so its last description stays valid.
             LOG.warn("executor {} was not asked to describe itself: {}", this, e.getMessage());
         } catch (ExecutorException e) {
-            complain(Call.text(e));
+            complain(ExecutorCall.text(e));
             described(null);
         } catch (InterruptedException e) {
             // The caller was interrupted and needs no answer.
@@ -139,7 +139,7 @@ public final class InstalledExecutor {
      * @throws ExecutorException from the call itself, or because it did not return in time, or because an earlier call
      *     is stuck
      */
-    public <T> @Nullable T ask(String what, Duration bound, Call.Verb<T> verb)
+    public <T> @Nullable T ask(String what, Duration bound, ExecutorCall.Verb<T> verb)
             throws ExecutorException, InterruptedException {
         Optional<String> trouble = trouble();
         if (trouble.isPresent()) {
@@ -149,10 +149,10 @@ public final class InstalledExecutor {
     }
 
     /** {@link #ask}, even if an earlier call is stuck. */
-    <T> @Nullable T within(String what, Duration bound, Call.Verb<T> verb)
+    <T> @Nullable T within(String what, Duration bound, ExecutorCall.Verb<T> verb)
             throws ExecutorException, InterruptedException {
-        Call<T> call = call(what, verb, () -> {});
-        Lane.start("executor-" + what, call);
+        ExecutorCall<T> call = call(what, verb, () -> {});
+        ExecutorThread.start("executor-" + what, call);
         boolean returned;
         try {
             returned = call.await(bound.toNanos());
@@ -172,7 +172,7 @@ public final class InstalledExecutor {
     }
 
     /** Gives up the call when it does not return within the grace period. */
-    private void giveUpAfter(Duration grace, Call<?> call) {
+    private void giveUpAfter(Duration grace, ExecutorCall<?> call) {
         boolean returned = false;
         try {
             returned = call.await(grace.toNanos());
@@ -185,9 +185,9 @@ public final class InstalledExecutor {
     }
 
     /** Makes a call that counts as stuck from {@link #giveUp} until it returns. */
-    public <T> Call<T> call(String what, Call.Verb<T> verb, Runnable over) {
-        Call<?>[] self = new Call<?>[1];
-        Call<T> call = new Call<>(what, verb, () -> {
+    public <T> ExecutorCall<T> call(String what, ExecutorCall.Verb<T> verb, Runnable over) {
+        ExecutorCall<?>[] self = new ExecutorCall<?>[1];
+        ExecutorCall<T> call = new ExecutorCall<>(what, verb, () -> {
             lost.remove(self[0]);
             over.run();
         });
@@ -196,7 +196,7 @@ public final class InstalledExecutor {
     }
 
     /** Marks the call as stuck: nobody waits for it any more. */
-    public void giveUp(Call<?> call) {
+    public void giveUp(ExecutorCall<?> call) {
         lost.add(call);
         if (call.returned()) {
             lost.remove(call);

@@ -22,10 +22,16 @@ import java.util.Map;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** The networks of this node's tasks, which may come after the first task. Tasks without networks need none of this. Thread-safe. */
+/**
+ * Calls {@link TaskNetworks} at the steps of a task. That service may arrive after the first task; tasks without
+ * networks do not need it. Thread-safe.
+ */
 public final class NodeNetworks {
 
-    /** Between the withdrawal of a task from the rules of all nodes and its stop signal, for connections on their way to it. */
+    /**
+     * Pause between the withdrawal of a task from the rules of all nodes and its stop signal, for connections in
+     * flight.
+     */
     private static final Duration IN_FLIGHT = Duration.ofSeconds(1);
 
     private static final String UNTOLD =
@@ -45,9 +51,9 @@ public final class NodeNetworks {
     }
 
     /**
-     * The managers tell this node of its networks, or cannot.
+     * Records whether the managers send network facts; SwarmKit's do not.
      *
-     * @return whether that is new
+     * @return whether the value has changed
      */
     public boolean told(boolean told) {
         boolean changed = untold == told;
@@ -70,7 +76,7 @@ public final class NodeNetworks {
         return networks == null ? Map.of() : networks.labels();
     }
 
-    /** Whether the task is in a network that the node has to make. */
+    /** Whether the task is in an overlay network. */
     public static boolean needed(Task task) {
         return !PredefinedNetworks.overlays(task).isEmpty();
     }
@@ -84,8 +90,9 @@ public final class NodeNetworks {
     }
 
     /**
-     * The task as executors see it, with its network. Its programs can resolve their own host name, which many of them do. Ports
-     * and name servers of a task with a network are the node's work; a task in the machine's network opens its ports itself.
+     * Adds the network to the task as executors see it. Its host name goes into its hosts file, since many programs
+     * resolve it. For an overlay network the node handles ports and name servers; a task in the machine's network opens
+     * its ports itself.
      */
     public ExecutorTask with(Task task, ExecutorTask mapped) throws ExecutorException {
         if (!needed(task)) {
@@ -96,7 +103,7 @@ public final class NodeNetworks {
         Workload workload = mapped.workload();
         String hostname = workload.hostname().isEmpty() ? task.getId() : workload.hostname();
         List<String> hosts = new ArrayList<>(workload.hosts());
-        // The last one: the first may be that of published ports.
+        // The address in the last network, since the first one may be the ingress network.
         PredefinedNetworks.overlays(task).getLast().getAddressesList().stream()
                 .findFirst()
                 .ifPresent(address -> hosts.add(Subnet.withoutBits(address) + " " + hostname));
@@ -105,7 +112,7 @@ public final class NodeNetworks {
                 .with(get(task).of(task.getId()));
     }
 
-    /** Before the controller prepares the workload. */
+    /** Prepares the task's networks. Call it before the controller prepares the workload. */
     public void prepare(Task task, TaskController controller) throws ExecutorException, InterruptedException {
         if (needed(task)) {
             if (untold) {
@@ -119,7 +126,10 @@ public final class NodeNetworks {
         }
     }
 
-    /** Before the controller starts the workload. Its ports open only now: the task that it replaces may have had them so far. */
+    /**
+     * Connects the task; call it before the controller starts the workload. Host ports open only now, since the task
+     * that it replaces may have had them until now.
+     */
     public void start(Task task, TaskController controller, List<PortConfig> hostPorts)
             throws ExecutorException, InterruptedException {
         if (needed(task)) {
@@ -140,7 +150,10 @@ public final class NodeNetworks {
                 : status.toBuilder().setPortStatus(PortStatus.newBuilder().addAllPorts(ports)).build();
     }
 
-    /** Before a running workload is stopped. The leader only withdraws a task that it wants stopped itself. */
+    /**
+     * Waits until the task gets no new connections; call it before a running workload is stopped. The leader only
+     * withdraws a task whose stop it has ordered.
+     */
     public void drain(Task task) throws InterruptedException {
         if (needed(task)) {
             TaskNetworks networks = present;
@@ -151,7 +164,7 @@ public final class NodeNetworks {
         }
     }
 
-    /** The node leaves the cluster, and has no tasks any more. */
+    /** Removes all networks from the machine, when the node leaves the cluster and has no tasks any more. */
     public void leave() {
         TaskNetworks networks = present;
         try {
@@ -163,7 +176,7 @@ public final class NodeNetworks {
         }
     }
 
-    /** After the workload has ended, and before that is reported: another task may get its addresses then. */
+    /** Disconnects an ended task. Call it before the end is reported, since another task may get its addresses then. */
     public void end(Task task) throws InterruptedException {
         TaskNetworks networks = present;
         if (needed(task) && networks != null) {

@@ -18,7 +18,7 @@ public final class OutputReading {
     /** How long a reading that has begun waits for the next executor. */
     private static final Duration AWAY = Duration.ofSeconds(15);
 
-    private final Executors executors;
+    private final ExecutorRegistry executors;
     private final TaskHandle handle;
     private final Predicate<OutputLine> taker;
     // the following are guarded by this
@@ -28,7 +28,7 @@ public final class OutputReading {
     /** The part of the output that is read from one executor. */
     private static final class Part {
         private final InstalledExecutor executor;
-        private @Nullable Call<Boolean> call;
+        private @Nullable ExecutorCall<Boolean> call;
         private boolean left;
         private boolean givenUp;
 
@@ -41,7 +41,7 @@ public final class OutputReading {
      * @param taker receives the lines. It may block, and is interrupted when reading has to stop; it returns false when
      *     it did not take the line
      */
-    public OutputReading(Executors executors, TaskHandle handle, Predicate<OutputLine> taker) {
+    public OutputReading(ExecutorRegistry executors, TaskHandle handle, Predicate<OutputLine> taker) {
         this.executors = executors;
         this.handle = handle;
         this.taker = taker;
@@ -53,7 +53,7 @@ public final class OutputReading {
         try {
             boolean more = true;
             for (boolean begun = false; more; begun = true) {
-                Executors.Offer offer = executors.awaitOffer(handle, begun ? AWAY : Duration.ZERO)
+                ExecutorRegistry.Offer offer = executors.awaitOffer(handle, begun ? AWAY : Duration.ZERO)
                         .orElseThrow(() -> ExecutorException.temporary(
                                 "executor " + handle.executorKind() + " is not installed at the moment"));
                 more = readFrom(offer, request);
@@ -64,13 +64,13 @@ public final class OutputReading {
     }
 
     /** Reads from that executor; true when the executor left before the end of the output. */
-    private boolean readFrom(Executors.Offer offer, OutputRequest request)
+    private boolean readFrom(ExecutorRegistry.Offer offer, OutputRequest request)
             throws ExecutorException, InterruptedException {
         if (!(offer.executor() instanceof TaskOutput output)) {
             throw ExecutorException.permanent("executor " + handle.executorKind() + " has no logs");
         }
         Part now = new Part(offer.installed());
-        Call<Boolean> call = offer.installed().call("logs of task " + handle.taskId(), () -> {
+        ExecutorCall<Boolean> call = offer.installed().call("logs of task " + handle.taskId(), () -> {
             output.read(handle, request(request), line -> take(now, line));
             return true;
         }, this::wake);
@@ -84,7 +84,7 @@ public final class OutputReading {
             }
             return true; // the executor has just left, perhaps before this reading could be told
         }
-        Lane.start("executor-logs", call);
+        ExecutorThread.start("executor-logs", call);
         boolean left = awaitEnd(now, call);
         if (!left) {
             call.outcome();
@@ -116,7 +116,7 @@ public final class OutputReading {
         notifyAll();
     }
 
-    private synchronized boolean awaitEnd(Part now, Call<Boolean> call) throws InterruptedException {
+    private synchronized boolean awaitEnd(Part now, ExecutorCall<Boolean> call) throws InterruptedException {
         try {
             while (!call.returned() && !now.givenUp) {
                 wait();

@@ -2,7 +2,7 @@ package io.osmia.agent.internal.logs;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-import io.osmia.agent.internal.hosting.Executors;
+import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.hosting.OutputReading;
 import io.osmia.agent.internal.task.Worker;
 import io.osmia.api.executor.ExecutorException;
@@ -29,59 +29,61 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Publishes the output that one subscription wants of this node's tasks, until the end or until it is closed. */
+/** Publishes the output of this node's tasks for one subscription, until the output ends or this is closed. */
 final class LogPublisher implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogPublisher.class);
 
     private static final ByteString LINE_END = ByteString.copyFromUtf8("\n");
 
-    /** How often a subscription that follows looks for new tasks. */
+    /** How often a following subscription checks for new tasks. */
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(200);
 
-    /** How long a subscription that follows waits for an executor or engine that is away. */
+    /** Pause before a following subscription retries an unavailable executor or engine. */
     private static final Duration AGAIN = Duration.ofSeconds(1);
 
     private final String nodeId;
     private final Worker worker;
-    private final Executors executors;
+    private final ExecutorRegistry executors;
     private final LogSelector selector;
     private final LogSubscriptionOptions options;
-    private final Outflow outflow;
+    private final PublishLogsCall publishCall;
     private final Thread thread;
 
     private LogPublisher(
-            String nodeId, Worker worker, Executors executors, SubscriptionMessage subscription, Outflow outflow) {
+            String nodeId, Worker worker, ExecutorRegistry executors, SubscriptionMessage subscription,
+            PublishLogsCall publishCall) {
         this.nodeId = nodeId;
         this.worker = worker;
         this.executors = executors;
         this.selector = subscription.getSelector();
         this.options = subscription.getOptions();
-        this.outflow = outflow;
+        this.publishCall = publishCall;
         this.thread = Thread.ofVirtual().name("log-publisher").unstarted(this::run);
     }
 
     static LogPublisher begin(
             String nodeId,
             Worker worker,
-            Executors executors,
+            ExecutorRegistry executors,
             SubscriptionMessage subscription,
             LogBrokerStub leader) {
         LogPublisher publisher = new LogPublisher(
-                nodeId, worker, executors, subscription, Outflow.open(leader, subscription.getId()));
+                nodeId, worker, executors, subscription, PublishLogsCall.open(leader, subscription.getId()));
         publisher.thread.start();
         return publisher;
     }
 
-    /** Does not wait. */
+    /** Stops publishing, without waiting for the thread. */
     @Override
     public void close() {
         thread.interrupt();
-        outflow.cancel();
+        publishCall.cancel();
     }
 
     private void run() {
@@ -93,19 +95,19 @@ final class LogPublisher implements AutoCloseable {
                     read(source, options.getTail());
                 }
             }
-            outflow.finish();
+            publishCall.finish();
         } catch (InterruptedException e) {
             LOG.debug("the subscription has ended");
         } catch (RuntimeException e) {
             LOG.error("the output of tasks cannot be published", e);
-            outflow.cancel();
+            publishCall.cancel();
         }
     }
 
     /** A task that has output. */
     private record Source(Task task, TaskHandle handle) {}
 
-    /** In the order of their ids. */
+    /** The started tasks that the subscription selects, ordered by id. */
     private List<Source> sources() {
         Map<String, TaskStatus> statuses = worker.statuses();
         List<Source> sources = new ArrayList<>();
@@ -126,7 +128,7 @@ final class LogPublisher implements AutoCloseable {
 
     /** Reads each task on a thread of its own, also the tasks that come later. Returns only by an interrupt. */
     private void follow() throws InterruptedException {
-        ExecutorService threads = java.util.concurrent.Executors.newVirtualThreadPerTaskExecutor();
+        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
         try {
             Set<String> begun = new HashSet<>();
             long tail = options.getTail();
@@ -143,7 +145,7 @@ final class LogPublisher implements AutoCloseable {
                     }
                 }
                 begun.retainAll(present);
-                tail = Long.max(tail, 0); // of a task that comes later every line is new
+                tail = Long.max(tail, 0); // a task that starts later is read from its first line
                 Thread.sleep(BETWEEN_LOOKS);
             }
         } finally {
@@ -158,7 +160,7 @@ final class LogPublisher implements AutoCloseable {
                 .setNodeId(nodeId)
                 .setTaskId(task.getId())
                 .build();
-        Predicate<OutputLine> sink = line -> outflow.add(message(context, line));
+        Predicate<OutputLine> sink = line -> publishCall.add(message(context, line));
         OutputReading reading =
                 new OutputReading(executors, source.handle(), tail > 0 ? new First(tail, sink) : sink);
         while (true) {
@@ -168,18 +170,21 @@ final class LogPublisher implements AutoCloseable {
             } catch (ExecutorException e) {
                 if (!options.getFollow() || !e.temporary()) {
                     String reason = "task " + task.getId() + ": its output cannot be read: " + e.getMessage();
-                    outflow.add(MissingOutput.message(context, reason).toBuilder()
+                    publishCall.add(MissingOutput.message(context, reason).toBuilder()
                             .setTimestamp(Times.of(Instant.EPOCH))
                             .build());
                     return;
                 }
                 LOG.debug("task {}: its output cannot be read at the moment", task.getId(), e);
             }
-            Thread.sleep(AGAIN); // the reading goes on where it was
+            Thread.sleep(AGAIN); // the next attempt continues after the last line
         }
     }
 
-    /** Rule 9.1.10: a negative number stands for one line less from the end, so -1 is for new lines only. */
+    /**
+     * Converts the subscription's options. A negative {@code tail} means the last {@code -tail - 1} lines, so -1
+     * selects only new lines (rule 9.1.10).
+     */
     private OutputRequest request(long tail) {
         int last = tail < 0 ? (int) Long.min(-(tail + 1), Integer.MAX_VALUE) : -1;
         return new OutputRequest(
@@ -209,7 +214,7 @@ final class LogPublisher implements AutoCloseable {
                 .build();
     }
 
-    /** Takes that many lines, and no more. Used by one thread at a time. */
+    /** Passes on only the first lines. Used by one thread at a time. */
     private static final class First implements Predicate<OutputLine> {
 
         private final Predicate<OutputLine> sink;

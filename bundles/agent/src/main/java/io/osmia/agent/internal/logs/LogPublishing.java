@@ -1,6 +1,6 @@
 package io.osmia.agent.internal.logs;
 
-import io.osmia.agent.internal.hosting.Executors;
+import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.session.SessionCall;
 import io.osmia.agent.internal.task.Worker;
 import io.osmia.wire.swarmkit.LogBrokerGrpc;
@@ -11,10 +11,10 @@ public final class LogPublishing {
 
     private LogPublishing() {}
 
-    public static SessionCall of(String nodeId, Worker worker, Executors executors) {
+    public static SessionCall of(String nodeId, Worker worker, ExecutorRegistry executors) {
         return new SessionCall(manager -> {
             LogBrokerStub leader = LogBrokerGrpc.newStub(manager);
-            return Listening.begin(
+            return SubscriptionStream.begin(
                     leader,
                     subscription -> LogPublisher.begin(nodeId, worker, executors, subscription, leader));
         });

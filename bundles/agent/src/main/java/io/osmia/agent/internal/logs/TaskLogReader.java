@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.Status;
 import io.grpc.StatusException;
-import io.osmia.agent.internal.hosting.Executors;
+import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.hosting.OutputReading;
 import io.osmia.agent.internal.task.Worker;
 import io.osmia.api.executor.ExecutorException;
@@ -24,20 +24,21 @@ import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 
 /** One ReadLogs call: finds the tasks' output and sends it line by line, no faster than the client reads. */
 final class TaskLogReader {
 
     private final String nodeId;
     private final Worker worker;
-    private final Executors executors;
-    private final Outlet outlet;
+    private final ExecutorRegistry executors;
+    private final ReadLogsSink sink;
 
-    TaskLogReader(String nodeId, Worker worker, Executors executors, Outlet outlet) {
+    TaskLogReader(String nodeId, Worker worker, ExecutorRegistry executors, ReadLogsSink sink) {
         this.nodeId = nodeId;
         this.worker = worker;
         this.executors = executors;
-        this.outlet = outlet;
+        this.sink = sink;
     }
 
     /** Reads until the end, or until it is interrupted. */
@@ -55,7 +56,7 @@ final class TaskLogReader {
 
     /** Reads all sources at the same time. The first failure, or an interrupt, ends all of them. */
     private void follow(List<TaskHandle> sources, int tail) throws StatusException, InterruptedException {
-        ExecutorService threads = java.util.concurrent.Executors.newVirtualThreadPerTaskExecutor();
+        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
         try {
             CompletionService<Boolean> readers = new ExecutorCompletionService<>(threads);
             for (TaskHandle source : sources) {
@@ -105,7 +106,7 @@ final class TaskLogReader {
      * executor will be asked.
      */
     private void check(TaskHandle handle) throws StatusException {
-        Optional<Executors.Offer> offer = executors.forHandle(handle);
+        Optional<ExecutorRegistry.Offer> offer = executors.forHandle(handle);
         if (offer.isEmpty() && !executors.changing()) {
             throw Status.UNAVAILABLE
                     .withDescription("task " + handle.taskId() + ": executor " + handle.executorKind()
@@ -123,7 +124,7 @@ final class TaskLogReader {
         String taskId = handle.taskId();
         OutputRequest all = OutputRequest.ALL.last(tail);
         try {
-            new OutputReading(executors, handle, line -> outlet.send(line(taskId, line)))
+            new OutputReading(executors, handle, line -> sink.send(line(taskId, line)))
                     .read(follow ? all.following() : all);
         } catch (ExecutorException e) {
             throw Status.UNAVAILABLE

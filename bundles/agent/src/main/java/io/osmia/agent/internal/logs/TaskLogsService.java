@@ -4,7 +4,7 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import io.osmia.agent.internal.hosting.Executors;
+import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.task.Worker;
 import io.osmia.wire.osmia.LogLine;
 import io.osmia.wire.osmia.ReadLogsRequest;
@@ -25,10 +25,10 @@ public final class TaskLogsService extends TaskLogsGrpc.TaskLogsImplBase impleme
 
     private final String nodeId;
     private final Worker worker;
-    private final Executors executors;
+    private final ExecutorRegistry executors;
     private final Set<Thread> reading = ConcurrentHashMap.newKeySet();
 
-    public TaskLogsService(String nodeId, Worker worker, Executors executors) {
+    public TaskLogsService(String nodeId, Worker worker, ExecutorRegistry executors) {
         this.nodeId = nodeId;
         this.worker = worker;
         this.executors = executors;
@@ -37,16 +37,16 @@ public final class TaskLogsService extends TaskLogsGrpc.TaskLogsImplBase impleme
     @Override
     public void readLogs(ReadLogsRequest request, StreamObserver<LogLine> observer) {
         ServerCallStreamObserver<LogLine> call = (ServerCallStreamObserver<LogLine>) observer;
-        CompletableFuture<Outlet> outlet = new CompletableFuture<>();
-        Thread reader = Thread.ofVirtual().name("task-logs").unstarted(() -> read(request, call, outlet.join()));
-        outlet.complete(new Outlet(call, reader::interrupt));
+        CompletableFuture<ReadLogsSink> sink = new CompletableFuture<>();
+        Thread reader = Thread.ofVirtual().name("task-logs").unstarted(() -> read(request, call, sink.join()));
+        sink.complete(new ReadLogsSink(call, reader::interrupt));
         reading.add(reader);
         reader.start();
     }
 
-    private void read(ReadLogsRequest request, ServerCallStreamObserver<LogLine> call, Outlet outlet) {
+    private void read(ReadLogsRequest request, ServerCallStreamObserver<LogLine> call, ReadLogsSink sink) {
         try {
-            new TaskLogReader(nodeId, worker, executors, outlet).read(request);
+            new TaskLogReader(nodeId, worker, executors, sink).read(request);
             if (!call.isCancelled()) {
                 call.onCompleted();
             }

@@ -1,6 +1,6 @@
 package io.osmia.agent.internal.session;
 
-import io.osmia.agent.internal.hosting.Executors;
+import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.journal.TaskJournal;
 import io.osmia.agent.internal.task.Worker;
 import io.osmia.roles.Channels;
@@ -11,21 +11,23 @@ import io.osmia.roles.SessionNews;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/** Puts the worker and its sessions together. */
+/** Wires the worker to the sessions with the managers. */
 public final class Agent implements AutoCloseable {
 
     private static final Duration RETRY = Duration.ofSeconds(1);
 
     private final Worker worker;
     private final Sessions sessions;
-    private final Executors executors;
+    private final ExecutorRegistry executors;
     private final ExecutorService telling =
-            java.util.concurrent.Executors.newSingleThreadExecutor(Thread.ofVirtual().name("agent-news").factory());
-    private final News news = new News(telling);
-    private final Links links = new Links(telling, new NetworkCalls(this::networksAreTold));
+            Executors.newSingleThreadExecutor(Thread.ofVirtual().name("agent-news").factory());
+    private final SessionMessageListeners news = new SessionMessageListeners(telling);
+    private final ConnectionListeners links =
+            new ConnectionListeners(telling, new NetworkSupportProbe(this::networksAreTold));
 
     /**
      * @param remotes the known managers; managers that sessions announce are added
@@ -35,7 +37,7 @@ public final class Agent implements AutoCloseable {
             String nodeId,
             Remotes remotes,
             TaskJournal journal,
-            Executors executors,
+            ExecutorRegistry executors,
             NodeDescriber describer,
             Channels channels,
             Consumer<String> untrusted,
@@ -48,16 +50,16 @@ public final class Agent implements AutoCloseable {
         worker = new Worker(describer.forTemplates(nodeId), journal, executors, reporter, clock, RETRY);
         sessions = new Sessions(
                 nodeId,
-                new Managers(nodeId, remotes),
+                new ManagerChooser(nodeId, remotes),
                 worker,
                 reporter,
                 describer,
                 channels,
-                new Sessions.Hearers(news::heard, untrusted, links),
+                new Sessions.Receivers(news::heard, untrusted, links),
                 random);
     }
 
-    /** The node's description says whether tasks with networks can run here. */
+    /** Updates the node's description, which says whether tasks with networks can run here. */
     private void networksAreTold(boolean told) {
         if (executors.networks().told(told)) {
             sessions.descriptionMayDiffer();
@@ -97,20 +99,20 @@ public final class Agent implements AutoCloseable {
     }
 
     /** From now on the listener receives every session message, beginning with the latest one. */
-    public void tell(SessionNews listener) {
+    public void addSessionListener(SessionNews listener) {
         news.add(listener);
     }
 
-    public void tellNoMore(SessionNews listener) {
+    public void removeSessionListener(SessionNews listener) {
         news.remove(listener);
     }
 
     /** From now on the listener is told of the connection of each session, beginning with the current one. */
-    public void link(ManagerLink listener) {
+    public void addLinkListener(ManagerLink listener) {
         links.add(listener);
     }
 
-    public void linkNoMore(ManagerLink listener) {
+    public void removeLinkListener(ManagerLink listener) {
         links.remove(listener);
     }
 

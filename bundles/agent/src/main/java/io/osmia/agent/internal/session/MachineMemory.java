@@ -16,7 +16,7 @@ public final class MachineMemory {
 
     private MachineMemory() {}
 
-    /** In bytes; 0 when unknown. */
+    /** The total memory in bytes; 0 when unknown. */
     public static long total() {
         try {
             return total(Files.readAllLines(INFO));

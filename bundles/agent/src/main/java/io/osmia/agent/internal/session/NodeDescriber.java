@@ -1,7 +1,7 @@
 package io.osmia.agent.internal.session;
 
 import com.google.protobuf.ByteString;
-import io.osmia.agent.internal.hosting.Executors;
+import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.api.executor.ExecutorDescription;
 import io.osmia.roles.Credentials;
 import io.osmia.templates.TaskData;
@@ -35,11 +35,11 @@ public final class NodeDescriber {
     private final String version;
     private final Resources resources;
     private final Credentials credentials;
-    private final Executors executors;
+    private final ExecutorRegistry executors;
 
     /** @param resources what tasks may use, without the processors */
     public NodeDescriber(
-            String hostname, String version, Resources resources, Credentials credentials, Executors executors) {
+            String hostname, String version, Resources resources, Credentials credentials, ExecutorRegistry executors) {
         this.hostname = hostname;
         this.version = version;
         this.resources = resources;
@@ -93,7 +93,7 @@ public final class NodeDescriber {
                     if (executor.available()) {
                         plugins.add(plugin("Executor", executor.kind() + "@" + executor.version()));
                         executor.plugins().stream()
-                                .filter(offered -> !offered.type().equals(NETWORK)) // those of an engine are not used
+                                .filter(offered -> !offered.type().equals(NETWORK)) // the engine's own network drivers are not used
                                 .forEach(offered -> plugins.add(plugin(offered.type(), offered.name())));
                         Stream.of(PredefinedNetworks.HOST, PredefinedNetworks.BRIDGE)
                                 .filter(network -> executor.honours().contains("networks." + network))

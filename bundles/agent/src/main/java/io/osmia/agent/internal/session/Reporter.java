@@ -45,7 +45,7 @@ final class Reporter implements Reports {
         waiting.run();
     }
 
-    /** Reports what the manager may not know. A status that waits already is newer. */
+    /** Queues the statuses again for a new session. An already queued status is newer, and stays. */
     synchronized void repeat(Map<String, TaskStatus> statuses) {
         statuses.forEach(queue::putIfAbsent);
     }
@@ -56,7 +56,7 @@ final class Reporter implements Reports {
         taken.remove(taskId);
     }
 
-    /** The volume has left this node. */
+    /** Queues the report that a volume was unpublished from this node. */
     void unpublished(String volumeId) {
         synchronized (this) {
             volumes.add(volumeId);
@@ -64,7 +64,10 @@ final class Reporter implements Reports {
         waiting.run();
     }
 
-    /** Takes the volumes that have left. If the manager does not get the report, it tells the node again to give them up. */
+    /**
+     * Takes the ids of the unpublished volumes. If the report is lost, the manager orders the node again to give them
+     * up.
+     */
     synchronized Set<String> takeVolumes() {
         Set<String> batch = new LinkedHashSet<>(volumes);
         volumes.clear();

@@ -37,7 +37,7 @@ final class Session {
     private static final Logger LOG = LoggerFactory.getLogger(Session.class);
     private static final long INITIATION = TimeUnit.SECONDS.toNanos(5);
     private static final long CALL = TimeUnit.SECONDS.toNanos(5);
-    private static final long LEAST_PATIENCE = TimeUnit.SECONDS.toNanos(1);
+    private static final long MIN_HEARTBEAT_TIMEOUT = TimeUnit.SECONDS.toNanos(1);
     private static final long DESCRIBE_EVERY = TimeUnit.SECONDS.toNanos(20);
     private static final String NOT_OURS = "cannot update a task not assigned this node";
 
@@ -52,8 +52,8 @@ final class Session {
     // Only accessed by the session's thread.
     private String sessionId;
     private NodeDescription described = NodeDescription.getDefaultInstance();
-    private @Nullable Inbound<SessionRequest, SessionMessage> sessionStream;
-    private @Nullable Inbound<AssignmentsRequest, AssignmentsMessage> assignmentStream;
+    private @Nullable ResponseObserver<SessionRequest, SessionMessage> sessionStream;
+    private @Nullable ResponseObserver<AssignmentsRequest, AssignmentsMessage> assignmentStream;
     private int streams;
     private int currentSession;
     private int currentAssignments;
@@ -64,7 +64,7 @@ final class Session {
     private String results = "";
     private long initiateBy;
     private long beatAt = Long.MAX_VALUE;
-    private long patience = CALL;
+    private long heartbeatTimeout = CALL;
     private long describeAt;
     /* Whether the manager has sent anything since the last heartbeat, and since the last report, was begun. */
     private boolean heardSinceBeat;
@@ -139,13 +139,13 @@ final class Session {
             beat();
         }
         if (now - describeAt >= 0) {
-            // One that the manager has not taken in all that time may be lost.
+            // A description that the manager has not acknowledged within this period may be lost, so it is sent again.
             describeAgain(!taken);
         }
     }
 
     private void handle(SessionEvent event) throws SessionEndedException {
-        if (event instanceof SessionEvent.Assigned || event instanceof SessionEvent.Beaten
+        if (event instanceof SessionEvent.Assigned || event instanceof SessionEvent.HeartbeatAnswered
                 || event instanceof SessionEvent.Reported) {
             heardSinceBeat = true;
             heardSinceReport = true;
@@ -154,8 +154,9 @@ final class Session {
             case SessionEvent.Told(int stream, SessionMessage message) when stream == currentSession -> told(message);
             case SessionEvent.Assigned(int stream, AssignmentsMessage message) when stream == currentAssignments ->
                 assigned(message);
-            case SessionEvent.Beaten(HeartbeatResponse response) -> beaten(nanos(response.getPeriod()));
-            case SessionEvent.NotBeaten(Status status) -> notBeaten(status);
+            case SessionEvent.HeartbeatAnswered(HeartbeatResponse response) ->
+                heartbeatAnswered(nanos(response.getPeriod()));
+            case SessionEvent.HeartbeatFailed(Status status) -> heartbeatFailed(status);
             case SessionEvent.Reported() -> {
                 reporting = false;
                 report();
@@ -187,10 +188,10 @@ final class Session {
     private void announce(NodeDescription description) {
         described = description;
         taken = false;
-        Inbound<SessionRequest, SessionMessage> former = sessionStream;
+        ResponseObserver<SessionRequest, SessionMessage> former = sessionStream;
         int stream = ++streams;
         currentSession = stream;
-        Inbound<SessionRequest, SessionMessage> inbound = new Inbound<>(
+        ResponseObserver<SessionRequest, SessionMessage> inbound = new ResponseObserver<>(
                 message -> post(new SessionEvent.Told(stream, message)),
                 status -> post(new SessionEvent.Failed(stream, "session", status)));
         sessionStream = inbound;
@@ -206,10 +207,10 @@ final class Session {
     }
 
     /**
-     * Announces what has changed. Two calls on their way may pass each other, and the manager would be left with the older
-     * description, so the next one waits until the manager answers to the one before, which it has stored by then.
+     * Announces a changed description. Two concurrent calls could be reordered and leave the manager with the older
+     * one, so this waits until the manager has answered the previous announcement.
      *
-     * @param anyway whether to announce it even so
+     * @param anyway whether to announce it even if it is unchanged or the previous one is unanswered
      */
     private void describeAgain(boolean anyway) {
         if (!taken && !anyway) {
@@ -248,14 +249,14 @@ final class Session {
     }
 
     private void followAssignments() {
-        Inbound<AssignmentsRequest, AssignmentsMessage> former = assignmentStream;
+        ResponseObserver<AssignmentsRequest, AssignmentsMessage> former = assignmentStream;
         if (former != null) {
             former.cancel();
         }
         results = "";
         int stream = ++streams;
         currentAssignments = stream;
-        Inbound<AssignmentsRequest, AssignmentsMessage> inbound = new Inbound<>(
+        ResponseObserver<AssignmentsRequest, AssignmentsMessage> inbound = new ResponseObserver<>(
                 message -> post(new SessionEvent.Assigned(stream, message)),
                 status -> post(new SessionEvent.Failed(stream, "assignments", status)));
         assignmentStream = inbound;
@@ -269,7 +270,7 @@ final class Session {
         switch (message.getType()) {
             case COMPLETE -> worker.assign(message.getChangesList());
             case INCREMENTAL -> worker.update(message.getChangesList());
-            default -> LOG.warn("assignments of unknown type {} are passed over", message.getTypeValue());
+            default -> LOG.warn("assignments of unknown type {} are ignored", message.getTypeValue());
         }
         if (gap) {
             LOG.warn("assignments {} do not follow {}, asking for the whole list", message.getAppliesTo(), results);
@@ -282,9 +283,9 @@ final class Session {
      * period, at most the 5 s of rule 6.11.5: when a manager hangs, most of the three periods of grace remains for
      * finding another one.
      */
-    private void beaten(long period) {
+    private void heartbeatAnswered(long period) {
         beatAt = System.nanoTime() + period;
-        patience = Math.clamp(period / 2, LEAST_PATIENCE, CALL);
+        heartbeatTimeout = Math.clamp(period / 2, MIN_HEARTBEAT_TIMEOUT, CALL);
     }
 
     private void beat() {
@@ -292,20 +293,23 @@ final class Session {
         beatAt = Long.MAX_VALUE;
         heardSinceBeat = false;
         dispatcher
-                .withDeadlineAfter(patience, TimeUnit.NANOSECONDS)
+                .withDeadlineAfter(heartbeatTimeout, TimeUnit.NANOSECONDS)
                 .heartbeat(
                         HeartbeatRequest.newBuilder().setSessionId(sessionId).build(),
-                        new Inbound<HeartbeatRequest, HeartbeatResponse>(
-                                response -> post(new SessionEvent.Beaten(response)),
+                        new ResponseObserver<HeartbeatRequest, HeartbeatResponse>(
+                                response -> post(new SessionEvent.HeartbeatAnswered(response)),
                                 status -> {
                                     if (!status.isOk()) {
-                                        post(new SessionEvent.NotBeaten(status));
+                                        post(new SessionEvent.HeartbeatFailed(status));
                                     }
                                 }));
     }
 
-    /** A manager that sends other things is only busy. A new session would add all assignments and states to its work. */
-    private void notBeaten(Status status) throws SessionEndedException {
+    /**
+     * Repeats a heartbeat that timed out if the manager has sent other messages, and so is only busy. A new session
+     * would add all assignments and states to its work.
+     */
+    private void heartbeatFailed(Status status) throws SessionEndedException {
         if (status.getCode() != Status.Code.DEADLINE_EXCEEDED || !heardSinceBeat) {
             throw new SessionEndedException("heartbeat", status);
         }
@@ -342,7 +346,7 @@ final class Session {
                 .withDeadlineAfter(CALL, TimeUnit.NANOSECONDS)
                 .updateTaskStatus(
                         request.build(),
-                        new Inbound<UpdateTaskStatusRequest, UpdateTaskStatusResponse>(
+                        new ResponseObserver<UpdateTaskStatusRequest, UpdateTaskStatusResponse>(
                                 response -> {},
                                 status -> post(
                                         status.isOk()
@@ -362,7 +366,7 @@ final class Session {
                 .withDeadlineAfter(CALL, TimeUnit.NANOSECONDS)
                 .updateVolumeStatus(
                         request.build(),
-                        new Inbound<UpdateVolumeStatusRequest, UpdateVolumeStatusResponse>(
+                        new ResponseObserver<UpdateVolumeStatusRequest, UpdateVolumeStatusResponse>(
                                 response -> {}, status -> failUnlessOk("volume report", status)));
     }
 

@@ -32,7 +32,7 @@ public final class SessionCall implements ManagerLink, AutoCloseable {
         end();
     }
 
-    /** Does not wait. */
+    /** Ends the call without waiting for it. */
     @Override
     public synchronized void close() {
         closed = true;

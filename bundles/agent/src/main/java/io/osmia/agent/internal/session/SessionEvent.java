@@ -17,10 +17,10 @@ sealed interface SessionEvent {
 
     record Assigned(int stream, AssignmentsMessage message) implements SessionEvent {}
 
-    record Beaten(HeartbeatResponse response) implements SessionEvent {}
+    record HeartbeatAnswered(HeartbeatResponse response) implements SessionEvent {}
 
     /** A heartbeat has failed. */
-    record NotBeaten(Status status) implements SessionEvent {}
+    record HeartbeatFailed(Status status) implements SessionEvent {}
 
     record Reported() implements SessionEvent {}
 

@@ -1,7 +1,7 @@
 package io.osmia.agent.internal.session;
 
 import io.grpc.ManagedChannel;
-import io.osmia.agent.internal.hosting.Executors;
+import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.hosting.InstalledExecutor;
 import io.osmia.agent.internal.task.Worker;
 import io.osmia.roles.Channels;
@@ -22,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Always keeps one session with some manager open, on a thread of its own (rules 6.11.2 to 6.11.4). */
-final class Sessions implements Executors.Listener, AutoCloseable {
+final class Sessions implements ExecutorRegistry.Listener, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Sessions.class);
     private static final Duration CLOSING = Duration.ofSeconds(2);
@@ -38,21 +38,21 @@ final class Sessions implements Executors.Listener, AutoCloseable {
     private static final String REMOVED = "removed";
 
     /**
-     * Receivers of what sessions learn.
+     * The receivers of session events.
      *
      * @param message receives every session message
      * @param untrusted receives the reason when a joining node does not trust the manager it was given (rule 6.11.13)
      * @param links told of the connection while a session uses it
      */
-    record Hearers(Consumer<SessionMessage> message, Consumer<String> untrusted, Links links) {}
+    record Receivers(Consumer<SessionMessage> message, Consumer<String> untrusted, ConnectionListeners links) {}
 
     private final String nodeId;
-    private final Managers managers;
+    private final ManagerChooser managers;
     private final Worker worker;
     private final Reporter reporter;
     private final NodeDescriber describer;
     private final Channels channels;
-    private final Hearers hearers;
+    private final Receivers receivers;
     private final Backoff backoff;
     private final Thread thread;
     private final Semaphore nudges = new Semaphore(0);
@@ -73,12 +73,12 @@ final class Sessions implements Executors.Listener, AutoCloseable {
 
     Sessions(
             String nodeId,
-            Managers managers,
+            ManagerChooser managers,
             Worker worker,
             Reporter reporter,
             NodeDescriber describer,
             Channels channels,
-            Hearers hearers,
+            Receivers receivers,
             RandomGenerator random) {
         this.nodeId = nodeId;
         this.managers = managers;
@@ -86,7 +86,7 @@ final class Sessions implements Executors.Listener, AutoCloseable {
         this.reporter = reporter;
         this.describer = describer;
         this.channels = channels;
-        this.hearers = hearers;
+        this.receivers = receivers;
         this.backoff = new Backoff(STEP.negated(), STEP.multipliedBy(2), LONGEST_PAUSE, random);
         this.thread = Thread.ofVirtual().name("agent-session").unstarted(this::run);
     }
@@ -183,7 +183,7 @@ final class Sessions implements Executors.Listener, AutoCloseable {
             }
         } finally {
             current = null;
-            hearers.links().down(channel);
+            receivers.links().down(channel);
             sessionId = session.sessionId();
             managers.ended(remote);
             channel.shutdownNow();
@@ -195,18 +195,18 @@ final class Sessions implements Executors.Listener, AutoCloseable {
 
     private void heard(SessionMessage message) {
         managers.heard(message);
-        hearers.message().accept(message);
+        receivers.message().accept(message);
     }
 
     private void registered(Remote remote, ManagedChannel channel) {
-        hearers.links().up(channel);
+        receivers.links().up(channel);
         said.clear();
         everRegistered = true;
         LOG.info("session with {} at {}", named(remote), remote.address());
         failures = 0;
     }
 
-    /** The manager that a node was told to join through has no known id yet. */
+    /** Names a manager for the log. The one of {@code --join-addr} has no known id yet. */
     private static String named(Remote remote) {
         return remote.nodeId().isEmpty() ? "the manager" : "manager " + remote.nodeId();
     }
@@ -215,7 +215,7 @@ final class Sessions implements Executors.Listener, AutoCloseable {
         failures++;
         @Nullable String distrust = e.distrust();
         if (distrust != null && !everRegistered && remote.nodeId().isEmpty()) {
-            hearers.untrusted().accept("node " + nodeId + " does not trust the manager at " + remote.address() + ": "
+            receivers.untrusted().accept("node " + nodeId + " does not trust the manager at " + remote.address() + ": "
                     + distrust
                     + "; check the address and the token to join with; if this node is in another cluster, it has to"
                     + " leave that first ('osmia node leave --force')");

@@ -34,7 +34,7 @@ final class Subscribers<L> {
         try {
             oneByOne.execute(step);
         } catch (RejectedExecutionException e) {
-            LOG.debug("the agent has ended, nobody hears of {} any more", what);
+            LOG.debug("the agent has ended; {} is not passed to its listeners", what);
         }
     }
 

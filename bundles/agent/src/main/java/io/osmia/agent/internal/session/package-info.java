@@ -1,4 +1,4 @@
-/** The conversation with the dispatcher. */
+/** The agent's sessions with the dispatcher. */
 @NullMarked
 package io.osmia.agent.internal.session;
 

@@ -1,6 +1,6 @@
 package io.osmia.agent.internal.task;
 
-import io.osmia.agent.internal.hosting.Call;
+import io.osmia.agent.internal.hosting.ExecutorCall;
 import java.io.Serial;
 
 /** A call of an executor was interrupted and did not return in time; nobody waits for it any more. */
@@ -9,13 +9,13 @@ final class AbandonedException extends CancelledException {
     @Serial
     private static final long serialVersionUID = 1L;
 
-    private final transient Call<?> call;
+    private final transient ExecutorCall<?> call;
 
-    AbandonedException(Call<?> call) {
+    AbandonedException(ExecutorCall<?> call) {
         this.call = call;
     }
 
-    Call<?> call() {
+    ExecutorCall<?> call() {
         return call;
     }
 }

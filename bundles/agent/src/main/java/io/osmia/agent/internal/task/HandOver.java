@@ -1,7 +1,7 @@
 package io.osmia.agent.internal.task;
 
-import io.osmia.agent.internal.hosting.Call;
-import io.osmia.agent.internal.hosting.Executors;
+import io.osmia.agent.internal.hosting.ExecutorCall;
+import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.hosting.InstalledExecutor;
 import io.osmia.agent.internal.task.Worker.Held;
 import io.osmia.api.executor.ExecutorDescription;
@@ -31,10 +31,10 @@ public final class HandOver implements ExecutorExchange {
     /** How long to wait for a new executor when no task needs one. */
     private static final Duration SWITCHED_OFF = Duration.ofMillis(500);
 
-    private final Executors executors;
+    private final ExecutorRegistry executors;
     private final Worker worker;
 
-    public HandOver(Executors executors, Worker worker) {
+    public HandOver(ExecutorRegistry executors, Worker worker) {
         this.executors = executors;
         this.worker = worker;
     }
@@ -91,7 +91,7 @@ public final class HandOver implements ExecutorExchange {
             try {
                 worker.list(executor, LAST_LIST).forEach(handle -> known.add(handle.taskId()));
             } catch (ExecutorException e) {
-                LOG.warn("executor {} cannot list its workloads before it leaves: {}", executor, Call.text(e));
+                LOG.warn("executor {} cannot list its workloads before it leaves: {}", executor, ExecutorCall.text(e));
                 return null;
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
@@ -157,7 +157,7 @@ public final class HandOver implements ExecutorExchange {
             Optional<String> stranger = stranger(newcomer);
             return stranger.isPresent()
                     ? stranger
-                    : new Recoveries(newcomer, worker.held(kind), known).refusal(deadline);
+                    : new RecoveryCheck(newcomer, worker.held(kind), known).refusal(deadline);
         }
 
         /** Why the new executor does not match its manifest. */

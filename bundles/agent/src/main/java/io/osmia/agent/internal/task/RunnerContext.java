@@ -1,6 +1,6 @@
 package io.osmia.agent.internal.task;
 
-import io.osmia.agent.internal.hosting.Executors;
+import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.journal.TaskJournal;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExecutorTask;
@@ -18,24 +18,24 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * What all runners of a node share.
+ * The dependencies that all runners of a node share.
  *
- * @param payloads what the files of tasks contain
+ * @param payloads the secrets and configs of the tasks
  * @param retry time between attempts (rule 6.14.4)
- * @param turns of which a runner needs one to begin or to end its task
+ * @param permits limit how many runners start or stop their task at a time
  * @param crash told of each {@link CrashPoint} that a task reaches
  * @param predecessor the id of a task that has to stop before the given one may start
- * @param ended called on a runner's thread as its last act
+ * @param ended called on a runner's thread just before it ends
  */
 record RunnerContext(
         TaskData.Node node,
         TaskJournal journal,
-        Executors executors,
-        Payloads payloads,
+        ExecutorRegistry executors,
+        PayloadCache payloads,
         Reports reports,
         Clock clock,
         Duration retry,
-        Turn.Queues turns,
+        RunnerPermit.Queues permits,
         CrashPoint.Watcher crash,
         Function<Task, Optional<String>> predecessor,
         Consumer<TaskRunner> ended) {
@@ -50,7 +50,7 @@ record RunnerContext(
     }
 
     /**
-     * The same for a caller that has looked into the spec.
+     * The task as executors see it, for a caller that already has the expanded spec.
      *
      * @param container from {@link #container}
      */

@@ -39,8 +39,8 @@ public final class TaskMapping {
     private TaskMapping() {}
 
     /**
-     * The container spec of the task. The payload of a generic task is a ContainerSpec as well, whose image is ignored. An
-     * attachment has the container that it stands for as its command.
+     * The container spec of the task. The payload of a generic task is a ContainerSpec as well, whose image is ignored.
+     * For an attachment, the command holds the id of its container.
      *
      * @throws ExecutorException when the payload is something else
      */
@@ -210,7 +210,7 @@ public final class TaskMapping {
                         generic.getNamedResourceSpec().getKind(), kind -> new ArrayList<>())
                         .add(generic.getNamedResourceSpec().getValue());
                 case RESOURCE_NOT_SET -> {
-                    // Says nothing.
+                    // An empty entry has no resource.
                 }
             }
         }

@@ -24,9 +24,9 @@ final class TaskRecord {
 
     private final String id;
     private final RunnerContext context;
-    private final Hold hold;
+    private final ExecutorLease lease;
     private final Runnable changed;
-    private final Troubles troubles;
+    private final ProblemReporter problems;
 
     private volatile Task task;
     private volatile TaskStatus status;
@@ -39,15 +39,15 @@ final class TaskRecord {
 
     /**
      * @param journalled whether the entry is on disk already
-     * @param hold the executor in use, which knows the details of the workload
+     * @param lease the executor in use, which knows the details of the workload
      * @param changed called after each change that other threads can see
      */
-    TaskRecord(JournalEntry entry, boolean journalled, RunnerContext context, Hold hold, Runnable changed) {
+    TaskRecord(JournalEntry entry, boolean journalled, RunnerContext context, ExecutorLease lease, Runnable changed) {
         this.id = entry.task().getId();
         this.context = context;
-        this.hold = hold;
+        this.lease = lease;
         this.changed = changed;
-        this.troubles = new Troubles(id, context.reports());
+        this.problems = new ProblemReporter(id, context.reports());
         this.task = entry.task();
         this.assigned = entry.assigned();
         this.journalled = journalled;
@@ -68,9 +68,9 @@ final class TaskRecord {
         return status;
     }
 
-    /** The status with what the task waits for. */
+    /** The status, with the reason why the task waits as its error. */
     TaskStatus explained() {
-        return troubles.with(status);
+        return problems.with(status);
     }
 
     Optional<TaskHandle> handle() {
@@ -104,7 +104,7 @@ final class TaskRecord {
         journalled = true;
         if (unwritten) {
             unwritten = false;
-            troubles.settle(status);
+            problems.settle(status);
         }
         return other;
     }
@@ -142,39 +142,39 @@ final class TaskRecord {
     void to(TaskStatus next) throws IOException, InterruptedException {
         TaskStatus complete = context.executors().networks().withPorts(id, withWorkload(next));
         if (complete.equals(status)) {
-            troubles.settle(status);
+            problems.settle(status);
             return;
         }
         boolean durable = complete.getState() == TaskState.STARTING || TaskMachine.ended(complete.getState());
         context.journal().status(id, complete, durable);
         status = complete;
         unwritten = false;
-        troubles.forget();
+        problems.forget();
         changed.run();
         at(complete, CrashPoint.STARTING_JOURNALLED, CrashPoint.RUNNING_JOURNALLED, CrashPoint.END_JOURNALLED);
         context.reports().report(id, complete);
         at(complete, CrashPoint.STARTING_REPORTED, CrashPoint.RUNNING_REPORTED, CrashPoint.END_REPORTED);
     }
 
-    /** {@link #to} the status after a step. */
+    /** Writes and reports the status after a step, as {@link #to} does. */
     void after(Step step, StepOutcome outcome) throws IOException, InterruptedException {
         to(TaskMachine.after(status, step, outcome, now()));
     }
 
     private TaskStatus withWorkload(TaskStatus next) throws InterruptedException {
-        Optional<TaskController> controller = hold.controller();
+        Optional<TaskController> controller = lease.controller();
         if (controller.isEmpty() || !TaskMachine.tellsOfWorkload(next)) {
             return next;
         }
         try {
-            TaskController.Status workload = hold.promptly("status", controller.get()::status);
+            TaskController.Status workload = lease.promptly("status", controller.get()::status);
             return workload == null ? next : TaskMachine.with(next, workload);
         } catch (ExecutorException e) {
-            LOG.warn("task {}: the executor cannot say what runs: {}", id, e.toString());
+            LOG.warn("task {}: the executor cannot report the status of the workload: {}", id, e.toString());
             return next;
         } catch (AbandonedException e) {
             // The new state is recorded even without details of the workload.
-            hold.abandon(e.call());
+            lease.abandon(e.call());
             return next;
         }
     }
@@ -189,14 +189,14 @@ final class TaskRecord {
         complain("the task journal cannot be written, trying again: " + cause);
     }
 
-    /** Logs what keeps the task from making progress. */
+    /** Logs a problem that keeps the task from making progress. */
     void trouble(String text) {
-        troubles.log(text);
+        problems.log(text);
     }
 
-    /** Adds to the task's status what it waits for. */
+    /** Reports the reason why the task waits, as the error of its status. */
     void complain(String text) {
-        troubles.complain(status, text);
+        problems.complain(status, text);
     }
 
     private void at(TaskStatus reached, CrashPoint starting, CrashPoint running, CrashPoint ended)

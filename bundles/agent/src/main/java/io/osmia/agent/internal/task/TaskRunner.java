@@ -1,12 +1,12 @@
 package io.osmia.agent.internal.task;
 
-import io.osmia.agent.internal.hosting.Call;
+import io.osmia.agent.internal.hosting.ExecutorCall;
+import io.osmia.agent.internal.hosting.ExecutorThread;
 import io.osmia.agent.internal.hosting.InstalledExecutor;
-import io.osmia.agent.internal.hosting.Lane;
 import io.osmia.agent.internal.hosting.NoThreadException;
 import io.osmia.agent.internal.journal.JournalEntry;
-import io.osmia.agent.internal.task.Wishes.Force;
-import io.osmia.agent.internal.task.Wishes.Wish;
+import io.osmia.agent.internal.task.RunnerRequests.Force;
+import io.osmia.agent.internal.task.RunnerRequests.Request;
 import io.osmia.api.executor.TaskHandle;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
@@ -26,9 +26,9 @@ final class TaskRunner {
 
     private final String id;
     private final RunnerContext context;
-    private final Turn turn;
-    private final Wishes wishes;
-    private final TaskLife life;
+    private final RunnerPermit permit;
+    private final RunnerRequests requests;
+    private final TaskLifecycle life;
     private final CountDownLatch ended = new CountDownLatch(1);
     private final Object shown = new Object();
 
@@ -39,9 +39,9 @@ final class TaskRunner {
     TaskRunner(JournalEntry entry, boolean journalled, RunnerContext context) {
         this.id = entry.task().getId();
         this.context = context;
-        this.turn = new Turn(context.turns());
-        this.wishes = new Wishes(entry.task(), turn);
-        this.life = new TaskLife(entry, journalled, context, wishes, this::tell);
+        this.permit = new RunnerPermit(context.permits());
+        this.requests = new RunnerRequests(entry.task(), permit);
+        this.life = new TaskLifecycle(entry, journalled, context, requests, this::tell);
     }
 
     void start() {
@@ -50,14 +50,14 @@ final class TaskRunner {
 
     /** Takes over the task as the manager sent it; ignored when that would set the desired state back (rule 6.14.6). */
     void update(Task wanted) {
-        Task former = wishes.now().task();
+        Task former = requests.now().task();
         if (wanted.getDesiredStateValue() < former.getDesiredStateValue() || bare(wanted).equals(bare(former))) {
             return;
         }
         if (wanted.getDesiredStateValue() >= TaskState.SHUTDOWN_VALUE) {
-            wishes.endInTurn(wish -> wish.with(wanted));
+            requests.endWithPermit(request -> request.with(wanted));
         } else {
-            wishes.change(Force.PROGRESS, wish -> wish.with(wanted));
+            requests.change(Force.PROGRESS, request -> request.with(wanted));
         }
     }
 
@@ -67,21 +67,21 @@ final class TaskRunner {
 
     /** Stops the workload and removes every trace of it; the runner then ends. */
     void remove() {
-        wishes.endInTurn(Wish::toRemove);
+        requests.endWithPermit(Request::toRemove);
     }
 
     /** Stops the workload. */
     void stop() {
-        wishes.change(Force.PROGRESS, Wish::toStop);
+        requests.change(Force.PROGRESS, Request::toStop);
     }
 
     /** Kills a workload that does not stop, on a thread of its own. */
     void terminate() {
-        Call<Boolean> kill = new Call<>("terminate of task " + id, () -> {
+        ExecutorCall<Boolean> kill = new ExecutorCall<>("terminate of task " + id, () -> {
             life.terminate();
             return true;
         }, () -> {});
-        Lane.start("kill-" + id, kill);
+        ExecutorThread.start("kill-" + id, kill);
         if (kill.failure() instanceof NoThreadException e) {
             LOG.warn("task {}: cannot be killed: {}", id, e.getMessage());
         }
@@ -89,12 +89,12 @@ final class TaskRunner {
 
     /** Releases the workload, which keeps running; the runner then ends. */
     void close() {
-        wishes.change(Force.ALL, Wish::toClose);
+        requests.change(Force.ALL, Request::toClose);
     }
 
     /** An executor has arrived: this task may be waiting for it. */
     void executorArrived() {
-        wishes.nudge(Force.NONE);
+        requests.nudge(Force.NONE);
     }
 
     /**
@@ -115,14 +115,14 @@ final class TaskRunner {
 
     private void nudge(InstalledExecutor departing, Force force) {
         if (life.uses(departing)) {
-            wishes.nudge(force);
+            requests.nudge(force);
         }
     }
 
     /** Gives up a call that does not return. */
     void abandon(InstalledExecutor departed) {
         if (life.uses(departed)) {
-            wishes.abandon();
+            requests.abandon();
         }
     }
 
@@ -167,7 +167,7 @@ final class TaskRunner {
         return life.status();
     }
 
-    /** The status with what the task waits for. */
+    /** The status, with the reason why the task waits as its error. */
     TaskStatus explained() {
         return life.explained();
     }
@@ -183,13 +183,13 @@ final class TaskRunner {
 
     /** Whether the task is to be removed. */
     boolean removing() {
-        return wishes.now().remove();
+        return requests.now().remove();
     }
 
     /** Whether the workload is to end. */
     boolean ending() {
-        Wish wish = wishes.now();
-        return wish.remove() || wish.stop() || wish.task().getDesiredStateValue() >= TaskState.SHUTDOWN_VALUE;
+        Request request = requests.now();
+        return request.remove() || request.stop() || request.task().getDesiredStateValue() >= TaskState.SHUTDOWN_VALUE;
     }
 
     private void tell() {
@@ -200,33 +200,33 @@ final class TaskRunner {
 
     private void run() {
         try {
-            turn.take();
-            while (!wishes.now().close() && !life.removed()) {
-                step(wishes.now());
+            permit.take();
+            while (!requests.now().close() && !life.removed()) {
+                step(requests.now());
             }
             life.release();
         } catch (InterruptedException e) {
             // Not expected: no code of the agent interrupts this thread.
             LOG.warn("task {}: interrupted from outside", id);
         } finally {
-            turn.passOn();
+            permit.release();
             context.ended().accept(this);
             ended.countDown();
         }
     }
 
-    private void step(Wish wish) throws InterruptedException {
+    private void step(Request request) throws InterruptedException {
         try {
-            life.step(wish);
+            life.step(request);
         } catch (IOException e) {
             life.journalFailed(e);
-            life.pause(wish);
+            life.pause(request);
         } catch (CancelledException e) {
-            life.pause(wish);
+            life.pause(request);
         } catch (RuntimeException | Error e) {
             // The runner must survive: without it the task could not even be stopped.
             LOG.error("task {}: the runner failed, trying again", id, e);
-            life.pause(wish);
+            life.pause(request);
         }
     }
 }

@@ -54,7 +54,9 @@ final class UnhonouredFields {
                         : Optional.of("networks." + predefined).filter(field -> !honours.contains(field)));
     }
 
-    /** Managers do not look into the payload of a generic task, so they would not send what it refers to. */
+    /**
+     * Refuses secrets and configs in a generic task: managers do not parse its payload, so they would not send them.
+     */
     private static Optional<String> files(Task task, ContainerSpec container) {
         return task.getSpec().hasGeneric() && container.getSecretsCount() + container.getConfigsCount() > 0
                 ? Optional.of("secrets and configs of generic tasks; use an image instead")
@@ -65,8 +67,8 @@ final class UnhonouredFields {
         for (Map.Entry<FieldDescriptor, Object> field : message.getAllFields().entrySet()) {
             String name = prefix + field.getKey().getName();
             // A grace period of zero differs from an absent one, so it counts as set.
-            boolean wish = field.getValue() instanceof Duration || asksForSomething(field.getValue());
-            if (!name.equals(IMAGE) && wish && !honours.contains(name)) {
+            boolean isSet = field.getValue() instanceof Duration || asksForSomething(field.getValue());
+            if (!name.equals(IMAGE) && isSet && !honours.contains(name)) {
                 return Optional.of(name);
             }
         }
@@ -74,6 +76,8 @@ final class UnhonouredFields {
     }
 
     /**
+     * Whether a value differs in meaning from an absent field.
+     *
      * @param value value of a field that is set; so a scalar is not at its default, and a list is not empty
      */
     private static boolean asksForSomething(Object value) {
@@ -98,7 +102,7 @@ final class UnhonouredFields {
                         resources.toBuilder().clearLimits().clearReservations().build(), "resources.", honours));
     }
 
-    /** The driver that tasks have by default is for those whose executor has drivers. */
+    /** Refuses a log driver of the spec that the executor cannot use. The cluster's default driver is not refused. */
     private static Optional<String> logDriver(Task task, Set<String> honours) {
         return task.getSpec().getLogDriver().equals(Driver.getDefaultInstance()) || honours.contains("log_driver")
                 ? Optional.empty()
@@ -110,7 +114,7 @@ final class UnhonouredFields {
                 : Optional.of("ports");
     }
 
-    /** What needs an executor that can join networks. */
+    /** The setting of the task that needs an executor that can join networks, if there is one. */
     private static Optional<String> cluster(Task task) {
         // Checked before the networks: such ports add an ingress network, which the user did not ask for and would not
         // recognize.

@@ -1,7 +1,7 @@
 package io.osmia.agent.internal.task;
 
-import io.osmia.agent.internal.hosting.Call;
-import io.osmia.agent.internal.hosting.Executors;
+import io.osmia.agent.internal.hosting.ExecutorCall;
+import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.hosting.InstalledExecutor;
 import io.osmia.agent.internal.journal.JournalEntry;
 import io.osmia.agent.internal.journal.TaskJournal;
@@ -33,22 +33,22 @@ import org.slf4j.LoggerFactory;
  * All tasks of this node (rule 6.12). Resumes the tasks of the journal, then follows the assignments. Until the first
  * complete list has arrived it removes nothing that the manager has not mentioned.
  */
-public final class Worker implements Executors.Listener, AutoCloseable {
+public final class Worker implements ExecutorRegistry.Listener, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
     private static final Duration RELEASE = Duration.ofSeconds(2);
 
     /** How long a task waits for a secret or config before it says so, in retry intervals. */
-    private static final int PATIENCE = 10;
+    private static final int PAYLOAD_TIMEOUT = 10;
 
     /** Time limit for an executor to list its workloads. */
     private static final Duration LIST = Duration.ofSeconds(10);
 
     private final TaskJournal journal;
-    private final Executors executors;
-    private final Payloads payloads;
+    private final ExecutorRegistry executors;
+    private final PayloadCache payloads;
     private final RunnerContext context;
-    private final Parting parting;
+    private final DepartureTimeouts departure;
     private final Map<String, TaskRunner> runners = new ConcurrentSkipListMap<>();
     private final Object assigning = new Object();
     // the following are guarded by assigning
@@ -65,20 +65,21 @@ public final class Worker implements Executors.Listener, AutoCloseable {
      * @param ending time for calls that stop or remove a workload; the next executor resumes them
      * @param returning time for interrupted calls to return
      */
-    record Parting(Duration ending, Duration returning) {
+    record DepartureTimeouts(Duration ending, Duration returning) {
 
-        static final Parting DEFAULT = new Parting(Duration.ofMillis(400), Duration.ofMillis(400));
+        static final DepartureTimeouts DEFAULT = new DepartureTimeouts(Duration.ofMillis(400), Duration.ofMillis(400));
     }
 
     public Worker(
-            TaskData.Node node, TaskJournal journal, Executors executors, Reports reports, Clock clock,
+            TaskData.Node node, TaskJournal journal, ExecutorRegistry executors, Reports reports, Clock clock,
             Duration retry) {
-        this(node, journal, executors, reports, clock, retry, CrashPoint.Watcher.NOBODY, Parting.DEFAULT);
+        this(node, journal, executors, reports, clock, retry, CrashPoint.Watcher.NOBODY, DepartureTimeouts.DEFAULT);
     }
 
     /** For a node without a host name. */
     public Worker(
-            String nodeId, TaskJournal journal, Executors executors, Reports reports, Clock clock, Duration retry) {
+            String nodeId, TaskJournal journal, ExecutorRegistry executors, Reports reports, Clock clock,
+            Duration retry) {
         this(new TaskData.Node(nodeId, "", "", ""), journal, executors, reports, clock, retry);
     }
 
@@ -88,18 +89,18 @@ public final class Worker implements Executors.Listener, AutoCloseable {
     Worker(
             TaskData.Node node,
             TaskJournal journal,
-            Executors executors,
+            ExecutorRegistry executors,
             Reports reports,
             Clock clock,
             Duration retry,
             CrashPoint.Watcher crash,
-            Parting parting) {
+            DepartureTimeouts departure) {
         this.journal = journal;
         this.executors = executors;
-        this.parting = parting;
-        this.payloads = new Payloads(retry.multipliedBy(PATIENCE));
+        this.departure = departure;
+        this.payloads = new PayloadCache(retry.multipliedBy(PAYLOAD_TIMEOUT));
         this.context = new RunnerContext(
-                node, journal, executors, payloads, reports, clock, retry, new Turn.Queues(), crash,
+                node, journal, executors, payloads, reports, clock, retry, new RunnerPermit.Queues(), crash,
                 this::predecessor, this::ended);
     }
 
@@ -107,7 +108,7 @@ public final class Worker implements Executors.Listener, AutoCloseable {
     public void start() throws IOException {
         // Must come first: a task that starts before its executor arrives relies on being notified.
         executors.listen(this);
-        executors.volumes().within(new VolumeSurroundings(payloads, this::hasEnded, this::runningWith));
+        executors.volumes().within(new WorkerVolumeUsers(payloads, this::hasEnded, this::runningWith));
         synchronized (assigning) {
             for (JournalEntry entry : journal.load()) {
                 TaskRunner runner = new TaskRunner(entry, true, context);
@@ -123,7 +124,10 @@ public final class Worker implements Executors.Listener, AutoCloseable {
         }
     }
 
-    /** Status of every task with what it waits for, to be reported again after each registration (rule 6.11.11). */
+    /**
+     * The status of every task, with the reason why it waits, to be reported again after each registration (rule
+     * 6.11.11).
+     */
     public Map<String, TaskStatus> statuses() {
         Map<String, TaskStatus> statuses = new TreeMap<>();
         runners.forEach((id, runner) -> statuses.put(id, runner.explained()));
@@ -202,7 +206,7 @@ public final class Worker implements Executors.Listener, AutoCloseable {
         Thread.ofVirtual().name("agent-strays").start(() -> executors.offers().forEach(this::removeStrays));
     }
 
-    private void removeStrays(Executors.Offer offer) {
+    private void removeStrays(ExecutorRegistry.Offer offer) {
         try {
             List<TaskHandle> listed = list(offer.installed(), LIST);
             for (TaskHandle handle : listed) {
@@ -220,10 +224,10 @@ public final class Worker implements Executors.Listener, AutoCloseable {
             }
         } catch (ExecutorException e) {
             if (offer.description().available()) {
-                LOG.warn("executor {} cannot list its workloads: {}", offer.installed(), Call.text(e));
+                LOG.warn("executor {} cannot list its workloads: {}", offer.installed(), ExecutorCall.text(e));
             } else {
                 // Most machines have one engine, or none.
-                LOG.debug("executor {} is not available: {}", offer.installed(), Call.text(e));
+                LOG.debug("executor {} is not available: {}", offer.installed(), ExecutorCall.text(e));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -285,12 +289,12 @@ public final class Worker implements Executors.Listener, AutoCloseable {
         long begun = System.nanoTime();
         try {
             runners.values().forEach(runner -> runner.executorDeparts(executor));
-            awaitRelease(executor, begun + parting.ending().toNanos());
+            awaitRelease(executor, begun + departure.ending().toNanos());
             runners.values().forEach(runner -> runner.executorDepartsNow(executor));
-            long deadline = begun + parting.ending().plus(parting.returning()).toNanos();
+            long deadline = begun + departure.ending().plus(departure.returning()).toNanos();
             if (!awaitRelease(executor, deadline)) {
                 runners.values().forEach(runner -> runner.abandon(executor));
-                awaitRelease(executor, deadline + parting.returning().toNanos());
+                awaitRelease(executor, deadline + departure.returning().toNanos());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -316,8 +320,9 @@ public final class Worker implements Executors.Listener, AutoCloseable {
     }
 
     /**
-     * The id of a task in the same slot that is to end and still runs (rule 6.14.9). Tasks do not carry the update order, but
-     * only a start-first update leaves the former task wanted. The lock makes a list of assignments count as a whole.
+     * The id of a task in the same slot that is to end and still runs (rule 6.14.9). Tasks do not carry the update
+     * order, but only a start-first update leaves the former task wanted. The lock keeps this from seeing half of a
+     * list of assignments.
      */
     private Optional<String> predecessor(Task task) {
         synchronized (assigning) {

@@ -33,9 +33,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The cluster volumes on this node. Managers say which ones it has; each is published again for each task, and stays so
- * until no task here uses it, whatever managers say (rule 9.7.8). Nothing of this is stored: after a restart managers say it
- * again, and drivers take repeated calls. Thread-safe.
+ * The cluster volumes that the managers have assigned to this node. Each is published again for each task, and stays
+ * published until no task here uses it, even if it is unassigned (rule 9.7.8). The state is not stored: after a restart
+ * the managers send the assignments again, and drivers accept repeated calls. Thread-safe.
  */
 public final class NodeVolumes implements TaskVolumes, AutoCloseable {
 
@@ -43,12 +43,12 @@ public final class NodeVolumes implements TaskVolumes, AutoCloseable {
 
     private static final Duration FIRST_PAUSE = Duration.ofMillis(200);
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
-    /** How often to look whether the last task has ended. */
-    private static final Duration LOOK = Duration.ofSeconds(1);
+    /** How often an unassigned volume checks whether its last task has ended. */
+    private static final Duration POLL = Duration.ofSeconds(1);
     private static final Duration DESCRIBE_EVERY = Duration.ofSeconds(10);
-    /** How long a task waits for a volume before it says so. */
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
-    private static final Duration FAREWELL = Duration.ofSeconds(10);
+    /** How long a task waits for a volume before its status names it. */
+    private static final Duration PUBLISH_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(10);
 
     private final VolumeFolders folders;
     private final StorageDrivers drivers;
@@ -57,18 +57,18 @@ public final class NodeVolumes implements TaskVolumes, AutoCloseable {
     /* All guarded by this, which is notified of each change. */
     private final Map<String, Entry> entries = new TreeMap<>();
     private List<NodeCSIInfo> described = List.of();
-    private @Nullable Surroundings surroundings;
+    private @Nullable VolumeUsers users;
     private Consumer<String> unpublished = id -> {};
     private boolean closed;
 
-    /** One volume; guarded by the object that it belongs to. */
+    /** The state of one volume; guarded by the enclosing {@link NodeVolumes}. */
     private static final class Entry {
         private VolumeAssignment volume;
         private boolean wanted;
         private String trouble = "";
         /** Tasks for which the volume has yet to be published. */
         private final Set<String> waiting = new HashSet<>();
-        /** Those of them that waited already when the current call of the driver began. */
+        /** The waiting tasks at the start of the current call of the driver; that call serves only them. */
         private Set<String> served = Set.of();
         /** Tasks that were given the volume; some may have ended. */
         private final Set<String> tasks = new HashSet<>();
@@ -85,9 +85,9 @@ public final class NodeVolumes implements TaskVolumes, AutoCloseable {
     }
 
     /**
-     * @param folder for the volumes
-     * @param drivers those of this machine; closed by the caller, after this
-     * @param describe called when what they say of this node has changed; must not block
+     * @param folder gets a subfolder for each volume
+     * @param drivers the drivers of this machine; closed by the caller, after this
+     * @param describe called when the drivers' description of this node has changed; must not block
      */
     public NodeVolumes(Path folder, StorageDrivers drivers, Runnable describe) {
         this.folders = new VolumeFolders(folder, drivers);
@@ -95,14 +95,14 @@ public final class NodeVolumes implements TaskVolumes, AutoCloseable {
         this.describe = describe;
     }
 
-    /** Looks for drivers from now on. */
+    /** Starts to poll for storage drivers. */
     public void start() {
         Thread.ofVirtual().name("volume-drivers").start(this::lookForDrivers);
     }
 
     @Override
-    public synchronized void within(Surroundings agent) {
-        surroundings = agent;
+    public synchronized void within(VolumeUsers agent) {
+        users = agent;
     }
 
     @Override
@@ -136,14 +136,14 @@ public final class NodeVolumes implements TaskVolumes, AutoCloseable {
             Entry added = new Entry(volume);
             entries.put(volume.getId(), added);
             // A mount that hangs blocks in the kernel, where a virtual thread would take its carrier with it.
-            Thread.ofPlatform().daemon().name("volume-" + volume.getId()).start(() -> careFor(added));
+            Thread.ofPlatform().daemon().name("volume-" + volume.getId()).start(() -> manage(added));
             entry = added;
         }
         entry.volume = volume;
         entry.wanted = wanted;
     }
 
-    private void careFor(Entry entry) {
+    private void manage(Entry entry) {
         int failures = 0;
         try {
             for (Act act = next(entry); act != Act.END; act = next(entry)) {
@@ -161,7 +161,7 @@ public final class NodeVolumes implements TaskVolumes, AutoCloseable {
         }
     }
 
-    /** Waits until there is something to do. */
+    /** Waits until the volume has to be published or unpublished, or this is closed. */
     private synchronized Act next(Entry entry) throws InterruptedException {
         while (!closed) {
             forgetEnded(entry);
@@ -172,14 +172,14 @@ public final class NodeVolumes implements TaskVolumes, AutoCloseable {
             if (!entry.wanted && entry.tasks.isEmpty() && !isInUse(entry)) {
                 return Act.UNPUBLISH;
             }
-            wait(entry.wanted ? 0 : LOOK.toMillis());
+            wait(entry.wanted ? 0 : POLL.toMillis());
         }
         return Act.END;
     }
 
-    /** Not each end of a task comes with a notice. */
+    /** Drops the tasks that have ended; {@link #release} is not called for all of them. */
     private void forgetEnded(Entry entry) {
-        @Nullable Surroundings agent = surroundings;
+        @Nullable VolumeUsers agent = users;
         if (agent != null) {
             entry.waiting.removeIf(agent::hasEnded);
             entry.tasks.removeIf(agent::hasEnded);
@@ -188,10 +188,10 @@ public final class NodeVolumes implements TaskVolumes, AutoCloseable {
 
     /** Whether a workload may have files of the volume open. A task that waits for the volume may be STARTING, but has none. */
     private boolean isInUse(Entry entry) {
-        return surroundings != null && !entry.waiting.containsAll(surroundings.runningWith(entry.volume.getId()));
+        return users != null && !entry.waiting.containsAll(users.runningWith(entry.volume.getId()));
     }
 
-    /** What went wrong, or an empty text. */
+    /** Calls the driver, and returns the error; empty on success. */
     private String perform(Entry entry, Act act) {
         try {
             VolumeAssignment volume;
@@ -218,9 +218,9 @@ public final class NodeVolumes implements TaskVolumes, AutoCloseable {
         for (VolumeSecret secret : volume.getSecretsList()) {
             values.put(
                     secret.getKey(),
-                    surroundings == null
+                    users == null
                             ? ""
-                            : surroundings
+                            : users
                                     .secret(secret.getSecret())
                                     .orElseThrow(() -> new IOException(
                                             "no manager has sent its secret " + secret.getSecret() + " yet")));
@@ -228,7 +228,7 @@ public final class NodeVolumes implements TaskVolumes, AutoCloseable {
         return values;
     }
 
-    /** Takes note of the outcome; true when the volume has left this node. */
+    /** Records the outcome of a call, and returns whether the volume has left this node. */
     private synchronized boolean done(Entry entry, Act act, String trouble) {
         String id = entry.volume.getId();
         if (!trouble.isEmpty() && !trouble.equals(entry.trouble) && !closed) {
@@ -255,7 +255,7 @@ public final class NodeVolumes implements TaskVolumes, AutoCloseable {
     /**
      * Waits until the condition holds or the time is over.
      *
-     * @param condition of what this object guards
+     * @param condition may read the fields that this object guards
      */
     private synchronized void await(BooleanSupplier condition, Duration most) throws InterruptedException {
         long deadline = System.nanoTime() + most.toNanos();
@@ -268,7 +268,7 @@ public final class NodeVolumes implements TaskVolumes, AutoCloseable {
 
     @Override
     public void prepare(Task task) throws ExecutorException, InterruptedException {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + PUBLISH_TIMEOUT.toNanos();
         for (VolumeAttachment attachment : task.getVolumesList()) {
             awaitPublication(task.getId(), attachment, deadline);
         }
@@ -383,11 +383,14 @@ public final class NodeVolumes implements TaskVolumes, AutoCloseable {
                 pause(DESCRIBE_EVERY);
             }
         } catch (InterruptedException e) {
-            LOG.warn("no more looking for storage drivers: interrupted from outside");
+            LOG.warn("polling for storage drivers has stopped: interrupted from outside");
         }
     }
 
-    /** A driver that does not answer for a moment stays as it was: it may be starting anew. */
+    /**
+     * Asks all drivers to describe this node. One that does not answer keeps its former description, since it may be
+     * restarting.
+     */
     private List<NodeCSIInfo> askDrivers() {
         List<NodeCSIInfo> former = describe();
         List<NodeCSIInfo> found = new ArrayList<>();
@@ -395,7 +398,7 @@ public final class NodeVolumes implements TaskVolumes, AutoCloseable {
             try {
                 found.add(folders.describe(name));
             } catch (DriverException e) {
-                LOG.debug("driver {} says nothing of this node: {}", name, e.getMessage());
+                LOG.debug("driver {} does not describe this node: {}", name, e.getMessage());
                 former.stream().filter(info -> info.getPluginName().equals(name)).forEach(found::add);
             }
         }
@@ -407,7 +410,7 @@ public final class NodeVolumes implements TaskVolumes, AutoCloseable {
         entries.values().forEach(entry -> entry.wanted = false);
         notifyAll();
         try {
-            await(entries::isEmpty, FAREWELL);
+            await(entries::isEmpty, LEAVE_TIMEOUT);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -416,7 +419,7 @@ public final class NodeVolumes implements TaskVolumes, AutoCloseable {
         }
     }
 
-    /** Leaves the volumes as they are. */
+    /** Stops managing the volumes; they stay published. */
     @Override
     public synchronized void close() {
         closed = true;

@@ -14,16 +14,16 @@ public interface TaskVolumes {
 
     TaskVolumes NONE = new TaskVolumes() {};
 
-    /** Call it before the first assignment. */
-    default void within(Surroundings agent) {}
+    /** Sets the source of tasks and secrets. Call it before the first assignment. */
+    default void within(VolumeUsers agent) {}
 
     /** From now on the listener gets the ids of volumes that have left this node. It must not block. */
     default void report(Consumer<String> listener) {}
 
     /**
-     * Takes the volumes among changed assignments.
+     * Applies the volume assignments among the changes.
      *
-     * @param complete whether the node has no others
+     * @param complete whether the node has no other volumes
      */
     default void assign(Collection<AssignmentChange> changes, boolean complete) {}
 
@@ -33,13 +33,14 @@ public interface TaskVolumes {
     }
 
     /**
-     * Has the volumes of the task published, and keeps them so until {@link #release}. Each call checks that they are mounted.
+     * Publishes the volumes of the task, and keeps them published until {@link #release}. Each call checks that they
+     * are mounted.
      *
      * @throws ExecutorException temporary
      */
     default void prepare(Task task) throws ExecutorException, InterruptedException {}
 
-    /** The task has ended. */
+    /** Releases the volumes of a task that has ended. */
     default void release(String taskId) {}
 
     /** How storage drivers see this node, for its description. */
@@ -47,6 +48,6 @@ public interface TaskVolumes {
         return List.of();
     }
 
-    /** The node leaves the cluster and has no tasks any more: waits a moment until it has no volumes either. */
+    /** Unpublishes all volumes, with a time limit, when the node leaves the cluster and has no tasks any more. */
     default void leave() {}
 }

@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has storage drivers publish volumes in folders of this node, and end that (rule 9.7.8). Every call may be repeated, also
- * by a later process. Calls block.
+ * Publishes and unpublishes volumes in folders of this node, through their storage drivers (rule 9.7.8). Every call may
+ * be repeated, also by a later process. Calls block.
  */
 final class VolumeFolders {
 
@@ -57,24 +57,25 @@ final class VolumeFolders {
     boolean isMounted(String id) {
         Path published = published(id);
         // A driver that has lost the staged mount may bind the empty folder below it.
-        return Mounts.isMounted(published) && (Mounts.isMounted(staged(id)) || !Mounts.isSame(published, staged(id)));
+        return MountTable.isMounted(published)
+                && (MountTable.isMounted(staged(id)) || !MountTable.isSame(published, staged(id)));
     }
 
     /**
-     * Returns when the volume is mounted. A driver may confirm a mount that it has lost, or fail on the remains of one, so such
-     * a mount is taken back first.
+     * Publishes the volume, and returns when it is mounted. A driver may confirm a mount that it has lost, or fail on
+     * the remains of one, so such a mount is unpublished first.
      *
      * @param inUse whether workloads run with the volume; it then stays staged, unless that mount is broken anyway
      */
     void publish(VolumeAssignment volume, Map<String, String> secrets, boolean inUse) throws IOException {
         String id = volume.getId();
-        if (!Mounts.isBroken(published(id)) && !Mounts.isBroken(staged(id))) {
+        if (!MountTable.isBroken(published(id)) && !MountTable.isBroken(staged(id))) {
             mount(volume, secrets);
             if (isMounted(id)) {
                 return;
             }
         }
-        unmount(volume, !inUse || Mounts.isBroken(staged(id)));
+        unmount(volume, !inUse || MountTable.isBroken(staged(id)));
         mount(volume, secrets);
         if (!isMounted(id)) {
             throw new DriverException(
@@ -97,7 +98,7 @@ final class VolumeFolders {
             if (stages(driver)) {
                 staging = paths.inDriver(staged(volume.getId()));
                 // A broken mount that the driver has left there is for the driver to replace.
-                if (!Mounts.isBroken(staged(volume.getId()))) {
+                if (!MountTable.isBroken(staged(volume.getId()))) {
                     Files.createDirectories(staged(volume.getId()));
                 }
                 NodeStageVolumeRequest request = NodeStageVolumeRequest.newBuilder()
@@ -127,22 +128,24 @@ final class VolumeFolders {
     private void unmount(VolumeAssignment volume, boolean unstage) throws IOException {
         try (StorageDriver driver = drivers.connect(volume.getDriver().getName())) {
             DriverPaths paths = drivers.paths(driver.name());
-            gone(() -> driver.node(calls -> calls.nodeUnpublishVolume(NodeUnpublishVolumeRequest.newBuilder()
-                    .setVolumeId(volume.getVolumeId())
-                    .setTargetPath(paths.inDriver(published(volume.getId())))
-                    .build())));
+            ignoringNotFound(
+                    () -> driver.node(calls -> calls.nodeUnpublishVolume(NodeUnpublishVolumeRequest.newBuilder()
+                            .setVolumeId(volume.getVolumeId())
+                            .setTargetPath(paths.inDriver(published(volume.getId())))
+                            .build())));
             if (unstage && stages(driver)) {
-                gone(() -> driver.node(calls -> calls.nodeUnstageVolume(NodeUnstageVolumeRequest.newBuilder()
-                        .setVolumeId(volume.getVolumeId())
-                        .setStagingTargetPath(paths.inDriver(staged(volume.getId())))
-                        .build())));
+                ignoringNotFound(
+                        () -> driver.node(calls -> calls.nodeUnstageVolume(NodeUnstageVolumeRequest.newBuilder()
+                                .setVolumeId(volume.getVolumeId())
+                                .setStagingTargetPath(paths.inDriver(staged(volume.getId())))
+                                .build())));
             }
         }
     }
 
     void unpublish(VolumeAssignment volume) throws IOException {
         unmount(volume, true);
-        // Only empty folders: what is in others may be the data of the volume.
+        // Deletes only empty folders; others may contain the data of the volume.
         delete(published(volume.getId()));
         delete(staged(volume.getId()));
         Path own = folder.resolve(volume.getId());
@@ -153,12 +156,12 @@ final class VolumeFolders {
     }
 
     @FunctionalInterface
-    private interface Farewell {
+    private interface DriverCall {
         void call() throws DriverException;
     }
 
-    /** A volume that the driver does not know is not published either. */
-    private static void gone(Farewell call) throws DriverException {
+    /** Runs the call and ignores NOT_FOUND: a volume that the driver does not know is not published either. */
+    private static void ignoringNotFound(DriverCall call) throws DriverException {
         try {
             call.call();
         } catch (DriverException e) {

@@ -15,7 +15,7 @@ import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
-import io.osmia.agent.internal.hosting.Executors;
+import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.journal.TaskJournal;
 import io.osmia.agent.internal.session.SessionCall;
 import io.osmia.agent.internal.task.FakeExecutor;
@@ -79,7 +79,7 @@ class LogPublishingTest {
     private final class Machine {
 
         private final FakeMachine machine = new FakeMachine();
-        private final Executors executors = new Executors();
+        private final ExecutorRegistry executors = new ExecutorRegistry();
         private final FakeExecutor executor = new FakeExecutor(machine, "1");
         private final String nodeId;
         private final Worker worker;

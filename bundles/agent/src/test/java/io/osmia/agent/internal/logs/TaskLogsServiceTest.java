@@ -10,8 +10,8 @@ import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
+import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.journal.TaskJournal;
-import io.osmia.agent.internal.hosting.Executors;
 import io.osmia.agent.internal.task.FakeExecutor;
 import io.osmia.agent.internal.task.FakeMachine;
 import io.osmia.agent.internal.task.Reports;
@@ -43,7 +43,7 @@ class TaskLogsServiceTest {
     private Path directory;
 
     private final FakeMachine machine = new FakeMachine();
-    private final Executors executors = new Executors();
+    private final ExecutorRegistry executors = new ExecutorRegistry();
     private final FakeExecutor executor = new FakeExecutor(machine, "1");
     private final String name = "logs-test-" + System.nanoTime();
     private Worker worker;

@@ -12,7 +12,7 @@ import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
-import io.osmia.agent.internal.hosting.Executors;
+import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.journal.TaskJournal;
 import io.osmia.agent.internal.task.FakeExecutor;
 import io.osmia.agent.internal.task.FakeMachine;
@@ -58,7 +58,7 @@ class AgentTest {
     private final AtomicLong ids = new AtomicLong();
     private final LocalStore store = new LocalStore(Instant::now);
     private final FakeMachine machine = new FakeMachine();
-    private final Executors executors = new Executors();
+    private final ExecutorRegistry executors = new ExecutorRegistry();
     private final String server = "agent-test-" + System.nanoTime();
     private final FakeRemotes remotes = new FakeRemotes();
     private final List<String> untrusted = new CopyOnWriteArrayList<>();

@@ -2,7 +2,7 @@ package io.osmia.agent.internal.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.agent.internal.hosting.DescribedExecutor;
-import io.osmia.agent.internal.hosting.Executors;
+import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.task.FakeExecutor;
 import io.osmia.agent.internal.task.FakeMachine;
 import io.osmia.api.executor.ExecutorDescription;
@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class NodeDescriberTest {
 
-    private final Executors executors = new Executors();
+    private final ExecutorRegistry executors = new ExecutorRegistry();
     private final Resources resources = Resources.newBuilder()
             .setMemoryBytes(1 << 30)
             .addAllGeneric(GenericResources.parse("gpu=a,gpu=b"))

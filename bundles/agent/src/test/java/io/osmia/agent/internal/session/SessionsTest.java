@@ -5,7 +5,7 @@ import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.inprocess.InProcessChannelBuilder;
-import io.osmia.agent.internal.hosting.Executors;
+import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.journal.TaskJournal;
 import io.osmia.agent.internal.task.FakeExecutor;
 import io.osmia.agent.internal.task.FakeMachine;
@@ -45,7 +45,7 @@ class SessionsTest {
 
     private final String run = "sessions-" + System.nanoTime() + "-";
     private final FakeRemotes remotes = new FakeRemotes();
-    private final Executors executors = new Executors();
+    private final ExecutorRegistry executors = new ExecutorRegistry();
     private final FakeMachine machine = new FakeMachine();
     private final FakeNode node = new FakeNode("me");
     private final List<ScriptedManager> managers = new ArrayList<>();
@@ -80,7 +80,7 @@ class SessionsTest {
                 untrusted::add,
                 Instant::now,
                 random);
-        agent.tell(heard::add);
+        agent.addSessionListener(heard::add);
         return agent;
     }
 
@@ -165,7 +165,7 @@ class SessionsTest {
         known("a", 11);
         known("b", 10);
         BlockingQueue<String> links = new LinkedBlockingQueue<>();
-        make().link(new ManagerLink() {
+        make().addLinkListener(new ManagerLink() {
             @Override
             public void up(Channel manager) {
                 links.add("up");
@@ -397,7 +397,7 @@ class SessionsTest {
         make().start();
         SessionMessage message = heard.poll(10, TimeUnit.SECONDS);
         BlockingQueue<SessionMessage> late = new LinkedBlockingQueue<>();
-        agent.tell(late::add);
+        agent.addSessionListener(late::add);
         assertThat(late.poll(10, TimeUnit.SECONDS)).isEqualTo(message);
     }
 

@@ -11,7 +11,7 @@ import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
-import io.osmia.agent.internal.hosting.Executors;
+import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.journal.TaskJournal;
 import io.osmia.agent.internal.task.FakeExecutor;
 import io.osmia.agent.internal.task.FakeMachine;
@@ -96,7 +96,7 @@ class VolumeCircleTest {
     }
 
     private void startNode() throws IOException {
-        Executors executors = new Executors();
+        ExecutorRegistry executors = new ExecutorRegistry();
         executors.add(new FakeExecutor(machine, "1"));
         volumes = new NodeVolumes(folder.resolve("volumes"), drivers, () -> agent.descriptionMayDiffer());
         executors.use(volumes);

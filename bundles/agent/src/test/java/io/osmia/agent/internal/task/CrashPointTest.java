@@ -1,7 +1,7 @@
 package io.osmia.agent.internal.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.agent.internal.hosting.Executors;
+import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.journal.TaskJournal;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
@@ -35,11 +35,11 @@ class CrashPointTest {
     }
 
     private RecordingReports start(CrashPoint.Watcher watcher) throws IOException {
-        Executors executors = new Executors();
+        ExecutorRegistry executors = new ExecutorRegistry();
         executors.add(new FakeExecutor(machine, "1"));
         RecordingReports reports = new RecordingReports();
         worker = new Worker(Tasks.ME, new TaskJournal(directory), executors, reports, () -> Instant.EPOCH,
-                Duration.ofMillis(20), watcher, Worker.Parting.DEFAULT);
+                Duration.ofMillis(20), watcher, Worker.DepartureTimeouts.DEFAULT);
         worker.start();
         return reports;
     }

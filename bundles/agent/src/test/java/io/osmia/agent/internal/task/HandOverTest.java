@@ -2,9 +2,9 @@ package io.osmia.agent.internal.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.agent.internal.hosting.DescribedExecutor;
-import io.osmia.agent.internal.hosting.Executors;
+import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.journal.TaskJournal;
-import io.osmia.agent.internal.task.Worker.Parting;
+import io.osmia.agent.internal.task.Worker.DepartureTimeouts;
 import io.osmia.api.executor.Recovery;
 import io.osmia.roles.ExecutorExchange.Exchange;
 import io.osmia.wire.swarmkit.TaskState;
@@ -36,7 +36,7 @@ class HandOverTest {
     private Path directory;
 
     private final FakeMachine machine = new FakeMachine();
-    private final Executors executors = new Executors();
+    private final ExecutorRegistry executors = new ExecutorRegistry();
     private final RecordingReports reports = new RecordingReports();
     private final FakeExecutor former = new FakeExecutor(machine, "1");
     private final FakeExecutor newcomer = new FakeExecutor(machine, "2");
@@ -46,12 +46,12 @@ class HandOverTest {
     @BeforeEach
     void begin() throws IOException {
         executors.add(former, FORMER);
-        begin(Parting.DEFAULT);
+        begin(DepartureTimeouts.DEFAULT);
     }
 
-    private void begin(Parting parting) throws IOException {
+    private void begin(DepartureTimeouts departure) throws IOException {
         worker = new Worker(Tasks.ME, new TaskJournal(directory), executors, reports, () -> Instant.EPOCH,
-                Duration.ofMillis(20), CrashPoint.Watcher.NOBODY, parting);
+                Duration.ofMillis(20), CrashPoint.Watcher.NOBODY, departure);
         worker.start();
         handOver = new HandOver(executors, worker);
     }
@@ -149,7 +149,7 @@ class HandOverTest {
     @Test
     void aShutdownGetsAMomentToEnd() throws Exception {
         worker.close();
-        begin(new Parting(BOUND, BOUND));
+        begin(new DepartureTimeouts(BOUND, BOUND));
         run("t");
         former.stick("shutdown", false);
         worker.update(Tasks.update(Tasks.task("t", TaskState.SHUTDOWN)));

@@ -6,7 +6,7 @@ import com.google.protobuf.Any;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import io.osmia.agent.internal.hosting.Executors;
+import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExecutorTask;
 import io.osmia.api.executor.Port;
@@ -253,7 +253,7 @@ class TaskMappingTest {
 
     @Test
     void theExecutorIsChosenByImageThenByKind() {
-        Executors executors = new Executors();
+        ExecutorRegistry executors = new ExecutorRegistry();
         FakeExecutor first = new FakeExecutor(new FakeMachine(), "1");
         FakeExecutor newer = new FakeExecutor(new FakeMachine(), "2");
         executors.add(first);

@@ -1,8 +1,8 @@
 package io.osmia.agent.internal.task;
 
-import io.osmia.agent.internal.hosting.Executors;
+import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.journal.TaskJournal;
-import io.osmia.agent.internal.task.Worker.Parting;
+import io.osmia.agent.internal.task.Worker.DepartureTimeouts;
 import io.osmia.wire.swarmkit.TaskState;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,7 +21,7 @@ abstract class WithWorker {
     Path directory;
 
     final FakeMachine machine = new FakeMachine();
-    Executors executors = new Executors();
+    ExecutorRegistry executors = new ExecutorRegistry();
     FakeExecutor executor = new FakeExecutor(machine, "1");
     RecordingReports reports = new RecordingReports();
     TaskJournal journal;
@@ -42,13 +42,13 @@ abstract class WithWorker {
     /** The executors in these tests always return, so the times for leaving are only upper limits. */
     Worker worker(Duration retry) {
         return new Worker(Tasks.ME, journal, executors, reports, () -> Instant.EPOCH, retry,
-                CrashPoint.Watcher.NOBODY, new Parting(BOUND, BOUND));
+                CrashPoint.Watcher.NOBODY, new DepartureTimeouts(BOUND, BOUND));
     }
 
     /** Simulates a restart of the process: only the disk and the workloads survive. */
     void restart() throws IOException {
         worker.close();
-        executors = new Executors();
+        executors = new ExecutorRegistry();
         executor = new FakeExecutor(machine, "1");
         reports = new RecordingReports();
         startWorker();

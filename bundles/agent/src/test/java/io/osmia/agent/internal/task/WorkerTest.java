@@ -1,7 +1,7 @@
 package io.osmia.agent.internal.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.agent.internal.hosting.Executors;
+import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.journal.JournalEntry;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.Recovery;
@@ -53,7 +53,7 @@ class WorkerTest extends WithWorker {
         run(ids);
         for (int round = 1; round <= 10; round++) {
             worker.close();
-            executors = new Executors();
+            executors = new ExecutorRegistry();
             Worker begins = worker(Duration.ofDays(1));
             worker = begins;
             Thread arrival = Thread.ofPlatform().start(() -> {

@@ -1,7 +1,7 @@
 package io.osmia.agent.internal.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.agent.internal.hosting.Executors;
+import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.journal.TaskJournal;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.Recovery;
@@ -30,7 +30,7 @@ class WorkerTroublesTest {
     private Path directory;
 
     private final FakeMachine machine = new FakeMachine();
-    private Executors executors = new Executors();
+    private ExecutorRegistry executors = new ExecutorRegistry();
     private FakeExecutor executor = new FakeExecutor(machine, "1");
     private RecordingReports reports = new RecordingReports();
     private Worker worker;
@@ -44,14 +44,14 @@ class WorkerTroublesTest {
     private void startWorker(CrashPoint.Watcher watcher) throws IOException {
         worker = new Worker(Tasks.ME, new TaskJournal(directory.resolve("tasks")), executors, reports,
                 () -> Instant.EPOCH,
-                Duration.ofMillis(20), watcher, Worker.Parting.DEFAULT);
+                Duration.ofMillis(20), watcher, Worker.DepartureTimeouts.DEFAULT);
         worker.start();
     }
 
     /** Simulates a restart of the process on a machine where no executor has arrived yet. */
     private void restart() throws IOException {
         worker.close();
-        executors = new Executors();
+        executors = new ExecutorRegistry();
         executor = new FakeExecutor(machine, "1");
         reports = new RecordingReports();
         startWorker(CrashPoint.Watcher.NOBODY);

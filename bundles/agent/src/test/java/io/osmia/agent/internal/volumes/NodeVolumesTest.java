@@ -62,7 +62,7 @@ class NodeVolumesTest {
 
     private NodeVolumes volumes() {
         NodeVolumes made = new NodeVolumes(folder.resolve("volumes"), drivers, () -> described.add("again"));
-        made.within(new Surroundings() {
+        made.within(new VolumeUsers() {
             @Override
             public Optional<String> secret(String id) {
                 return Optional.of("hush");

@@ -1,0 +1,76 @@
+package io.osmia.agent.internal.hosting;
+
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.ThreadFactory;
+
+/**
+ * The thread on which an executor is called for one task. It is a platform thread, because a call that spins must not
+ * block a carrier thread that all virtual threads share. The thread ends when the lane is closed and its last call has
+ * returned; thread locals that the executor left behind go with it.
+ */
+public final class ExecutorThread {
+
+    /** Stack size in bytes. This is address space only: a waiting call touches a few pages of it. */
+    private static final long STACK = 512 << 10;
+
+    private final ExecutorService thread;
+
+    public ExecutorThread(String name) {
+        this(factory(name));
+    }
+
+    public ExecutorThread(ThreadFactory threads) {
+        thread = Executors.newSingleThreadExecutor(threads);
+    }
+
+    /** Makes the threads on which executors are called. */
+    static ThreadFactory factory(String name) {
+        return Thread.ofPlatform()
+                .daemon()
+                .name(name)
+                .stackSize(STACK)
+                .inheritInheritableThreadLocals(false)
+                .factory();
+    }
+
+    /** Queues the call behind the earlier ones. */
+    public void run(ExecutorCall<?> call) {
+        try {
+            thread.execute(call);
+        } catch (OutOfMemoryError e) {
+            call.fail(new NoThreadException(e));
+        }
+    }
+
+    /** Runs the call on a thread of its own. */
+    public static void start(String name, ExecutorCall<?> call) {
+        start(thread(name, call), call);
+    }
+
+    /**
+     * Creates a thread that drops its reference to the call when it ends. Felix can keep a thread that lost a race for
+     * loading a class, for as long as that bundle exists; the call would then keep a replaced executor in memory.
+     */
+    static Thread thread(String name, ExecutorCall<?> call) {
+        return factory(name).newThread(new FutureTask<>(call, true));
+    }
+
+    /**
+     * Starts the thread of the call. When the system cannot create another thread, the call fails with {@link
+     * NoThreadException}.
+     */
+    public static void start(Thread thread, ExecutorCall<?> call) {
+        try {
+            thread.start();
+        } catch (OutOfMemoryError e) {
+            call.fail(new NoThreadException(e));
+        }
+    }
+
+    /** Accepts no more calls. */
+    public void close() {
+        thread.shutdown();
+    }
+}

@@ -1,0 +1,98 @@
+package io.osmia.agent.internal.session;
+
+import io.osmia.roles.Remotes;
+import io.osmia.roles.Remotes.Remote;
+import io.osmia.wire.swarmkit.Peer;
+import io.osmia.wire.swarmkit.SessionMessage;
+import io.osmia.wire.swarmkit.WeightedPeer;
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the manager for the next session: the one on this node, as long as there is one; any other known manager if
+ * there is none, or after a session with it has failed (rules 6.11.1, 6.11.12). Used only by the thread of the
+ * sessions, except for {@link #own}.
+ */
+final class ManagerChooser {
+
+    private final String nodeId;
+    private final Remotes remotes;
+    private volatile @Nullable Remote own;
+    private @Nullable Remote failed;
+    private boolean begun;
+
+    ManagerChooser(String nodeId, Remotes remotes) {
+        this.nodeId = nodeId;
+        this.remotes = remotes;
+    }
+
+    /**
+     * Sets the address of this node's own manager. Thread-safe.
+     *
+     * @param selfAddress address at which this node reaches it, which may differ from the advertised one; null while
+     *     there is none
+     */
+    void own(@Nullable String selfAddress) {
+        own = selfAddress == null ? null : new Remote(nodeId, selfAddress);
+    }
+
+    /** Whether the address is still usable; that of this node's own manager is not once it has stopped. */
+    boolean serves(Remote remote) {
+        return !remote.nodeId().equals(nodeId) || remote.equals(own);
+    }
+
+    /** The manager to try next; empty when none is known. */
+    Optional<Remote> next() {
+        Remote here = own;
+        if (here != null && !here.equals(failed)) {
+            return Optional.of(here);
+        }
+        if (!begun) {
+            begun = true;
+            Optional<Remote> joinTarget = joinTarget();
+            if (joinTarget.isPresent()) {
+                return joinTarget;
+            }
+        }
+        return remotes.select(Set.of(nodeId)).or(() -> Optional.ofNullable(here));
+    }
+
+    /**
+     * The manager of {@code --join-addr}. It is tried first, so that the user learns if it belongs to another cluster
+     * (rule 6.11.13).
+     */
+    private Optional<Remote> joinTarget() {
+        return remotes.all().stream()
+                .filter(remote -> remote.nodeId().isEmpty())
+                .findFirst();
+    }
+
+    /**
+     * A session has ended. Whatever the reason, another manager may work better, so this one loses weight. A manager
+     * that was removed from the list is not added again.
+     */
+    void ended(Remote remote) {
+        failed = remote;
+        if (remotes.all().contains(remote)) {
+            remotes.observe(remote, -Remotes.SERVED);
+        }
+    }
+
+    /** Takes over the list of managers from a session message (rule 6.11.8). */
+    void heard(SessionMessage message) {
+        Set<Remote> listed = new LinkedHashSet<>();
+        for (WeightedPeer manager : message.getManagersList()) {
+            Peer peer = manager.getPeer();
+            if (!peer.getAddr().isEmpty()) {
+                Remote remote = new Remote(peer.getNodeId(), peer.getAddr());
+                listed.add(remote);
+                remotes.observe(remote, manager.getWeight());
+            }
+        }
+        if (!listed.isEmpty()) {
+            remotes.retain(listed);
+        }
+    }
+}

@@ -1,0 +1,148 @@
+package io.osmia.agent.internal.task;
+
+import io.osmia.agent.internal.hosting.ExecutorCall;
+import io.osmia.agent.internal.hosting.ExecutorThread;
+import io.osmia.agent.internal.hosting.InstalledExecutor;
+import io.osmia.api.executor.ExecutorException;
+import io.osmia.api.executor.TaskController;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The executor that a runner uses, with its controller and thread. Changed only by the runner's thread; other threads
+ * may ask which executor it is.
+ */
+final class ExecutorLease {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ExecutorLease.class);
+
+    private final String taskId;
+    private final Runnable released;
+    private volatile @Nullable InstalledExecutor installed;
+    private volatile @Nullable TaskController controller;
+    private @Nullable ExecutorThread executorThread;
+
+    /**
+     * @param released called after the executor was released
+     */
+    ExecutorLease(String taskId, Runnable released) {
+        this.taskId = taskId;
+        this.released = released;
+    }
+
+    boolean uses(InstalledExecutor other) {
+        return installed == other;
+    }
+
+    Optional<InstalledExecutor> installed() {
+        return Optional.ofNullable(installed);
+    }
+
+    Optional<TaskController> controller() {
+        return Optional.ofNullable(controller);
+    }
+
+    /** Has to be called before the executor is used. */
+    void begin(InstalledExecutor used) {
+        installed = used;
+        executorThread = new ExecutorThread("executor-" + taskId);
+    }
+
+    /** The thread to call the executor on; only valid between begin and release. */
+    ExecutorThread executorThread() {
+        return Objects.requireNonNull(executorThread, "nothing is held");
+    }
+
+    /** Makes a call of the executor in use. */
+    <T> ExecutorCall<T> call(String what, ExecutorCall.Verb<T> verb, Runnable over) {
+        return Objects.requireNonNull(installed, "nothing is held").call(what + " of task " + taskId, verb, over);
+    }
+
+    void take(TaskController made) {
+        controller = made;
+    }
+
+    /**
+     * Calls the executor and waits for the answer, which must be quick.
+     *
+     * @throws AbandonedException when the call does not return in time
+     */
+    <T> @Nullable T promptly(String what, ExecutorCall.Verb<T> verb)
+            throws ExecutorException, AbandonedException, InterruptedException {
+        ExecutorCall<T> call = call(what, verb, () -> {});
+        executorThread().run(call);
+        if (!call.await(InstalledExecutor.PROMPT.toNanos())) {
+            call.cancel();
+            throw new AbandonedException(call);
+        }
+        return call.outcome();
+    }
+
+    /** Kills the workload. Called from other threads; the runner then sees the workload end. */
+    void terminate() {
+        TaskController held = controller;
+        if (held == null) {
+            return;
+        }
+        try {
+            held.terminate();
+        } catch (ExecutorException | RuntimeException | LinkageError e) {
+            LOG.warn("task {}: cannot be killed: {}", taskId, e.toString());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Closes the controller and releases the executor; the workload keeps running. */
+    void release() throws InterruptedException {
+        TaskController former = controller;
+        controller = null;
+        try {
+            if (former != null) {
+                promptly("close", () -> {
+                    former.close();
+                    return true;
+                });
+            }
+        } catch (ExecutorException e) {
+            LOG.warn("task {}: its controller did not close cleanly: {}", taskId, e.toString());
+        } catch (AbandonedException e) {
+            giveUp(e.call());
+        } finally {
+            end();
+        }
+    }
+
+    /** Stops using the executor, because this call does not return. */
+    void abandon(ExecutorCall<?> call) {
+        TaskController former = controller;
+        controller = null;
+        if (former != null) {
+            // If the stuck call returns after all, the controller is closed.
+            executorThread().run(new ExecutorCall<>("close of task " + taskId, () -> {
+                former.close();
+                return true;
+            }, () -> {}));
+        }
+        giveUp(call);
+        end();
+    }
+
+    private void giveUp(ExecutorCall<?> call) {
+        Objects.requireNonNull(installed, "nothing is held").giveUp(call);
+    }
+
+    private void end() {
+        installed().ifPresent(InstalledExecutor::tried);
+        ExecutorThread used = executorThread;
+        if (used != null) {
+            used.close();
+        }
+        executorThread = null;
+        installed = null;
+        released.run();
+    }
+}

@@ -1,0 +1,51 @@
+package io.osmia.agent.internal.task;
+
+import io.osmia.agent.internal.hosting.ExecutorRegistry;
+import io.osmia.api.executor.ExecutorException;
+import io.osmia.api.executor.ExecutorTask;
+import io.osmia.api.executor.TaskController;
+import io.osmia.api.executor.TaskHandle;
+import io.osmia.wire.swarmkit.ContainerSpec;
+import io.osmia.wire.swarmkit.Task;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Handle and controller of a task, as made by its executor. */
+record HandleAndController(TaskHandle handle, TaskController controller) {
+
+    /** Users know the process executor by its image name, so messages use that. */
+    private static final String PROCESS = "process";
+    private static final String PROCESS_IMAGE = "osmia/host";
+
+    /**
+     * Asks the executor for handle and controller.
+     *
+     * @param known the handle, when the task has one already
+     * @param check whether to reject a task with fields that the executor does not support; false for a task that was
+     *     started already
+     * @throws ExecutorException when the executor cannot run the task
+     */
+    static HandleAndController of(
+            RunnerContext context, Task task, ExecutorRegistry.Offer offer, @Nullable TaskHandle known, boolean check)
+            throws ExecutorException {
+        ContainerSpec container = context.container(task);
+        if (check) {
+            Optional<String> field = UnhonouredFields.first(task, container, offer.description().honours());
+            if (field.isPresent()) {
+                throw new ExecutorException(name(offer) + " does not support " + field.get(), false);
+            }
+            Optional<String> objection = MountPaths.objection(container);
+            if (objection.isPresent()) {
+                throw ExecutorException.permanent(objection.get());
+            }
+        }
+        ExecutorTask mapped = context.map(task, container);
+        TaskHandle handle = known == null ? offer.executor().handle(mapped, TaskMapping.digest(task)) : known;
+        return new HandleAndController(handle, offer.executor().controller(mapped, handle));
+    }
+
+    private static String name(ExecutorRegistry.Offer offer) {
+        String kind = offer.description().kind();
+        return kind.equals(PROCESS) ? PROCESS_IMAGE : kind;
+    }
+}

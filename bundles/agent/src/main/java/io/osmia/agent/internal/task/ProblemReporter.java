@@ -1,0 +1,63 @@
+package io.osmia.agent.internal.task;
+
+import io.osmia.wire.swarmkit.TaskStatus;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reports the problems that keep a task from making progress. Each is reported once: in the log and, where the task has
+ * to wait, also in its status.
+ */
+final class ProblemReporter {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ProblemReporter.class);
+
+    private final String id;
+    private final Reports reports;
+    private String logged = "";
+    private volatile String complaint = "";
+
+    /** @param id id of the task */
+    ProblemReporter(String id, Reports reports) {
+        this.id = id;
+        this.reports = reports;
+    }
+
+    /** Logs the problem. */
+    void log(String text) {
+        if (!text.equals(logged)) {
+            logged = text;
+            LOG.warn("task {}: {}", id, text);
+        }
+    }
+
+    /** Adds the problem to the task's status, whose state does not change. */
+    void complain(TaskStatus status, String text) {
+        if (!text.equals(complaint)) {
+            complaint = text;
+            reports.report(id, with(status));
+        }
+        log(text);
+    }
+
+    /** The status with the current problem as its error, if there is one. Thread-safe. */
+    TaskStatus with(TaskStatus status) {
+        String text = complaint;
+        return text.isEmpty() ? status : status.toBuilder().setErr(text).build();
+    }
+
+    /** Clears the problem without a report, since a new status is about to be reported. */
+    void forget() {
+        logged = "";
+        complaint = "";
+    }
+
+    /** Clears the problem, and reports the status without it if it had been reported. */
+    void settle(TaskStatus status) {
+        boolean said = !complaint.isEmpty();
+        forget();
+        if (said) {
+            reports.report(id, status);
+        }
+    }
+}

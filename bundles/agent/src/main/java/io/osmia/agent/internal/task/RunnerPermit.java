@@ -1,0 +1,96 @@
+package io.osmia.agent.internal.task;
+
+import java.time.Duration;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The permit that a runner needs to start or stop its task. Virtual threads run in the order in which they become
+ * ready: if thousands of runners went ahead at once, heartbeats and raft would wait behind them until the node is DOWN.
+ * So there are few permits, and a runner releases its permit as soon as it waits for something other than a processor
+ * or the journal. Thread-safe.
+ */
+final class RunnerPermit {
+
+    /**
+     * Permits of each kind. Enough to keep the journal and the processors busy; more would only take processor time
+     * from raft and heartbeats.
+     */
+    static final int AT_ONCE = Math.max(8, 4 * Runtime.getRuntime().availableProcessors());
+
+    /** How long a call of the executor keeps a start permit. A longer call waits for something, such as a pull. */
+    private static final Duration LONG_BEGINNING = Duration.ofMillis(250);
+
+    /**
+     * How long a call keeps a stop permit. Shorter, since many workloads take seconds to stop, and those in the queue
+     * have not got their signal yet.
+     */
+    private static final Duration LONG_END = Duration.ofMillis(100);
+
+    private final Queues queues;
+    private final AtomicReference<@Nullable Semaphore> held = new AtomicReference<>();
+
+    /**
+     * The permits that all runners of a node share. Starts and stops have separate ones, so starts never delay stops.
+     */
+    record Queues(Semaphore beginning, Semaphore ending) {
+
+        Queues() {
+            this(new Semaphore(AT_ONCE, true), new Semaphore(AT_ONCE, true));
+        }
+    }
+
+    RunnerPermit(Queues queues) {
+        this.queues = queues;
+    }
+
+    /** Waits for a start permit. */
+    void take() throws InterruptedException {
+        queues.beginning().acquire();
+        held.set(queues.beginning());
+    }
+
+    /**
+     * Runs the action when a stop permit is free, without blocking the caller.
+     *
+     * @param then has to call {@link #offer}
+     */
+    void queueForEnd(Runnable then) {
+        if (queues.ending().tryAcquire()) {
+            then.run();
+        } else {
+            Thread.ofVirtual().name("task-end").start(() -> {
+                queues.ending().acquireUninterruptibly();
+                then.run();
+            });
+        }
+    }
+
+    /**
+     * Keeps the stop permit of {@link #queueForEnd} if this runner needs it and has no permit yet; releases it
+     * otherwise.
+     */
+    void offer(boolean needed) {
+        if (!needed || !held.compareAndSet(null, queues.ending())) {
+            queues.ending().release();
+        }
+    }
+
+    boolean isHeld() {
+        return held.get() != null;
+    }
+
+    /** How long the runner keeps its permit during a call of the executor. */
+    Duration longCall() {
+        return queues.ending().equals(held.get()) ? LONG_END : LONG_BEGINNING;
+    }
+
+    /** Releases the permit, if this runner has one. */
+    void release() {
+        @Nullable Semaphore queue = held.getAndSet(null);
+        if (queue != null) {
+            queue.release();
+        }
+    }
+}

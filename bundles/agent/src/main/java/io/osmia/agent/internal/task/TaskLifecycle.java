@@ -1,0 +1,272 @@
+package io.osmia.agent.internal.task;
+
+import io.osmia.agent.internal.hosting.InstalledExecutor;
+import io.osmia.agent.internal.hosting.NodeNetworks;
+import io.osmia.agent.internal.journal.JournalEntry;
+import io.osmia.agent.internal.task.RunnerRequests.Request;
+import io.osmia.api.executor.ExecutorException;
+import io.osmia.api.executor.ExecutorTask;
+import io.osmia.api.executor.OwnNamespace;
+import io.osmia.api.executor.TaskController;
+import io.osmia.api.executor.TaskHandle;
+import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
+import io.osmia.wire.swarmkit.TaskStatus;
+import java.io.IOException;
+import java.util.Locale;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Advances one task, one step at a time (rule 6.14). Belongs to the runner's thread, except for the methods that say
+ * otherwise.
+ *
+ * <p>The task holds a controller of an executor. It releases the controller when the executor leaves or the agent
+ * stops, and finds the workload again by its handle when an executor of that kind arrives; in between the task keeps
+ * its last state. Nothing here kills or restarts a workload because its executor or this agent went away.
+ */
+final class TaskLifecycle {
+
+    private static final Logger LOG = LoggerFactory.getLogger(TaskLifecycle.class);
+
+    private final String id;
+    private final RunnerContext context;
+    private final RunnerRequests requests;
+    private final ExecutorLease lease;
+    private final TaskRecord known;
+    private final ExecutorBinder binder;
+    private final TaskRemoval removal;
+    /** The last temporary problem; empty when there is none. */
+    private String problem = "";
+
+    /**
+     * @param entry the task's journal entry
+     * @param journalled whether the entry is on disk already
+     * @param changed called after each change that other threads can see
+     */
+    TaskLifecycle(JournalEntry entry, boolean journalled, RunnerContext context, RunnerRequests requests,
+            Runnable changed) {
+        this.id = entry.task().getId();
+        this.context = context;
+        this.requests = requests;
+        this.lease = new ExecutorLease(id, changed);
+        this.known = new TaskRecord(entry, journalled, context, lease, changed);
+        this.binder = new ExecutorBinder(known, context, requests, lease);
+        this.removal = new TaskRemoval(known, context, requests, lease, binder);
+    }
+
+    Task task() {
+        return known.task();
+    }
+
+    TaskStatus status() {
+        return known.status();
+    }
+
+    /** The status, with the reason why the task waits as its error. */
+    TaskStatus explained() {
+        return known.explained();
+    }
+
+    Optional<TaskHandle> handle() {
+        return known.handle();
+    }
+
+    /** Whether the task and its workload are gone. */
+    boolean removed() {
+        return known.removed();
+    }
+
+    boolean uses(InstalledExecutor executor) {
+        return lease.uses(executor);
+    }
+
+    /** Kills the workload. Thread-safe. */
+    void terminate() {
+        lease.terminate();
+    }
+
+    /** Releases the workload, which keeps running. */
+    void release() throws InterruptedException {
+        lease.release();
+    }
+
+    /** Performs the next step; returns when there may be more to do. */
+    void step(Request request) throws IOException, CancelledException, InterruptedException {
+        if (lease.installed().filter(held -> !context.executors().present(held)).isPresent()) {
+            lease.release();
+        }
+        try {
+            next(request);
+        } catch (AbandonedException e) {
+            lease.abandon(e.call());
+        }
+    }
+
+    private void next(Request request) throws IOException, CancelledException, InterruptedException {
+        if (request.remove()) {
+            removal.remove(request);
+            return;
+        }
+        if (known.adopt(request.task())) {
+            update();
+        }
+        TaskState desired = request.stop() ? TaskState.SHUTDOWN : known.task().getDesiredState();
+        boolean stopping = desired.getNumber() >= TaskState.SHUTDOWN_VALUE;
+        if (known.ended()) {
+            if (lease.installed().isPresent()) {
+                // An ended task is kept as history only, which needs neither a thread nor a namespace.
+                if (!releaseNamespace(request)) {
+                    return;
+                }
+                lease.release();
+            }
+            requests.awaitChange(request.version());
+        } else if (stopping && known.handle().isEmpty() && !known.mayExist()) {
+            known.after(Step.SHUTDOWN, new StepOutcome.Done());
+        } else if (binder.complete()) {
+            advance(request, desired, lease.controller().orElseThrow());
+        } else {
+            binder.attach(request, desired);
+        }
+    }
+
+    /**
+     * Releases the network of an ended task, also of one that ended while the node was stopped. After a failure, the
+     * removal of the task cleans up.
+     *
+     * @return false when a new request has prevented the call
+     */
+    private boolean releaseNamespace(Request request) throws AbandonedException, InterruptedException {
+        networks().end(known.task());
+        if (!(lease.controller().orElse(null) instanceof OwnNamespace own) || !NodeNetworks.needed(known.task())) {
+            return true;
+        }
+        StepOutcome outcome = requests.perform(request.version(), true, "release namespace", lease, () -> {
+            own.releaseNamespace();
+            return new StepOutcome.Done();
+        });
+        return !(outcome instanceof StepOutcome.Cancelled) || requests.now().version() == request.version();
+    }
+
+    private void update() throws AbandonedException, InterruptedException {
+        Optional<TaskController> controller = lease.controller();
+        if (controller.isEmpty()) {
+            return;
+        }
+        Task task = known.task();
+        try {
+            ExecutorTask mapped = context.map(task);
+            lease.promptly("update", () -> {
+                controller.get().update(mapped);
+                return true;
+            });
+        } catch (ExecutorException e) {
+            LOG.warn("task {}: the executor did not take over the changed task: {}", id, e.toString());
+        }
+    }
+
+    private void advance(Request request, TaskState desired, TaskController controller)
+            throws IOException, AbandonedException, InterruptedException {
+        Step step = TaskMachine.next(known.status().getState(), desired);
+        if (step == Step.REST || step == Step.AWAIT) {
+            lease.installed().ifPresent(InstalledExecutor::tried);
+            requests.settled();
+        }
+        if (step == Step.REST) {
+            requests.awaitChange(request.version());
+            return;
+        }
+        if (step == Step.BEGIN_START && waitsForPredecessor()) {
+            pause(request);
+            return;
+        }
+        StepOutcome outcome = step.verb()
+                ? requests.perform(request.version(), step == Step.SHUTDOWN, step.name().toLowerCase(Locale.ROOT),
+                        lease,
+                        () -> verb(step, controller))
+                : new StepOutcome.Done();
+        if (outcome instanceof StepOutcome.Done || outcome instanceof StepOutcome.Exited) {
+            switch (step) {
+                case PREPARE -> known.at(CrashPoint.WORKLOAD_PREPARED);
+                case START -> known.at(CrashPoint.WORKLOAD_STARTED);
+                case AWAIT -> known.at(CrashPoint.END_SEEN);
+                default -> {
+                }
+            }
+        }
+        if (TaskMachine.ended(TaskMachine.after(known.status(), step, outcome, known.now()).getState())) {
+            networks().end(known.task());
+            context.executors().volumes().release(id);
+        }
+        known.after(step, outcome);
+        switch (outcome) {
+            case StepOutcome.Cancelled() -> pause(request);
+            case StepOutcome.Failed(String err, boolean temporary) -> {
+                String text = step + " failed: " + err;
+                // A temporary problem is retried each second, and logged once.
+                if (!temporary || !text.equals(problem)) {
+                    LOG.warn("task {}: {}", id, text);
+                }
+                problem = text;
+                if (temporary) {
+                    pause(request);
+                }
+            }
+            default -> problem = "";
+        }
+    }
+
+    private boolean waitsForPredecessor() {
+        Optional<String> former = context.predecessor().apply(known.task());
+        former.ifPresent(other -> known.complain("waits until task " + other + " of the same slot has stopped"));
+        return former.isPresent();
+    }
+
+    private StepOutcome verb(Step step, TaskController controller) throws ExecutorException, InterruptedException {
+        switch (step) {
+            case PREPARE -> prepare(controller);
+            case START -> {
+                if (binder.prepareAgain()) {
+                    prepare(controller);
+                    binder.prepared();
+                }
+                context.executors().volumes().prepare(known.task());
+                networks().start(known.task(), controller, TaskMapping.hostPorts(known.task()));
+                controller.start();
+            }
+            case AWAIT -> {
+                return new StepOutcome.Exited(controller.await());
+            }
+            case SHUTDOWN -> {
+                if (known.status().getState() == TaskState.RUNNING) {
+                    networks().drain(known.task());
+                }
+                controller.shutdown();
+            }
+            default -> throw new IllegalStateException(step + " is not a verb");
+        }
+        return new StepOutcome.Done();
+    }
+
+    private void prepare(TaskController controller) throws ExecutorException, InterruptedException {
+        context.executors().volumes().prepare(known.task());
+        networks().prepare(known.task(), controller);
+        controller.prepare();
+    }
+
+    private NodeNetworks networks() {
+        return context.executors().networks();
+    }
+
+    /** Called when the journal cannot be written: the task makes no progress until it can. */
+    void journalFailed(IOException cause) {
+        known.journalFailed(cause);
+    }
+
+    /** Waits for the retry interval, unless the task is to do something else already. */
+    void pause(Request request) throws InterruptedException {
+        requests.awaitChange(request.version(), context.retry());
+    }
+}

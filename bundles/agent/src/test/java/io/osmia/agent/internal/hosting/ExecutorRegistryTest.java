@@ -1,0 +1,152 @@
+package io.osmia.agent.internal.hosting;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.agent.internal.task.Tasks;
+import io.osmia.api.executor.Executor;
+import io.osmia.api.executor.TaskHandle;
+import io.osmia.wire.swarmkit.ContainerSpec;
+import io.osmia.wire.swarmkit.GenericRuntimeSpec;
+import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskSpec;
+import io.osmia.wire.swarmkit.TaskState;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("Design, section 4: which executor runs a task")
+class ExecutorRegistryTest {
+
+    private static final String NONE = "no executor for it is installed on this node, waiting for one";
+
+    private final ExecutorRegistry executors = new ExecutorRegistry();
+
+    private void install(String... kinds) {
+        for (String kind : kinds) {
+            executors.add(new DescribedExecutor(kind, true));
+        }
+    }
+
+    private static Task container(String image) {
+        return Tasks.task("t", TaskState.RUNNING, ContainerSpec.newBuilder().setImage(image).build());
+    }
+
+    private String runs(String image) {
+        return kind(container(image));
+    }
+
+    private String generic(String kind) {
+        return kind(Task.newBuilder()
+                .setSpec(TaskSpec.newBuilder().setGeneric(GenericRuntimeSpec.newBuilder().setKind(kind)))
+                .build());
+    }
+
+    private String kind(Task task) {
+        return executors.forTask(task).map(offer -> offer.description().kind()).orElse("nobody");
+    }
+
+    @Test
+    void theHostsImageAndGenericProcessesAreForTheProcessExecutor() {
+        install("docker", "process", "wasm");
+        for (String image : List.of("osmia/host", "osmia/host:9", "docker.io/osmia/host")) {
+            assertThat(runs(image)).isEqualTo("process");
+        }
+        assertThat(generic("process")).isEqualTo("process");
+        assertThat(generic("Process")).isEqualTo("process");
+        assertThat(generic("wasm")).isEqualTo("wasm");
+        assertThat(generic("other")).isEqualTo("nobody");
+    }
+
+    @Test
+    void otherImagesAreForTheContainerEngineThatIsHere() {
+        install("process");
+        assertThat(runs("alpine")).isEqualTo("nobody");
+        install("podman");
+        assertThat(runs("alpine")).isEqualTo("podman");
+    }
+
+    @Test
+    void ofTwoEnginesTheSettingsSayWhichElseItIsAlwaysTheSame() {
+        install("docker", "podman");
+        assertThat(runs("alpine")).isEqualTo("docker");
+        executors.containersBy("podman");
+        assertThat(runs("alpine")).isEqualTo("podman");
+        assertThat(runs("osmia/host")).isEqualTo("nobody");
+    }
+
+    @Test
+    void anEngineThatTheSettingsNameAndThatIsNotHereIsNotReplacedByAnother() {
+        install("docker");
+        executors.containersBy("podman");
+        assertThat(runs("alpine")).isEqualTo("nobody");
+    }
+
+    @Test
+    void oneThatTakesNoWorkGetsNone() {
+        executors.add(new DescribedExecutor("docker", false));
+        assertThat(runs("alpine")).isEqualTo("nobody");
+        install("podman");
+        assertThat(runs("alpine")).isEqualTo("podman");
+    }
+
+    @Test
+    void whileTheEngineIsExchangedWorkDoesNotGoToTheOther() {
+        Executor docker = new DescribedExecutor("docker", true);
+        executors.add(docker, 1);
+        install("podman");
+        executors.reserve(Set.of(1L));
+        executors.remove(docker);
+        assertThat(runs("alpine")).isEqualTo("nobody");
+        executors.release();
+        assertThat(runs("alpine")).isEqualTo("podman");
+    }
+
+    @Test
+    void workWaitsForAnEngineThatIsAwayAndNotForOneThatNeverWas() {
+        DescribedExecutor docker = new DescribedExecutor("docker", false);
+        executors.add(docker);
+        install("podman");
+        assertThat(runs("alpine")).isEqualTo("podman");
+        docker.describes(DescribedExecutor.description("docker", true));
+        executors.remove(docker);
+        executors.add(docker);
+        assertThat(runs("alpine")).isEqualTo("docker");
+        docker.describes(DescribedExecutor.description("docker", false));
+        executors.remove(docker);
+        executors.add(docker);
+        assertThat(runs("alpine")).isEqualTo("nobody");
+        assertThat(executors.lack(container("alpine")))
+                .isEqualTo("executor docker takes no work at the moment, waiting for it: it is away");
+    }
+
+    private static TaskHandle handle(String kind) {
+        return new TaskHandle("t", "", kind, 1, new byte[0]);
+    }
+
+    /** A call of the executor hangs from now on. */
+    private static void hang(InstalledExecutor executor) {
+        executor.giveUp(executor.call("start", () -> true, () -> {}));
+    }
+
+    @Test
+    void workThatWaitsForAnExecutorThatHangsSaysSo() {
+        executors.add(new DescribedExecutor("docker", true), 2);
+        executors.of(Set.of(2L)).forEach(ExecutorRegistryTest::hang);
+        String hangs = "executor docker 1.0.0 does not return from start; it gets no work until it does or is replaced";
+        assertThat(runs("alpine")).isEqualTo("nobody");
+        assertThat(executors.lack(container("alpine"))).isEqualTo(hangs);
+        assertThat(executors.lack(handle("docker"))).isEqualTo(hangs);
+        assertThat(executors.lack(handle("wasm"))).isEqualTo(NONE);
+        assertThat(executors.lack(container("osmia/host:1"))).isEqualTo(NONE);
+    }
+
+    @Test
+    void anExecutorThatHangsBeforeItHasDescribedItselfMayBeTheOneThatIsMissing() {
+        DescribedExecutor silent = new DescribedExecutor("docker", true);
+        silent.describes(null);
+        executors.add(silent, 1);
+        executors.of(Set.of(1L)).forEach(ExecutorRegistryTest::hang);
+        assertThat(executors.lack(container("alpine"))).contains("does not return from start");
+        assertThat(executors.lack(handle("docker"))).contains("does not return from start");
+    }
+}
