@@ -1,4 +1,4 @@
-/** Gives tasks what the cluster has only once: ports, addresses. */
+/** Assigns subnets, addresses and ports to networks, services, tasks and nodes. */
 @Export
 @NullMarked
 @Version("0.1.0")

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * The addresses of one network, and who has them; nobody has two. They are given out in turn, so that one is used again as late
- * as possible (rule 5.6.5).
+ * The addresses of one network and their owners; each owner has at most one. Addresses are assigned round-robin, so
+ * that a released one is used again as late as possible (rule 5.6.5).
  */
 final class AddressPool {
 
@@ -17,10 +17,10 @@ final class AddressPool {
     private final Map<Long, String> owners = new HashMap<>();
     private final Map<String, Long> addresses = new HashMap<>();
     private long latest;
-    /** How many addresses from the first to the last are taken. */
+    /** Number of assigned addresses within the range. */
     private long used;
 
-    /** @param range where the addresses come from unless one is asked for; a part of the subnet */
+    /** @param range the part of the subnet from which addresses are chosen; a requested address may be outside it */
     AddressPool(Subnet subnet, Subnet range) {
         this.subnet = subnet;
         this.first = Math.max(range.base(), subnet.firstHost());
@@ -32,7 +32,7 @@ final class AddressPool {
         return subnet;
     }
 
-    /** The address that the owner has already, or a free one; empty when there is none left. */
+    /** Returns the owner's address, and assigns a free one if it has none; empty when the range is full. */
     OptionalLong give(String owner) {
         Long own = addresses.get(owner);
         if (own != null) {
@@ -48,7 +48,10 @@ final class AddressPool {
         return OptionalLong.of(latest);
     }
 
-    /** Gives the owner this address in place of the one that it has; false when it cannot have it. */
+    /**
+     * Assigns this address to the owner, in place of its former one. Returns false if the address is taken or outside
+     * the subnet.
+     */
     boolean give(String owner, long address) {
         boolean free = address >= subnet.firstHost()
                 && address <= subnet.lastHost()
@@ -71,7 +74,7 @@ final class AddressPool {
         return address >= first && address <= last ? 1 : 0;
     }
 
-    /** Whether there was something to give back. */
+    /** Releases the owner's address, and returns whether it had one. */
     boolean release(String owner) {
         Long address = addresses.remove(owner);
         if (address == null) {

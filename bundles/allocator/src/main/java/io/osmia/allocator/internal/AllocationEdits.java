@@ -10,7 +10,10 @@ import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 
-/** Each writes what an object was given into the object as it is by then, unless that needs something else now. */
+/**
+ * The edits that store allocations. Each changes the current version of its object, and is skipped if the allocation no
+ * longer fits it.
+ */
 final class AllocationEdits {
 
     static final String PENDING_MESSAGE = "pending task scheduling";
@@ -58,7 +61,7 @@ final class AllocationEdits {
         }
     }
 
-    /** Also hands the task to the scheduler. */
+    /** Stores the addresses of a task and makes it PENDING, for the scheduler. */
     record GiveTask(Task given) implements Edit {
         @Override
         public void apply(Tx tx) {
@@ -103,7 +106,7 @@ final class AllocationEdits {
         }
     }
 
-    /** Tells users why a task is not handed on. */
+    /** Stores the reason why a NEW task waits as the error of its status. */
     record Explain(String taskId, String why) implements Edit {
         @Override
         public void apply(Tx tx) {

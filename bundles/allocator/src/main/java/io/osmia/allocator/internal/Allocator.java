@@ -27,31 +27,31 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives networks, services, tasks and nodes what the cluster has only once: subnets, addresses, ports. A new task that has all it
- * needs is handed to the scheduler: NEW becomes PENDING (rules 2.3, 5.1, 5.2).
+ * Assigns subnets, addresses and ports to networks, services, tasks and nodes. A NEW task that has all its addresses
+ * becomes PENDING, for the scheduler (rules 2.3, 5.1, 5.2).
  */
 public final class Allocator implements Reconciler {
 
-    /** After so long what failed is tried again (rule 5.1.4). */
+    /** Time until a failed allocation is retried (rule 5.1.4). */
     static final Duration RETRY = Duration.ofMinutes(5);
 
-    private final Ledger ledger = new Ledger(this::isMember);
-    private final Pending<Network> networks =
-            new Pending<>(Table.NETWORKS, ledger::learn, network -> NetworkPlan.subnet(network).isEmpty());
-    private final Pending<Service> services =
-            new Pending<>(Table.SERVICES, ledger::learn, service -> !ServiceEndpoints.allocated(service, ledger));
-    private final Pending<Task> tasks =
-            new Pending<>(Table.TASKS, ledger::learn, task -> task.getStatus().getState() == TaskState.NEW);
-    private final Pending<Node> nodes =
-            new Pending<>(Table.NODES, ledger::learn, node -> !Attachments.complete(node, ledger));
-    private final List<Pending<?>> all = List.of(networks, services, tasks, nodes);
+    private final AllocationIndex index = new AllocationIndex(this::isMember);
+    private final AllocationQueue<Network> networks =
+            new AllocationQueue<>(Table.NETWORKS, index::learn, network -> NetworkPlan.subnet(network).isEmpty());
+    private final AllocationQueue<Service> services =
+            new AllocationQueue<>(Table.SERVICES, index::learn, service -> !ServiceEndpoints.allocated(service, index));
+    private final AllocationQueue<Task> tasks =
+            new AllocationQueue<>(Table.TASKS, index::learn, task -> task.getStatus().getState() == TaskState.NEW);
+    private final AllocationQueue<Node> nodes =
+            new AllocationQueue<>(Table.NODES, index::learn, node -> !AddressAllocation.complete(node, index));
+    private final List<AllocationQueue<?>> all = List.of(networks, services, tasks, nodes);
 
-    /** The network of published ports, as services and nodes were told of it. */
+    /** Id of the ingress network at the last check of services and nodes; a change makes all of them need a check. */
     private Optional<String> ingress = Optional.empty();
 
     private @Nullable Instant retryAt;
 
-    /** The state that the ledger learns from. */
+    /** The view from which the index is being updated. */
     private @Nullable View current;
 
     private boolean isMember(String nodeId) {
@@ -65,7 +65,7 @@ public final class Allocator implements Reconciler {
 
     @Override
     public void start(View view, Instant now) {
-        ledger.clear();
+        index.clear();
         ingress = Optional.empty();
         all.forEach(pending -> pending.start(view));
         retryAt = null;
@@ -83,25 +83,25 @@ public final class Allocator implements Reconciler {
         }
     }
 
-    /** Networks come first, then the services in them, then their tasks: each needs what the one before has. */
+    /** Allocates networks, then services, then tasks and nodes, since each kind depends on the one before. */
     @Override
     public Result decide(View view, Instant now) {
         learn(view);
-        if (ledger.wasGivenBack() || (retryAt != null && !now.isBefore(retryAt))) {
-            all.forEach(Pending::retry);
+        if (index.wasReleased() || (retryAt != null && !now.isBefore(retryAt))) {
+            all.forEach(AllocationQueue::retry);
             retryAt = null;
         }
-        List<Edit> edits = networks.give(view, network -> NetworkPlan.give(view, network, ledger), GiveNetwork::new);
+        List<Edit> edits = networks.give(view, network -> NetworkPlan.give(view, network, index), GiveNetwork::new);
         if (edits.isEmpty()) {
-            edits = services.give(view, service -> ServiceEndpoints.give(service, ledger), GiveService::new);
+            edits = services.give(view, service -> ServiceEndpoints.give(service, index), GiveService::new);
         }
         boolean more = !edits.isEmpty();
         if (!more) {
-            edits.addAll(tasks.give(view, task -> Attachments.give(view, task, ledger), GiveTask::new));
-            edits.addAll(nodes.give(view, node -> Attachments.give(view, node, ledger), GiveNode::new));
+            edits.addAll(tasks.give(view, task -> AddressAllocation.give(view, task, index), GiveTask::new));
+            edits.addAll(nodes.give(view, node -> AddressAllocation.give(view, node, index), GiveNode::new));
             explain(view, edits);
         }
-        if (retryAt == null && all.stream().anyMatch(Pending::waits)) {
+        if (retryAt == null && all.stream().anyMatch(AllocationQueue::waits)) {
             retryAt = now.plus(RETRY);
         }
         return more ? new Result(edits, true) : Result.of(edits);
@@ -110,19 +110,19 @@ public final class Allocator implements Reconciler {
     private void learn(View view) {
         current = view;
         networks.learn(view);
-        if (!ledger.ingress().equals(ingress)) {
-            ingress = ledger.ingress();
+        if (!index.ingress().equals(ingress)) {
+            ingress = index.ingress();
             services.touchAll(view);
             nodes.touchAll(view);
         }
         services.learn(view);
         tasks.learn(view);
-        ledger.nodes().takeChanged().forEach(nodes::touched);
+        index.nodes().takeChanged().forEach(nodes::touched);
         nodes.learn(view);
     }
 
     private void explain(View view, List<Edit> edits) {
-        tasks.news().forEach((id, why) -> {
+        tasks.takeNewFailures().forEach((id, why) -> {
             Task task = view.get(Table.TASKS, id);
             String service = task == null ? "" : task.getServiceId();
             String full = services.reason(service)
@@ -134,7 +134,7 @@ public final class Allocator implements Reconciler {
         });
     }
 
-    /** Why the first network of the task that has no subnet waits for one. */
+    /** The reason why a network of the task waits for its subnet, as a suffix for a message; empty if none waits. */
     private String networkReason(@Nullable Task task) {
         return Stream.ofNullable(task)
                 .flatMap(known -> known.getSpec().getNetworksList().stream())
@@ -144,7 +144,10 @@ public final class Allocator implements Reconciler {
                 .orElse("");
     }
 
-    /** What the store did not take is tried again later; an object that was changed meanwhile is looked at by its commit. */
+    /**
+     * Schedules a retry for allocations that the store refused. An object that was changed meanwhile is handled by its
+     * commit.
+     */
     @Override
     public void written(View view, Instant now) {
         all.forEach(pending -> pending.written(view));

@@ -15,23 +15,26 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The subnet, gateway and VXLAN number of a network (rules 5.6.3, 5.6.4 and 5.6.8), as they stand in its object. */
+/** Reads and allocates the subnet, gateway and VXLAN id of a network (rules 5.6.3, 5.6.4 and 5.6.8). */
 final class NetworkPlan {
 
     private static final String OVERLAY = "overlay";
     private static final String IPAM = "default";
 
-    /** Tried in this order unless the cluster has pools; a LAN or VPN can cover all of the first. */
+    /** Default address pools, tried in this order; a LAN or VPN can cover all of the first. */
     private static final List<Subnet> POOLS =
             Stream.of("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16").flatMap(pool -> Subnet.parse(pool).stream())
                     .toList();
 
     private static final int BITS = 24;
 
-    /** The network of published ports holds an address for each node and for each task with such a port. */
+    /**
+     * Prefix length of the ingress network, which holds an address for each node and for each task with a published
+     * port.
+     */
     private static final int INGRESS_BITS = 16;
 
-    /** The most that the network of published ports takes of a small pool: a quarter. */
+    /** Prefix bits that limit the ingress network to a quarter of a small pool. */
     private static final int QUARTER = 2;
 
     private NetworkPlan() {}
@@ -40,12 +43,12 @@ final class NetworkPlan {
         return ipam.getConfigsCount() == 0 ? IPAMConfig.getDefaultInstance() : ipam.getConfigs(0);
     }
 
-    /** Empty while the network is not allocated. */
+    /** The subnet of the network; empty while it is not allocated. */
     static Optional<Subnet> subnet(Network network) {
         return Subnet.parse(config(network.getIpam()).getSubnet());
     }
 
-    /** The range from which its addresses come. */
+    /** The range from which the network's addresses are chosen. */
     static Subnet range(Network allocated) {
         IPAMConfig config = config(allocated.getIpam());
         return Subnet.parse(config.getRange()).or(() -> Subnet.parse(config.getSubnet())).orElseThrow();
@@ -60,37 +63,37 @@ final class NetworkPlan {
         return text.isEmpty() ? Optional.empty() : Optional.of(Integer.valueOf(text));
     }
 
-    /** The network with what it asks for, or with what is free. */
-    static Outcome<Network> give(View view, Network network, Ledger ledger) {
-        IPAMConfig wish = config(network.getSpec().getIpam());
-        Subnets taken = ledger.subnets();
-        Optional<Subnet> subnet = wish.getSubnet().isEmpty()
-                ? free(view, network, ledger.subnetsAndRoutes())
-                : Subnet.parse(wish.getSubnet());
+    /** The network with its requested subnet or a free one, its gateway and its VXLAN id. */
+    static Allocation<Network> give(View view, Network network, AllocationIndex index) {
+        IPAMConfig requested = config(network.getSpec().getIpam());
+        Subnets taken = index.subnets();
+        Optional<Subnet> subnet = requested.getSubnet().isEmpty()
+                ? free(view, network, index.subnetsAndRoutes())
+                : Subnet.parse(requested.getSubnet());
         if (subnet.isEmpty()) {
-            return new Outcome.Waits<>(
-                    "no subnet is free for it that the routes of the nodes leave; remove a network that"
+            return new Allocation.Waits<>(
+                    "no subnet is free outside the routes of the nodes; remove a network that"
                             + " is not needed, or choose other addresses with 'osmia cluster update --default-addr-pool'");
         }
         Optional<Subnet> obstacle = taken.overlapping(subnet.get());
         if (obstacle.isPresent()) {
-            return new Outcome.Waits<>("its subnet " + subnet.get() + " overlaps " + obstacle.get()
-                    + ", which another network or the machines use; make it anew with another subnet");
+            return new Allocation.Waits<>("its subnet " + subnet.get() + " overlaps " + obstacle.get()
+                    + ", which another network or the machines use; create it again with another subnet");
         }
-        String gateway = wish.getGateway().isEmpty()
+        String gateway = requested.getGateway().isEmpty()
                 ? Subnet.text(subnet.get().firstHost())
-                : Subnet.text(Subnet.address(wish.getGateway()).orElseThrow());
+                : Subnet.text(Subnet.address(requested.getGateway()).orElseThrow());
         IPAMOptions.Builder ipam = IPAMOptions.newBuilder()
                 .setDriver(Driver.newBuilder().setName(IPAM))
-                .addConfigs(wish.toBuilder()
+                .addConfigs(requested.toBuilder()
                         .setFamily(IPAMConfig.AddressFamily.IPV4)
                         .setSubnet(subnet.get().toString())
                         .setGateway(gateway));
         Driver.Builder driver = Driver.newBuilder()
                 .setName(OVERLAY)
                 .putAllOptions(network.getSpec().getDriverConfig().getOptionsMap())
-                .putOptions(NetworkUse.VNI, Integer.toString(ledger.nextVni(network.getId())));
-        return new Outcome.Given<>(network.toBuilder().setIpam(ipam).setDriverState(driver).build());
+                .putOptions(NetworkUse.VNI, Integer.toString(index.nextVni(network.getId())));
+        return new Allocation.Given<>(network.toBuilder().setIpam(ipam).setDriverState(driver).build());
     }
 
     private static Optional<Subnet> free(View view, Network network, Subnets taken) {

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 /** Which networks the tasks of each node use (rule 5.5), and which addresses the machines have outside of all networks. */
 final class NodeUse {
 
-    private record Place(String node, List<String> networks) {}
+    private record TaskNetworkUse(String node, List<String> networks) {}
 
-    private final Map<String, Place> places = new HashMap<>();
+    private final Map<String, TaskNetworkUse> places = new HashMap<>();
     private final Map<String, TreeMap<String, Integer>> uses = new HashMap<>();
     private final Map<String, Subnet> machines = new HashMap<>();
     /** The label with the routes of each node. */
@@ -36,27 +36,27 @@ final class NodeUse {
     }
 
     void learn(String taskId, @Nullable Task task) {
-        Place next = task == null ? null : place(task);
-        Place former = next == null ? places.remove(taskId) : places.put(taskId, next);
+        TaskNetworkUse next = task == null ? null : place(task);
+        TaskNetworkUse former = next == null ? places.remove(taskId) : places.put(taskId, next);
         if (former == null ? next != null : !former.equals(next)) {
             count(next, 1);
             count(former, -1);
         }
     }
 
-    /** Where the task uses networks; null when it uses none there, or none any more. */
-    private static @Nullable Place place(Task task) {
+    /** The node and the networks of a task; null when it has no node or no network, or has ended. */
+    private static @Nullable TaskNetworkUse place(Task task) {
         boolean uses = !task.getNodeId().isEmpty()
                 && task.getNetworksCount() > 0
                 && !Rejections.isOver(task);
         return uses
-                ? new Place(
+                ? new TaskNetworkUse(
                         task.getNodeId(),
                         task.getNetworksList().stream().map(a -> a.getNetwork().getId()).toList())
                 : null;
     }
 
-    private void count(@Nullable Place place, int change) {
+    private void count(@Nullable TaskNetworkUse place, int change) {
         if (place != null) {
             TreeMap<String, Integer> uses = this.uses.computeIfAbsent(place.node(), any -> new TreeMap<>());
             for (String network : place.networks()) {
@@ -71,7 +71,7 @@ final class NodeUse {
         }
     }
 
-    /** Returns whether routes of the node may have gone. */
+    /** Records the address and the routes of a node, and returns whether a route may have been removed. */
     boolean learn(String nodeId, @Nullable Node node) {
         Subnet machine = node == null ? null : Subnet.ofMachine(node.getStatus().getAddr()).orElse(null);
         if (machine == null) {
@@ -88,7 +88,7 @@ final class NodeUse {
         return uses.getOrDefault(nodeId, new TreeMap<>()).keySet();
     }
 
-    /** The nodes whose tasks use other networks than at the last question. */
+    /** The nodes whose tasks' networks may have changed since the last call. */
     List<String> takeChanged() {
         List<String> taken = List.copyOf(changed);
         changed.clear();

@@ -24,7 +24,7 @@ final class ServiceEndpoints {
     private ServiceEndpoints() {}
 
     /** Whether the service has the endpoint that its spec asks for. */
-    static boolean allocated(Service service, Ledger ledger) {
+    static boolean allocated(Service service, AllocationIndex index) {
         if (!needed(service)) {
             return !service.hasEndpoint();
         }
@@ -33,21 +33,24 @@ final class ServiceEndpoints {
         endpoint.getVirtualIpsList().forEach(vip -> present.add(vip.getNetworkId()));
         return service.hasEndpoint()
                 && endpoint.getSpec().equals(service.getSpec().getEndpoint())
-                && networks(service, ledger).filter(present::equals).isPresent();
+                && networks(service, index).filter(present::equals).isPresent();
     }
 
     private static boolean needed(Service service) {
         return service.getSpec().hasEndpoint() || !NetworkUse.overlays(service.getSpec()).isEmpty();
     }
 
-    /** Where it needs a virtual address; empty while there is no ingress network although it needs one. */
-    private static Optional<Set<String>> networks(Service service, Ledger ledger) {
+    /**
+     * The networks in which the service needs a virtual address; empty while it needs the ingress network and there is
+     * none.
+     */
+    private static Optional<Set<String>> networks(Service service, AllocationIndex index) {
         Set<String> networks = new HashSet<>();
         if (NetworkUse.publishes(service.getSpec())) {
-            if (ledger.ingress().isEmpty()) {
+            if (index.ingress().isEmpty()) {
                 return Optional.empty();
             }
-            networks.add(ledger.ingress().get());
+            networks.add(index.ingress().get());
         }
         if (service.getSpec().getEndpoint().getMode() == EndpointSpec.ResolutionMode.VIP) {
             NetworkUse.overlays(service.getSpec()).forEach(network -> networks.add(network.getTarget()));
@@ -55,43 +58,48 @@ final class ServiceEndpoints {
         return Optional.of(networks);
     }
 
-    /** The service with the endpoint that its spec asks for; it keeps what it has of it. One that has to wait gets nothing. */
-    static Outcome<Service> give(Service service, Ledger ledger) {
-        Outcome<Service> outcome = whole(service, ledger);
-        if (outcome instanceof Outcome.Waits<Service>) {
-            ledger.restore(service);
+    /**
+     * The service with the endpoint of its spec; existing addresses and ports are kept. If a part cannot be allocated,
+     * nothing is.
+     */
+    static Allocation<Service> give(Service service, AllocationIndex index) {
+        Allocation<Service> outcome = whole(service, index);
+        if (outcome instanceof Allocation.Waits<Service>) {
+            index.restore(service);
         }
         return outcome;
     }
 
-    private static Outcome<Service> whole(Service service, Ledger ledger) {
+    private static Allocation<Service> whole(Service service, AllocationIndex index) {
         if (!needed(service)) {
-            return new Outcome.Given<>(service.toBuilder().clearEndpoint().build());
+            return new Allocation.Given<>(service.toBuilder().clearEndpoint().build());
         }
-        Optional<Set<String>> networks = networks(service, ledger);
+        Optional<Set<String>> networks = networks(service, index);
         if (networks.isEmpty()) {
-            return new Outcome.Waits<>("it publishes ports, and the ingress network is missing or has no subnet yet");
+            return new Allocation.Waits<>(
+                    "it publishes ports, and the ingress network is missing or has no subnet yet");
         }
         for (NetworkAttachmentConfig network : NetworkUse.overlays(service.getSpec())) {
-            if (!ledger.allocated(network.getTarget())) {
-                return new Outcome.Waits<>("its network " + network.getTarget() + " is missing or has no subnet yet");
+            if (!index.allocated(network.getTarget())) {
+                return new Allocation.Waits<>(
+                        "its network " + network.getTarget() + " is missing or has no subnet yet");
             }
         }
         Endpoint.Builder endpoint = Endpoint.newBuilder().setSpec(service.getSpec().getEndpoint());
         for (String network : networks.get().stream().sorted().toList()) {
-            Optional<String> address = ledger.address(Ledger.service(service.getId()), network, "");
+            Optional<String> address = index.address(AllocationIndex.service(service.getId()), network, "");
             if (address.isEmpty()) {
-                return new Outcome.Waits<>("network " + network + " has no address left for it");
+                return new Allocation.Waits<>("network " + network + " has no address left for it");
             }
             endpoint.addVirtualIpsBuilder().setNetworkId(network).setAddr(address.get());
         }
-        return ports(service, ledger)
-                .then(ports -> new Outcome.Given<>(
+        return ports(service, index)
+                .then(ports -> new Allocation.Given<>(
                         service.toBuilder().setEndpoint(endpoint.addAllPorts(ports)).build()));
     }
 
-    /** Rules 5.4.2 to 5.4.4: what the user chose comes first. */
-    private static Outcome<List<PortConfig>> ports(Service service, Ledger ledger) {
+    /** Allocates the published ports. Those that the user chose are listed first (rules 5.4.2 to 5.4.4). */
+    private static Allocation<List<PortConfig>> ports(Service service, AllocationIndex index) {
         List<PortConfig> chosen = new ArrayList<>();
         List<PortConfig> open = new ArrayList<>();
         for (PortConfig port : service.getSpec().getEndpoint().getPortsList()) {
@@ -100,26 +108,28 @@ final class ServiceEndpoints {
         }
         for (PortConfig port : chosen) {
             Optional<String> publisher = port.getPublishMode() == PublishMode.INGRESS
-                    ? ledger.publisher(port).filter(other -> !other.equals(service.getId()))
+                    ? index.publisher(port).filter(other -> !other.equals(service.getId()))
                     : Optional.empty();
             if (publisher.isPresent()) {
-                return new Outcome.Waits<>("its port " + port.getPublishedPort() + " is taken by service "
+                return new Allocation.Waits<>("its port " + port.getPublishedPort() + " is taken by service "
                         + publisher.get());
             }
         }
         keepFormer(service, chosen, open);
-        ledger.publish(service.getId(), chosen);
+        index.publish(service.getId(), chosen);
         for (PortConfig port : open) {
-            int number = ledger.freePort(service.getId(), port.getProtocol());
+            int number = index.freePort(service.getId(), port.getProtocol());
             if (number == 0) {
-                return new Outcome.Waits<>("no port is free for it; publish a port of your choice");
+                return new Allocation.Waits<>("no port is free for it; publish a port of your choice");
             }
             chosen.add(port.toBuilder().setPublishedPort(number).build());
         }
-        return new Outcome.Given<>(chosen);
+        return new Allocation.Given<>(chosen);
     }
 
-    /** Moves the open ports for which the service has a number already to the chosen ones, with that number. */
+    /**
+     * Keeps the numbers that the service was assigned before: moves these ports from {@code open} to {@code chosen}.
+     */
     private static void keepFormer(Service service, List<PortConfig> chosen, List<PortConfig> open) {
         Set<PortNumber> taken = new HashSet<>();
         chosen.forEach(port -> taken.add(PortNumber.of(port)));

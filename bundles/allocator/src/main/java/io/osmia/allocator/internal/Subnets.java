@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The ranges of addresses that are in use: those of networks, and those that the machines themselves have. */
+/** The address ranges that are in use by networks or by the machines themselves. */
 final class Subnets {
 
     /** By first address. Ranges of networks do not overlap each other. */

@@ -5,16 +5,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** Numbers of which each has one owner at most, given out in turn. */
-final class Numbers {
+/** A range of numbers, such as ports, with at most one owner for each. They are assigned round-robin. */
+final class NumberPool {
 
     private final int first;
     private final int last;
     private final Map<Integer, String> owners = new HashMap<>();
     private int latest;
 
-    /** @param first the least number that is given out unasked; those that somebody asks for may be outside */
-    Numbers(int first, int last) {
+    /** @param first the lowest number that {@link #next} assigns; a requested number may be outside the range */
+    NumberPool(int first, int last) {
         this.first = first;
         this.last = last;
         this.latest = first - 1;
@@ -35,7 +35,7 @@ final class Numbers {
         return OptionalInt.empty();
     }
 
-    /** Gives the owner this number, unless somebody else has it. */
+    /** Assigns this number to the owner, unless it has another owner. */
     void take(String owner, int number) {
         owners.putIfAbsent(number, owner);
         latest = number > latest && number <= last ? number : latest;
@@ -45,7 +45,7 @@ final class Numbers {
         return Optional.ofNullable(owners.get(number));
     }
 
-    /** Whether the owner had it. */
+    /** Releases the number, and returns whether it belonged to this owner. */
     boolean release(String owner, int number) {
         return owners.remove(number, owner);
     }

@@ -25,32 +25,32 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who has which subnet, address and port. It follows from the objects of the store alone: {@code learn} brings it up to date with
- * one of them, and what the object does not have any more is free.
+ * The owners of all subnets, addresses and ports. It is derived from the store alone: {@code learn} updates it from one
+ * object, and frees the allocations that the object no longer has.
  */
-final class Ledger {
+final class AllocationIndex {
 
-    /** Owner of the address that a network's tasks send to when they leave it. */
+    /** Owner of the gateway address of each network. */
     static final String GATEWAY = "gateway";
 
-    /** Ports that are given out when none is asked for (rule 5.4.1). */
+    /** Range of automatically chosen published ports (rule 5.4.1). */
     private static final int FIRST_PORT = 30_000;
 
     private static final int LAST_PORT = 32_767;
 
-    /** Numbers of VXLANs (rule 5.6.8). */
+    /** Range of VXLAN ids (rule 5.6.8). */
     private static final int FIRST_VNI = 4_096;
 
     private static final int LAST_VNI = (1 << 24) - 1;
 
-    /** States that the node of a task reports when nothing of it is left running; others may be this manager's guess. */
+    /** Final states that a node reports after the task has stopped. ORPHANED is only the manager's assumption. */
     private static final Set<TaskState> CLEANED_UP =
             EnumSet.of(TaskState.COMPLETE, TaskState.SHUTDOWN, TaskState.FAILED, TaskState.REJECTED);
 
     private final Map<String, AddressPool> pools = new HashMap<>();
     private final Map<String, Integer> vnis = new HashMap<>();
-    private final Numbers vniNumbers = new Numbers(FIRST_VNI, LAST_VNI);
-    private final Map<PortConfig.Protocol, Numbers> ports = new EnumMap<>(PortConfig.Protocol.class);
+    private final NumberPool vniNumbers = new NumberPool(FIRST_VNI, LAST_VNI);
+    private final Map<PortConfig.Protocol, NumberPool> ports = new EnumMap<>(PortConfig.Protocol.class);
 
     /** Networks in which an owner has an address. */
     private final Map<String, Set<String>> members = new HashMap<>();
@@ -59,12 +59,12 @@ final class Ledger {
     private final Predicate<String> isMember;
     private final NodeUse nodes = new NodeUse();
     private @Nullable String ingress;
-    private boolean givenBack;
+    private boolean released;
 
     private record Port(PortConfig.Protocol protocol, int number) {}
 
     /** @param isMember whether the cluster has a node with this id */
-    Ledger(Predicate<String> isMember) {
+    AllocationIndex(Predicate<String> isMember) {
         this.isMember = isMember;
     }
 
@@ -89,13 +89,13 @@ final class Ledger {
         published.clear();
         nodes.clear();
         ingress = null;
-        givenBack = false;
+        released = false;
     }
 
-    /** Whether something became free since the last question. */
-    boolean wasGivenBack() {
-        boolean was = givenBack;
-        givenBack = false;
+    /** Whether something was released since the last call, so that failed allocations may now succeed. */
+    boolean wasReleased() {
+        boolean was = released;
+        released = false;
         return was;
     }
 
@@ -103,7 +103,7 @@ final class Ledger {
         return nodes;
     }
 
-    /** The network of the routing mesh, once it is allocated. */
+    /** Id of the ingress network, once it has a subnet. */
     Optional<String> ingress() {
         return Optional.ofNullable(ingress);
     }
@@ -112,7 +112,7 @@ final class Ledger {
         Subnet subnet = network == null ? null : NetworkPlan.subnet(network).orElse(null);
         AddressPool pool = pools.get(networkId);
         if (network == null || subnet == null) {
-            givenBack |= pools.remove(networkId) != null;
+            released |= pools.remove(networkId) != null;
             Integer vni = vnis.remove(networkId);
             if (vni != null) {
                 vniNumbers.release(networkId, vni);
@@ -127,7 +127,7 @@ final class Ledger {
                 vniNumbers.take(networkId, vni);
             });
             ingress = NetworkUse.isIngress(network) ? networkId : ingress;
-            givenBack = true; // what waited for it can go on
+            released = true; // objects that waited for this network can be retried
         }
     }
 
@@ -146,7 +146,10 @@ final class Ledger {
         nodes.learn(taskId, task);
     }
 
-    /** A removed node never reports the end of its tasks, and no other node sends packets to it any more. */
+    /**
+     * Whether the task's addresses are free again. For an orphaned task they are once its node is removed: that node
+     * never reports the end, and no other node sends packets to it any more.
+     */
     private boolean isOver(Task task) {
         return task.getStatus().getState() == TaskState.ORPHANED
                 ? !isMember.test(task.getNodeId())
@@ -155,7 +158,7 @@ final class Ledger {
 
     void learn(String nodeId, @Nullable Node node) {
         hold(node(nodeId), node == null ? Map.of() : addresses(node.getAttachmentsList()));
-        givenBack |= nodes.learn(nodeId, node);
+        released |= nodes.learn(nodeId, node);
     }
 
     private static Map<String, Long> addresses(List<NetworkAttachment> attachments) {
@@ -186,32 +189,38 @@ final class Ledger {
 
     private void release(String owner, String network) {
         AddressPool pool = pools.get(network);
-        givenBack |= pool != null && pool.release(owner);
+        released |= pool != null && pool.release(owner);
         Set<String> left = members.get(owner);
         if (left != null && left.remove(network) && left.isEmpty()) {
             members.remove(owner);
         }
     }
 
-    /** Takes back what a service got beyond its endpoint, since it cannot have all it needs. Nobody has waited for that. */
+    /**
+     * Undoes the partial allocation of a service that has to wait. This does not count as a release, so it causes no
+     * retry.
+     */
     void restore(Service service) {
-        boolean before = givenBack;
+        boolean before = released;
         learn(service.getId(), service);
-        givenBack = before;
-    }
-
-    /** Takes back what an owner got that cannot have all it needs. Nobody has waited for that. */
-    void release(String owner) {
-        boolean before = givenBack;
-        List.copyOf(members.getOrDefault(owner, Set.of())).forEach(network -> release(owner, network));
-        givenBack = before;
+        released = before;
     }
 
     /**
-     * The address of the owner in an allocated network, with the bits of its subnet.
+     * Undoes the partial allocation of an owner that has to wait. This does not count as a release, so it causes no
+     * retry.
+     */
+    void release(String owner) {
+        boolean before = released;
+        List.copyOf(members.getOrDefault(owner, Set.of())).forEach(network -> release(owner, network));
+        released = before;
+    }
+
+    /**
+     * Assigns the owner an address in an allocated network, and returns it with its prefix length.
      *
-     * @param wanted the address that it asks for; empty for any
-     * @return empty when there is none for it
+     * @param wanted the requested address; empty for any
+     * @return empty when no such address is free
      */
     Optional<String> address(String owner, String networkId, String wanted) {
         AddressPool pool = Objects.requireNonNull(pools.get(networkId), networkId);
@@ -237,7 +246,10 @@ final class Ledger {
         return taken;
     }
 
-    /** Ranges that a network does not get unless it asks for them: its tasks could not reach these addresses of the LAN. */
+    /**
+     * Ranges that an automatically chosen subnet avoids. They include the routes of the nodes, since tasks could not
+     * reach these addresses of the LAN.
+     */
     Subnets subnetsAndRoutes() {
         Subnets taken = subnets();
         nodes.routes().forEach(taken::take);
@@ -250,7 +262,7 @@ final class Ledger {
         return vni;
     }
 
-    /** The service has these ports and no others. */
+    /** Sets the ingress ports of a service, and releases its other ones. */
     void publish(String serviceId, List<PortConfig> now) {
         Set<Port> next = new HashSet<>();
         for (PortConfig port : now) {
@@ -261,14 +273,14 @@ final class Ledger {
         Set<Port> former = next.isEmpty() ? published.remove(serviceId) : published.put(serviceId, next);
         if (former != null) {
             for (Port port : former) {
-                givenBack |= !next.contains(port) && numbers(port.protocol()).release(serviceId, port.number());
+                released |= !next.contains(port) && numbers(port.protocol()).release(serviceId, port.number());
             }
         }
         next.forEach(port -> numbers(port.protocol()).take(serviceId, port.number()));
     }
 
-    private Numbers numbers(PortConfig.Protocol protocol) {
-        return ports.computeIfAbsent(protocol, any -> new Numbers(FIRST_PORT, LAST_PORT));
+    private NumberPool numbers(PortConfig.Protocol protocol) {
+        return ports.computeIfAbsent(protocol, any -> new NumberPool(FIRST_PORT, LAST_PORT));
     }
 
     /** The service that has published this port on every node. */
@@ -276,7 +288,7 @@ final class Ledger {
         return numbers(port.getProtocol()).owner(port.getPublishedPort());
     }
 
-    /** A free port for the service; 0 when there is none left. */
+    /** Assigns a free port to the service; 0 when there is none left. */
     int freePort(String serviceId, PortConfig.Protocol protocol) {
         int number = numbers(protocol).next(serviceId).orElse(0);
         if (number != 0) {

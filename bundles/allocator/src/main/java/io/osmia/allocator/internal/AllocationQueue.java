@@ -18,10 +18,13 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The objects of one table that the allocator has to look at: changed ones, those that lack something, and those that wait. */
-final class Pending<T extends Message> {
+/**
+ * Tracks the objects of one table for the allocator: those that changed, those that need an allocation, and those whose
+ * allocation failed.
+ */
+final class AllocationQueue<T extends Message> {
 
-    private static final String NOT_WRITTEN = "the store did not take what it was given";
+    private static final String NOT_WRITTEN = "the store refused its allocation";
 
     private final Table<T> table;
     private final BiConsumer<String, @Nullable T> learn;
@@ -29,17 +32,17 @@ final class Pending<T extends Message> {
 
     private final Set<String> touched = new LinkedHashSet<>();
     private final Set<String> open = new LinkedHashSet<>();
-    /** Why each of them waits. */
+    /** By id: why the allocation of an object failed. */
     private final Map<String, String> waiting = new LinkedHashMap<>();
 
-    private final Map<String, String> news = new LinkedHashMap<>();
+    private final Map<String, String> newFailures = new LinkedHashMap<>();
     private final List<String> decided = new ArrayList<>();
 
     /**
-     * @param learn told of each object that was changed, and of what it is given
-     * @param lacks whether an object needs something that it does not have
+     * @param learn gets each changed object, and each object with its new allocation
+     * @param lacks whether an object needs an allocation
      */
-    Pending(Table<T> table, BiConsumer<String, @Nullable T> learn, Predicate<T> lacks) {
+    AllocationQueue(Table<T> table, BiConsumer<String, @Nullable T> learn, Predicate<T> lacks) {
         this.table = table;
         this.learn = learn;
         this.lacks = lacks;
@@ -48,7 +51,7 @@ final class Pending<T extends Message> {
     void start(View view) {
         open.clear();
         waiting.clear();
-        news.clear();
+        newFailures.clear();
         decided.clear();
         touchAll(view);
     }
@@ -67,7 +70,7 @@ final class Pending<T extends Message> {
         touched.add(id);
     }
 
-    /** Looks at what was touched, as it is now. */
+    /** Reads the changed objects, and queues those that need an allocation. */
     void learn(View view) {
         for (String id : touched) {
             T object = view.get(table, id);
@@ -87,8 +90,8 @@ final class Pending<T extends Message> {
         waiting.clear();
     }
 
-    /** Tries to give each object what it lacks. */
-    List<Edit> give(View view, Function<T, Outcome<T>> allocation, Function<T, Edit> edit) {
+    /** Tries to allocate each queued object, and returns the edits that store the results. */
+    List<Edit> give(View view, Function<T, Allocation<T>> allocation, Function<T, Edit> edit) {
         List<Edit> edits = new ArrayList<>();
         for (String id : open) {
             T object = view.get(table, id);
@@ -96,14 +99,14 @@ final class Pending<T extends Message> {
                 continue;
             }
             switch (allocation.apply(object)) {
-                case Outcome.Given<T>(T given) -> {
+                case Allocation.Given<T>(T given) -> {
                     learn.accept(id, given);
                     decided.add(id);
                     edits.add(edit.apply(given));
                 }
-                case Outcome.Waits<T>(String why) -> {
+                case Allocation.Waits<T>(String why) -> {
                     waiting.put(id, why);
-                    news.put(id, why);
+                    newFailures.put(id, why);
                 }
             }
         }
@@ -111,7 +114,7 @@ final class Pending<T extends Message> {
         return edits;
     }
 
-    /** What the store did not take waits like everything else. */
+    /** Treats allocations that the store refused as failed, so that they are retried. */
     void written(View view) {
         for (String id : decided) {
             T object = view.get(table, id);
@@ -131,10 +134,10 @@ final class Pending<T extends Message> {
         return Optional.ofNullable(waiting.get(id));
     }
 
-    /** Why objects wait, as far as that was found since the last question. */
-    Map<String, String> news() {
-        Map<String, String> taken = new LinkedHashMap<>(news);
-        news.clear();
+    /** By id: the reasons of the allocations that failed since the last call. */
+    Map<String, String> takeNewFailures() {
+        Map<String, String> taken = new LinkedHashMap<>(newFailures);
+        newFailures.clear();
         return taken;
     }
 }

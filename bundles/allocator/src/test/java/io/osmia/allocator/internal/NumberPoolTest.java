@@ -3,9 +3,9 @@ package io.osmia.allocator.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
-class NumbersTest {
+class NumberPoolTest {
 
-    private final Numbers numbers = new Numbers(5, 7);
+    private final NumberPool numbers = new NumberPool(5, 7);
 
     @Test
     void aNumberIsGivenAgainAsLateAsPossible() {

@@ -1,0 +1,113 @@
+package io.osmia.allocator.internal;
+
+import io.osmia.store.NetworkUse;
+import io.osmia.store.Table;
+import io.osmia.store.View;
+import io.osmia.wire.PredefinedNetworks;
+import io.osmia.wire.swarmkit.Network;
+import io.osmia.wire.swarmkit.NetworkAttachment;
+import io.osmia.wire.swarmkit.NetworkAttachmentConfig;
+import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.Task;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Allocates the addresses of tasks and nodes in their networks (rules 5.2.1, 5.2.2 and 5.5). */
+final class AddressAllocation {
+
+    private AddressAllocation() {}
+
+    /** The task with its addresses and the endpoint of its service. */
+    static Allocation<Task> give(View view, Task task, AllocationIndex index) {
+        Service service = task.getServiceId().isEmpty() ? null : view.get(Table.SERVICES, task.getServiceId());
+        List<NetworkAttachmentConfig> wanted = new ArrayList<>(task.getSpec().getNetworksList());
+        Task.Builder given = task.toBuilder().clearNetworks();
+        if (service != null) {
+            if (!ServiceEndpoints.allocated(service, index)) {
+                return new Allocation.Waits<>("service " + service.getId() + " has no endpoint yet");
+            }
+            if (wanted.isEmpty()) {
+                wanted.addAll(NetworkUse.named(service.getSpec()));
+            }
+            if (NetworkUse.publishes(service.getSpec())) {
+                String ingress = index.ingress().orElseThrow();
+                wanted.addFirst(NetworkAttachmentConfig.newBuilder().setTarget(ingress).build());
+            }
+            if (service.hasEndpoint()) {
+                given.setEndpoint(service.getEndpoint());
+            }
+        }
+        for (NetworkAttachmentConfig config : wanted) {
+            Allocation<NetworkAttachment> attachment = attach(view, AllocationIndex.task(task.getId()), config, index);
+            switch (attachment) {
+                case Allocation.Given<NetworkAttachment>(var object) -> given.addNetworks(object);
+                case Allocation.Waits<NetworkAttachment>(String why) -> {
+                    index.release(AllocationIndex.task(task.getId()));
+                    return new Allocation.Waits<>(why);
+                }
+            }
+        }
+        return new Allocation.Given<>(given.build());
+    }
+
+    private static Allocation<NetworkAttachment> attach(
+            View view, String owner, NetworkAttachmentConfig config, AllocationIndex index) {
+        String id = config.getTarget();
+        Optional<Network> predefined = PredefinedNetworks.get(id);
+        if (predefined.isPresent()) {
+            return new Allocation.Given<>(NetworkAttachment.newBuilder().setNetwork(predefined.get()).build());
+        }
+        Network network = view.get(Table.NETWORKS, id);
+        if (network == null || !index.allocated(id)) {
+            return new Allocation.Waits<>("network " + id + " is missing or has no subnet yet");
+        }
+        String requested = config.getAddressesCount() == 0 ? "" : config.getAddresses(0);
+        Optional<String> address = index.address(owner, id, requested);
+        return address.<Allocation<NetworkAttachment>>map(given -> new Allocation.Given<>(NetworkAttachment.newBuilder()
+                .setNetwork(network)
+                .addAddresses(given)
+                .addAllAliases(config.getAliasesList())
+                .putAllDriverAttachmentOpts(config.getDriverAttachmentOptsMap())
+                .build()))
+                .orElseGet(
+                        () -> new Allocation.Waits<>(
+                                "network " + id + " (" + network.getSpec().getAnnotations().getName()
+                                        + ") has "
+                                        + (requested.isEmpty() ? "no address left" : "no free address " + requested)));
+    }
+
+    /** Networks in which the node needs an address. */
+    private static Set<String> wanted(Node node, AllocationIndex index) {
+        Set<String> wanted = new TreeSet<>(index.nodes().networks(node.getId()));
+        index.ingress().ifPresent(wanted::add);
+        wanted.removeIf(network -> !index.allocated(network));
+        return wanted;
+    }
+
+    static boolean complete(Node node, AllocationIndex index) {
+        Set<String> present = new HashSet<>();
+        node.getAttachmentsList().forEach(attachment -> present.add(attachment.getNetwork().getId()));
+        return present.equals(wanted(node, index));
+    }
+
+    /** The node with an address in each network that its tasks use, and in the ingress network. */
+    static Allocation<Node> give(View view, Node node, AllocationIndex index) {
+        Node.Builder given = node.toBuilder().clearAttachments();
+        for (String id : wanted(node, index)) {
+            Optional<String> address = index.address(AllocationIndex.node(node.getId()), id, "");
+            if (address.isEmpty()) {
+                return new Allocation.Waits<>("network " + id + " has no address left for the node");
+            }
+            given.addAttachmentsBuilder()
+                    .setNetwork(Objects.requireNonNull(view.get(Table.NETWORKS, id)))
+                    .addAddresses(address.get());
+        }
+        return new Allocation.Given<>(given.build());
+    }
+}
