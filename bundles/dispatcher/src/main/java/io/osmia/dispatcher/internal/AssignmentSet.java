@@ -53,15 +53,15 @@ final class AssignmentSet implements DriverSecrets.Receiver {
         this.answered = answered;
     }
 
-    /** Takes up everything. Call it once, before anything else. */
+    /** Reads all assignments of the node. Call it once, before anything else. */
     void begin(View view) {
         resync(view);
         first = drivers.awaiting();
     }
 
     /**
-     * Whether the first message has all that it needs. An agent removes the tasks that are not in it, so it waits for
-     * those that an agent may have.
+     * Whether the first message can be sent. An agent removes the tasks that it does not contain, so it waits for the
+     * driver secrets of the tasks that existed when the stream began.
      */
     boolean ready() {
         return first.stream().noneMatch(drivers::awaited);
@@ -69,7 +69,7 @@ final class AssignmentSet implements DriverSecrets.Receiver {
 
     /** The first message, with everything. Call it once. */
     AssignmentsMessage complete() {
-        // What was removed before it was sent is unknown there; a volume may be on the node since an earlier stream.
+        // The agent never got the removed objects. Volumes are the exception: an earlier stream may have assigned them.
         unsent.values().removeIf(
                 change -> change.getAction() == AssignmentAction.REMOVE && !change.getAssignment().hasVolume());
         return message(AssignmentsMessage.Type.COMPLETE);
@@ -137,7 +137,7 @@ final class AssignmentSet implements DriverSecrets.Receiver {
         releaseSecrets(volumeId, secrets);
     }
 
-    /** With the secrets that its driver needs. */
+    /** Queues the assignment of a volume, with the secrets that its driver needs. */
     private void tell(VolumeAssignments.Notice notice, View view) {
         put(notice);
         for (VolumeSecret secret : notice.volume().getSecretsList()) {
@@ -251,6 +251,8 @@ final class AssignmentSet implements DriverSecrets.Receiver {
     }
 
     /**
+     * Records a user of a secret or config, and queues the object if the node does not have it yet.
+     *
      * @param userId a task or volume
      */
     private void useOrSend(Key key, String userId, View view) {

@@ -38,7 +38,7 @@ final class AssignmentStream extends NodeStream {
         this.set = new AssignmentSet(nodeId, values, () -> wake.accept(this));
     }
 
-    /** Sends the complete set, at once unless it lacks secrets from drivers. Call it once, before anything else. */
+    /** Sends the complete set, as soon as it has its secrets from drivers. Call it once, before anything else. */
     void open(View view) {
         set.begin(view);
         begin();

@@ -72,7 +72,7 @@ public final class DispatcherComponent implements BindableService {
         return service.bindService();
     }
 
-    /** What this leader knows about the health of nodes; for the other components of this bundle. */
+    /** The service for this leader's observations of the nodes; for the other components of this bundle. */
     BindableService evidence() {
         return new EvidenceService(dispatching, service);
     }

@@ -25,7 +25,7 @@ final class DispatcherService extends DispatcherGrpc.DispatcherImplBase {
     private final Dispatching dispatching;
     private final Consumer<Runnable> loop;
     private final Clock clock;
-    private final Entrance entrance;
+    private final LoopInbox inbox;
 
     /**
      * @param clock the clock of the loop
@@ -34,16 +34,16 @@ final class DispatcherService extends DispatcherGrpc.DispatcherImplBase {
         this.dispatching = dispatching;
         this.loop = loop;
         this.clock = clock;
-        this.entrance = new Entrance("dispatcher", loop);
+        this.inbox = new LoopInbox("dispatcher", loop);
     }
 
     /** Refuses new calls, and waits until the dispatcher has ended its streams. */
     void stop() {
-        entrance.close(dispatching::stop);
+        inbox.close(dispatching::stop);
     }
 
     private void post(StreamObserver<?> answer, Runnable message) {
-        if (!entrance.post(message)) {
+        if (!inbox.post(message)) {
             answer.onError(Dispatching.STOPPED.asRuntimeException());
         }
     }
@@ -68,7 +68,7 @@ final class DispatcherService extends DispatcherGrpc.DispatcherImplBase {
 
     @Override
     public void session(SessionRequest request, StreamObserver<SessionMessage> observer) {
-        if (!Identity.known(observer)) {
+        if (!CallerCheck.known(observer)) {
             return;
         }
         Caller caller = Caller.current();
@@ -77,7 +77,7 @@ final class DispatcherService extends DispatcherGrpc.DispatcherImplBase {
 
     @Override
     public void heartbeat(HeartbeatRequest request, StreamObserver<HeartbeatResponse> observer) {
-        if (!Identity.known(observer)) {
+        if (!CallerCheck.known(observer)) {
             return;
         }
         Caller caller = Caller.current();
@@ -87,7 +87,7 @@ final class DispatcherService extends DispatcherGrpc.DispatcherImplBase {
     @Override
     public void updateTaskStatus(
             UpdateTaskStatusRequest request, StreamObserver<UpdateTaskStatusResponse> observer) {
-        if (!Identity.known(observer)) {
+        if (!CallerCheck.known(observer)) {
             return;
         }
         Caller caller = Caller.current();
@@ -99,7 +99,7 @@ final class DispatcherService extends DispatcherGrpc.DispatcherImplBase {
     @Override
     public void updateVolumeStatus(
             UpdateVolumeStatusRequest request, StreamObserver<UpdateVolumeStatusResponse> observer) {
-        if (!Identity.known(observer)) {
+        if (!CallerCheck.known(observer)) {
             return;
         }
         Caller caller = Caller.current();
@@ -110,7 +110,7 @@ final class DispatcherService extends DispatcherGrpc.DispatcherImplBase {
 
     @Override
     public void assignments(AssignmentsRequest request, StreamObserver<AssignmentsMessage> observer) {
-        if (!Identity.known(observer)) {
+        if (!CallerCheck.known(observer)) {
             return;
         }
         Caller caller = Caller.current();
@@ -119,7 +119,7 @@ final class DispatcherService extends DispatcherGrpc.DispatcherImplBase {
 
     @Override
     public void tasks(TasksRequest request, StreamObserver<TasksMessage> observer) {
-        if (!Identity.known(observer)) {
+        if (!CallerCheck.known(observer)) {
             return;
         }
         Caller caller = Caller.current();

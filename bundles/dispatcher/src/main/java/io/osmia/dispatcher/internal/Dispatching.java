@@ -54,7 +54,7 @@ public final class Dispatching implements Reactor {
     private static final String UNKNOWN_MESSAGE =
             "Node moved to \"unknown\" state due to leadership change in cluster";
 
-    /** With a shorter one, nodes would be DOWN before their next heartbeat could arrive. */
+    /** Shortest heartbeat period. With a shorter one, nodes would be DOWN before their next heartbeat could arrive. */
     private static final java.time.Duration SHORTEST_PERIOD = java.time.Duration.ofSeconds(1);
 
     /** When a tick is later than this, the process was suspended or overloaded. */
@@ -159,7 +159,7 @@ public final class Dispatching implements Reactor {
         }
     }
 
-    /** For a change whose object was looked at. */
+    /** Casts a change after the type of its object was checked. */
     @SuppressWarnings("unchecked")
     private static <T extends Message> Change<T> as(Change<?> change) {
         return (Change<T>) change;
@@ -178,7 +178,7 @@ public final class Dispatching implements Reactor {
 
     @Override
     public void tick(Instant now) {
-        forgiveOwnPause(now);
+        discountOwnPause(now);
         for (Silent silent : states.expire(now)) {
             down(silent, now);
         }
@@ -190,11 +190,11 @@ public final class Dispatching implements Reactor {
     }
 
     /** If this process was suspended, the heartbeats of that time are still unread and must not count as missed. */
-    private void forgiveOwnPause(Instant now) {
+    private void discountOwnPause(Instant now) {
         Instant due = states.next();
         if (due != null && due.plus(HELD_UP).isBefore(now) && acted.isBefore(now)) {
             java.time.Duration pause = java.time.Duration.between(acted, now);
-            LOG.warn("dispatcher: held up for {} s, every node gets that much longer to be heard of",
+            LOG.warn("dispatcher: held up for {} s; all heartbeat deadlines are extended by that time",
                     pause.toSeconds());
             states.paused(pause);
         }
@@ -228,7 +228,7 @@ public final class Dispatching implements Reactor {
         streams.session();
     }
 
-    /** Rule 6.4. */
+    /** Opens or resumes the session of a node (rule 6.4). */
     public void session(Caller caller, SessionRequest request, Sink<SessionMessage> sink, Instant now) {
         if (stopped) {
             sink.end(STOPPED);
@@ -270,7 +270,7 @@ public final class Dispatching implements Reactor {
         writer.afterwards(() -> opened(stream));
     }
 
-    /** Empty when the address of the node is unknown. */
+    /** The caller's host; empty when its address is unknown. */
     private static String host(Caller caller) {
         try {
             return HostPort.parse(caller.remoteAddress()).host();
@@ -293,7 +293,7 @@ public final class Dispatching implements Reactor {
         stream.open(store.view());
     }
 
-    /** Rule 6.5.1. */
+    /** Records a heartbeat, and answers with the next period (rule 6.5.1). */
     public void heartbeat(Caller caller, String sessionId, StreamObserver<HeartbeatResponse> answer, Instant now) {
         Optional<Status> refusal = refusal(caller, sessionId);
         if (refusal.isPresent()) {
@@ -311,7 +311,7 @@ public final class Dispatching implements Reactor {
         answer.onCompleted();
     }
 
-    /** Rule 6.7.1. */
+    /** Queues the status reports of tasks; refuses all if one task belongs to another node (rule 6.7.1). */
     public void taskStatus(
             Caller caller,
             String sessionId,
@@ -339,7 +339,7 @@ public final class Dispatching implements Reactor {
         answer.onCompleted();
     }
 
-    /** Rule 6.8. */
+    /** Queues the reports of volumes that the node has unpublished (rule 6.8). */
     public void volumeStatus(
             Caller caller,
             String sessionId,
@@ -357,7 +357,7 @@ public final class Dispatching implements Reactor {
         answer.onCompleted();
     }
 
-    /** Rule 6.9. */
+    /** Opens the stream of assignments (rule 6.9). */
     public void assignments(Caller caller, String sessionId, Sink<AssignmentsMessage> sink) {
         Optional<Status> refusal = refusal(caller, sessionId);
         if (refusal.isPresent()) {
@@ -372,7 +372,7 @@ public final class Dispatching implements Reactor {
         stream.open(view);
     }
 
-    /** Rule 6.10. */
+    /** Opens the legacy stream of task lists (rule 6.10). */
     void tasks(Caller caller, String sessionId, Sink<TasksMessage> sink) {
         Optional<Status> refusal = refusal(caller, sessionId);
         if (refusal.isPresent()) {

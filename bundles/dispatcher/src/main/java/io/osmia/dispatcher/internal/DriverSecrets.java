@@ -17,7 +17,7 @@ import java.util.Set;
  */
 final class DriverSecrets {
 
-    /** Is told what has come. */
+    /** Receives the answers of the drivers. */
     interface Receiver {
 
         /** A secret with its value. */
@@ -27,20 +27,20 @@ final class DriverSecrets {
         void answered(String taskId);
     }
 
-    private record Question(Secret secret, Task task) {}
+    private record Request(Secret secret, Task task) {}
 
-    /** What is known of the secrets of one task. */
-    private static final class Answers {
+    /** The state of the driver secrets of one task. */
+    private static final class TaskSecrets {
 
         final Set<String> awaited = new HashSet<>();
         /** Ids of secrets that only this task has. */
         final List<String> own = new ArrayList<>();
-        final List<Question> refused = new ArrayList<>();
+        final List<Request> refused = new ArrayList<>();
     }
 
     private final SecretValues values;
     private final Receiver receiver;
-    private final Map<String, Answers> byTask = new HashMap<>();
+    private final Map<String, TaskSecrets> byTask = new HashMap<>();
 
     DriverSecrets(SecretValues values, Receiver receiver) {
         this.values = values;
@@ -48,25 +48,25 @@ final class DriverSecrets {
     }
 
     void ask(Secret secret, Task task) {
-        byTask.computeIfAbsent(task.getId(), id -> new Answers()).awaited.add(secret.getId());
-        ask(new Question(secret, task));
+        byTask.computeIfAbsent(task.getId(), id -> new TaskSecrets()).awaited.add(secret.getId());
+        ask(new Request(secret, task));
     }
 
-    private void ask(Question question) {
-        values.ask(question.secret(), question.task(), value -> answer(question, value));
+    private void ask(Request request) {
+        values.ask(request.secret(), request.task(), value -> answer(request, value));
     }
 
-    private void answer(Question question, Optional<Value> value) {
-        String taskId = question.task().getId();
-        Answers answers = byTask.get(taskId);
+    private void answer(Request request, Optional<Value> value) {
+        String taskId = request.task().getId();
+        TaskSecrets answers = byTask.get(taskId);
         if (answers == null) {
             return; // the task has ended
         }
-        answers.awaited.remove(question.secret().getId());
+        answers.awaited.remove(request.secret().getId());
         if (value.isEmpty()) {
-            answers.refused.add(question);
+            answers.refused.add(request);
         } else {
-            Secret.Builder secret = question.secret().toBuilder();
+            Secret.Builder secret = request.secret().toBuilder();
             secret.getSpecBuilder().setData(value.get().data());
             if (!value.get().reusable()) {
                 secret.setId(secret.getId() + "." + taskId).setInternal(true);
@@ -79,7 +79,7 @@ final class DriverSecrets {
 
     /** Whether the task waits for the first answer of a driver. */
     boolean awaited(String taskId) {
-        Answers answers = byTask.get(taskId);
+        TaskSecrets answers = byTask.get(taskId);
         return answers != null && !answers.awaited.isEmpty();
     }
 
@@ -95,17 +95,17 @@ final class DriverSecrets {
 
     /** Asks for all values that were refused. */
     void askAgain() {
-        List<Question> questions = new ArrayList<>();
-        for (Answers answers : byTask.values()) {
-            questions.addAll(answers.refused);
+        List<Request> requests = new ArrayList<>();
+        for (TaskSecrets answers : byTask.values()) {
+            requests.addAll(answers.refused);
             answers.refused.clear();
         }
-        questions.forEach(this::ask);
+        requests.forEach(this::ask);
     }
 
     /** The task needs no secrets any more. Returns the ids of those that only this task had. */
     List<String> release(String taskId) {
-        Answers answers = byTask.remove(taskId);
+        TaskSecrets answers = byTask.remove(taskId);
         return answers == null ? List.of() : answers.own;
     }
 }

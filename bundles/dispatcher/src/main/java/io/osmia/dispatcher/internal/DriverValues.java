@@ -22,13 +22,13 @@ final class DriverValues implements SecretValues {
     private static final int AT_ONCE = 16;
     private static final int QUEUE_SECONDS = 10;
 
-    /** No manager takes a longer secret from a client either (rule 1.7.1). */
+    /** Size limit of a value in bytes, the same as for a secret from a client (rule 1.7.1). */
     private static final int LIMIT = 512_000;
 
     private final SecretDrivers drivers;
     private final Consumer<Runnable> loop;
     private final Semaphore places = new Semaphore(AT_ONCE, true);
-    /** What was logged last, by secret: a driver that stays away is asked again and again. */
+    /** By secret: the last logged failure, so that the retries for an unavailable driver are not logged again. */
     private final Map<String, String> troubles = new ConcurrentHashMap<>();
 
     /**
@@ -71,7 +71,8 @@ final class DriverValues implements SecretValues {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {
-            // The task would wait for ever. The exception may contain the value.
+            // Without an answer the task would wait for ever. Only the class is logged, since the message may contain
+            // the value.
             LOG.error("secret {}: its driver failed with {}", secret.getId(), e.getClass().getName());
         }
         return Optional.empty();

@@ -9,15 +9,15 @@ import io.osmia.wire.osmia.NodesGrpc;
 final class EvidenceService extends NodesGrpc.NodesImplBase {
 
     private final Dispatching dispatching;
-    private final DispatcherService door;
+    private final DispatcherService calls;
 
-    EvidenceService(Dispatching dispatching, DispatcherService door) {
+    EvidenceService(Dispatching dispatching, DispatcherService calls) {
         this.dispatching = dispatching;
-        this.door = door;
+        this.calls = calls;
     }
 
     @Override
     public void listEvidence(ListEvidenceRequest request, StreamObserver<ListEvidenceResponse> observer) {
-        door.answer(observer, () -> dispatching.evidence(request.getNodeIdsList(), observer));
+        calls.answer(observer, () -> dispatching.evidence(request.getNodeIdsList(), observer));
     }
 }

@@ -44,7 +44,7 @@ abstract class NodeStream {
     /** A task of the node changed. */
     void task(Change<Task> change, View after) {}
 
-    /** A volume changed that the node has or had. */
+    /** A volume changed that is or was published to the node. */
     void volume(Change<Volume> change, View after) {}
 
     /** Data that session messages contain has changed. */
@@ -70,7 +70,7 @@ abstract class NodeStream {
      * Sends a last message before the dispatcher stops, if there is one for this kind of stream. Returns the status to
      * end the stream with.
      */
-    Status farewell(View view) {
+    Status lastStatus(View view) {
         return Dispatching.STOPPED;
     }
 }

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Pace {
 
-    /** Larger batches delay the next one. */
-    private static final int CROWD = 32;
+    /** Size above which a batch delays the next one. */
+    private static final int LARGE_BATCH = 32;
 
     private final Duration quiet;
     private final int atOnce;
@@ -33,6 +33,6 @@ public final class Pace {
     }
 
     void went(int size, Instant now) {
-        notBefore = size > CROWD ? now.plus(quiet) : now;
+        notBefore = size > LARGE_BATCH ? now.plus(quiet) : now;
     }
 }

@@ -26,7 +26,7 @@ final class PendingWrites {
     private final Set<String> orphans = new LinkedHashSet<>();
     private final Set<Unpublished> unpublished = new LinkedHashSet<>();
 
-    /** A node has taken leave of a volume. */
+    /** A node's report that it has unpublished a volume. */
     private record Unpublished(String volumeId, String nodeId) {}
 
     void node(NodeWrite write) {
@@ -42,7 +42,7 @@ final class PendingWrites {
         orphans.add(taskId);
     }
 
-    /** The node has the volume no more, and its driver may shut the node out. */
+    /** Records that the node has unpublished the volume, so that the driver may detach it from the node. */
     void unpublished(String volumeId, String nodeId) {
         unpublished.add(new Unpublished(volumeId, nodeId));
     }
@@ -94,8 +94,8 @@ final class PendingWrites {
     }
 
     /**
-     * A status never goes back to an earlier state (rule 6.7), and an unchanged one is not written again. What has ended stays
-     * as it ended: a machine that lost its power may remember less, and take a task that had completed for one that was lost.
+     * Stores a reported status. It never goes back to an earlier state (rule 6.7), and an unchanged one is not written
+     * again. A final state stays: after a power failure a node may report a completed task as lost.
      */
     private static void report(Tx tx, String taskId, TaskStatus status, String appliedBy) {
         Task task = tx.get(Table.TASKS, taskId);
@@ -119,7 +119,7 @@ final class PendingWrites {
         tx.update(Table.TASKS, task.toBuilder().setStatus(applied).build());
     }
 
-    /** The task that a manager has rejected has ended: that stays the reason. */
+    /** Records that the node has stopped a task that a manager rejected; the manager's reason stays. */
     private static void confirm(Tx tx, Task task, String appliedBy) {
         Task.Builder confirmed = task.toBuilder();
         confirmed.getStatusBuilder().setAppliedBy(appliedBy).setAppliedAt(tx.now());
@@ -130,7 +130,7 @@ final class PendingWrites {
         return status.toBuilder().clearAppliedBy().clearAppliedAt().build();
     }
 
-    /** Rule 6.5.3: only the state changes. */
+    /** Marks a task as ORPHANED and keeps the rest of its status (rule 6.5.3). */
     private static void orphan(Tx tx, String taskId) {
         Task task = tx.get(Table.TASKS, taskId);
         if (task == null || !Rejections.isOnNode(task)) {
@@ -141,7 +141,9 @@ final class PendingWrites {
         tx.update(Table.TASKS, orphaned.build());
     }
 
-    /** Rule 6.8.1. A report that comes late does not take a volume from tasks that use it again. */
+    /**
+     * Stores the report of an unpublished volume (rule 6.8.1). A late report is ignored if tasks use the volume again.
+     */
     private static void unpublish(Tx tx, Unpublished report) {
         Volume volume = tx.get(Table.VOLUMES, report.volumeId());
         if (volume == null) {

@@ -46,7 +46,7 @@ final class PullCredentials {
                 && RegistryAuth.isAbsent(task.getSpec().getContainer().getPullOptions().getRegistryAuth());
     }
 
-    /** Such an executor may reject a task with pull options. */
+    /** Whether an executor of the node claims the image. Such an executor may reject a task with pull options. */
     private static boolean hasOwnExecutor(@Nullable Node node, ImageReference image) {
         return node != null && ExecutorClaims.isClaimed(node.getDescription().getEngine(), image);
     }

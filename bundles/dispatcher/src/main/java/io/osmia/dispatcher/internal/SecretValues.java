@@ -6,7 +6,7 @@ import io.osmia.wire.swarmkit.Task;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Where the dispatcher gets secrets that the store does not have (rule 6.9.8). */
+/** The source of secrets whose values come from drivers instead of the store (rule 6.9.8). */
 public interface SecretValues {
 
     /** No driver gives any value. */

@@ -44,7 +44,8 @@ public final class SessionMessages {
                 SessionMessage.newBuilder().setSessionId(sessionId).addAllManagers(managers);
         Node node = view.get(Table.NODES, nodeId);
         if (node != null) {
-            // Our own nodes learn of their networks elsewhere. A stock engine would make such networks, which lead nowhere.
+            // Osmia's nodes get their networks from another stream. A stock engine would create these networks without
+            // a connection to the other nodes.
             message.setNode(node.toBuilder().clearAttachments());
         }
         Cluster cluster = view.get(Table.CLUSTERS, clusterId);

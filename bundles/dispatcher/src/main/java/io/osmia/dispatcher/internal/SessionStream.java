@@ -37,9 +37,9 @@ final class SessionStream extends NodeStream {
         return replaced;
     }
 
-    /** Rule 6.2.4. */
+    /** Sends the current message, and tells the agent to disconnect (rule 6.2.4). */
     @Override
-    Status farewell(View view) {
+    Status lastStatus(View view) {
         sink.send(messages.message(view, nodeId(), sessionId()));
         return Status.ABORTED.withDescription("node must disconnect");
     }

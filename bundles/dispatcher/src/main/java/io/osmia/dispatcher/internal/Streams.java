@@ -128,7 +128,7 @@ final class Streams {
 
     /** Ends all streams. */
     void stop(View view) {
-        byNode.values().forEach(list -> list.forEach(stream -> stream.end(stream.farewell(view))));
+        byNode.values().forEach(list -> list.forEach(stream -> stream.end(stream.lastStatus(view))));
         byNode.clear();
         bySink.clear();
         waiting.clear();

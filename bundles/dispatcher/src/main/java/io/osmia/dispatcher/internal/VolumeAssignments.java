@@ -13,13 +13,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The volumes that one agent was told of (rule 6.9.10). */
+/** The volume assignments that one agent was sent (rule 6.9.10). */
 final class VolumeAssignments {
 
     /**
-     * What an agent is told of a volume.
+     * One volume assignment.
      *
-     * @param action UPDATE for a volume that the node may publish, REMOVE for one that it has to take leave of
+     * @param action UPDATE for a volume that the node may publish, REMOVE for one that it has to unpublish
      */
     record Notice(AssignmentAction action, VolumeAssignment volume) {}
 
@@ -30,7 +30,7 @@ final class VolumeAssignments {
         this.nodeId = nodeId;
     }
 
-    /** Volumes that the agent has not taken leave of yet, as far as it was told. */
+    /** Ids of the volumes that were sent to the agent and are still tracked. */
     List<String> known() {
         return told.keySet().stream().sorted().toList();
     }
@@ -39,13 +39,13 @@ final class VolumeAssignments {
         return told.containsKey(volumeId);
     }
 
-    /** What the driver of a volume needs on the node, as far as the agent was told of the volume. */
+    /** The secrets in the last assignment of the volume; empty if none was sent. */
     List<VolumeSecret> secrets(String volumeId) {
         @Nullable Notice last = told.get(volumeId);
         return last == null ? List.of() : last.volume().getSecretsList();
     }
 
-    /** Takes over the state of a volume; what is to be said about that, if anything. */
+    /** Records the state of a volume, and returns the assignment to send if it has changed. */
     Optional<Notice> follow(Volume volume) {
         return switch (state(volume)) {
             case PUBLISHED -> tell(AssignmentAction.UPDATE, assignment(volume));
@@ -55,8 +55,8 @@ final class VolumeAssignments {
     }
 
     /**
-     * The node has nothing to do with the volume any more. One that was removed by force is still published there, so the
-     * agent has to be told.
+     * Stops tracking a volume. Returns a removal if the agent has not got one: a volume that was removed by force is
+     * still published there.
      */
     Optional<Notice> forget(String volumeId) {
         @Nullable Notice last = told.remove(volumeId);

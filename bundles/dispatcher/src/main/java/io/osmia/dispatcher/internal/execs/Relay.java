@@ -2,7 +2,10 @@ package io.osmia.dispatcher.internal.execs;
 
 import io.grpc.stub.CallStreamObserver;
 
-/** One direction between two calls: a message is asked for when the one before has been taken. For one thread at a time. */
+/**
+ * Forwards messages from one call to another, and requests the next one only when the receiver is ready. For one thread
+ * at a time.
+ */
 final class Relay<T> {
 
     private final CallStreamObserver<?> from;
@@ -20,7 +23,7 @@ final class Relay<T> {
         ready();
     }
 
-    /** The receiver may take more. */
+    /** Requests the next message if the receiver has become ready. */
     void ready() {
         if (owed && to.isReady()) {
             owed = false;

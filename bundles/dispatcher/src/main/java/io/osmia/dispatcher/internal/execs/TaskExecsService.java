@@ -3,7 +3,7 @@ package io.osmia.dispatcher.internal.execs;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import io.osmia.dispatcher.internal.Identity;
+import io.osmia.dispatcher.internal.CallerCheck;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.transport.Caller;
@@ -24,8 +24,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves {@code osmia.v1.TaskExecs}. The leader cannot call a node; so it tells the node, on a call that the node keeps open, to
- * make another one for the program.
+ * Serves {@code osmia.v1.TaskExecs}. The leader cannot call a node, so it announces each exec on a stream that the node
+ * keeps open, and the node then opens a call for it.
  */
 final class TaskExecsService extends TaskExecsGrpc.TaskExecsImplBase implements AutoCloseable {
 
@@ -36,7 +36,7 @@ final class TaskExecsService extends TaskExecsGrpc.TaskExecsImplBase implements 
     private final Supplier<String> ids;
     private final Duration bound;
     private final Map<String, ServerCallStreamObserver<WaitingExec>> nodes = new ConcurrentHashMap<>();
-    private final Map<String, ProgramCall> programs = new ConcurrentHashMap<>();
+    private final Map<String, ExecBridge> programs = new ConcurrentHashMap<>();
 
     /**
      * @param ids for calls
@@ -50,7 +50,7 @@ final class TaskExecsService extends TaskExecsGrpc.TaskExecsImplBase implements 
 
     @Override
     public void attend(AttendExecsRequest request, StreamObserver<WaitingExec> observer) {
-        if (!Identity.known(observer)) {
+        if (!CallerCheck.known(observer)) {
             return;
         }
         ServerCallStreamObserver<WaitingExec> node = (ServerCallStreamObserver<WaitingExec>) observer;
@@ -63,30 +63,30 @@ final class TaskExecsService extends TaskExecsGrpc.TaskExecsImplBase implements 
     public StreamObserver<ExecInput> exec(StreamObserver<ExecOutput> observer) {
         ServerCallStreamObserver<ExecOutput> client = (ServerCallStreamObserver<ExecOutput>) observer;
         client.disableAutoRequest();
-        Side<ExecInput> side = new Side<>() {
+        ExecObserver<ExecInput> side = new ExecObserver<>() {
             @Override
             @Nullable
-            ProgramCall begin(ExecInput start) {
+            ExecBridge begin(ExecInput start) {
                 return wanted(client, start);
             }
 
             @Override
-            void pass(ProgramCall to, ExecInput message) {
+            void pass(ExecBridge to, ExecInput message) {
                 to.fromClient(message);
             }
 
             @Override
-            void end(ProgramCall of) {
+            void end(ExecBridge of) {
                 of.inputEnds();
             }
         };
-        client.setOnReadyHandler(() -> side.tell(ProgramCall::clientReady));
+        client.setOnReadyHandler(() -> side.tell(ExecBridge::clientReady));
         client.setOnCancelHandler(() -> side.gone(Status.CANCELLED));
         client.request(1);
         return side;
     }
 
-    private @Nullable ProgramCall wanted(ServerCallStreamObserver<ExecOutput> client, ExecInput start) {
+    private @Nullable ExecBridge wanted(ServerCallStreamObserver<ExecOutput> client, ExecInput start) {
         String taskId = start.getStart().getTaskId();
         @Nullable Task task = state.get().get(Table.TASKS, taskId);
         if (task == null) {
@@ -100,9 +100,9 @@ final class TaskExecsService extends TaskExecsGrpc.TaskExecsImplBase implements 
             return null;
         }
         String id = ids.get();
-        ProgramCall program = new ProgramCall(client, start, task.getNodeId(), () -> programs.remove(id));
+        ExecBridge program = new ExecBridge(client, start, task.getNodeId(), () -> programs.remove(id));
         programs.put(id, program);
-        synchronized (node) { // several clients may speak to it
+        synchronized (node) { // the calls of several clients may write to this stream
             node.onNext(WaitingExec.newBuilder().setCallId(id).build());
         }
         CompletableFuture.delayedExecutor(bound.toMillis(), TimeUnit.MILLISECONDS).execute(program::late);
@@ -124,11 +124,11 @@ final class TaskExecsService extends TaskExecsGrpc.TaskExecsImplBase implements 
         ServerCallStreamObserver<ExecInput> node = (ServerCallStreamObserver<ExecInput>) observer;
         node.disableAutoRequest();
         String caller = Caller.current().nodeId();
-        Side<ExecOutput> side = new Side<>() {
+        ExecObserver<ExecOutput> side = new ExecObserver<>() {
             @Override
             @Nullable
-            ProgramCall begin(ExecOutput answer) {
-                @Nullable ProgramCall program = programs.get(answer.getCallId());
+            ExecBridge begin(ExecOutput answer) {
+                @Nullable ExecBridge program = programs.get(answer.getCallId());
                 if (program != null && program.nodeId().equals(caller) && program.answered(node)) {
                     return program;
                 }
@@ -137,16 +137,16 @@ final class TaskExecsService extends TaskExecsGrpc.TaskExecsImplBase implements 
             }
 
             @Override
-            void pass(ProgramCall to, ExecOutput message) {
+            void pass(ExecBridge to, ExecOutput message) {
                 to.fromNode(message);
             }
 
             @Override
-            void end(ProgramCall of) {
+            void end(ExecBridge of) {
                 of.end(lost(caller));
             }
         };
-        node.setOnReadyHandler(() -> side.tell(ProgramCall::nodeReady));
+        node.setOnReadyHandler(() -> side.tell(ExecBridge::nodeReady));
         node.setOnCancelHandler(() -> side.gone(lost(caller)));
         node.request(1);
         return side;
@@ -156,7 +156,7 @@ final class TaskExecsService extends TaskExecsGrpc.TaskExecsImplBase implements 
         return Status.ABORTED.withDescription("node " + nodeId + " went away while the program ran");
     }
 
-    /** Programs end with the leadership, since their calls do. Nodes look for the next leader. */
+    /** Ends all execs and the nodes' streams, when the leadership ends. The nodes then connect to the next leader. */
     @Override
     public void close() {
         List.copyOf(programs.values()).forEach(program -> program.end(OVER));

@@ -1,4 +1,4 @@
-/** Programs that clients run beside tasks: the leader brings the call of a client together with one of the task's node. */
+/** The leader's side of {@code osmia task exec}: connects the call of a client with a call of the task's node. */
 @NullMarked
 package io.osmia.dispatcher.internal.execs;
 

@@ -28,9 +28,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings together clients that want the output of tasks, and the nodes that have it (rule 9.1). The output itself does
- * not pass here: {@link Publication} gives it to the {@link ClientStream}. All methods run on the thread of its loop,
- * except for {@link #subscription}.
+ * Matches the log subscriptions of clients with the nodes of their tasks (rule 9.1). The output itself does not pass
+ * here: {@link PublishLogsObserver} gives it to the {@link ClientStream}. All methods run on the thread of its loop, except for
+ * {@link #subscription}.
  */
 final class Broker implements Reactor {
 
@@ -38,11 +38,11 @@ final class Broker implements Reactor {
     private static final Status DROPPED =
             Status.ABORTED.withDescription("the node has called again, or counts as down; call again");
 
-    /** After a change of the leader, each node needs a moment until it listens again. */
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    /** How long a subscription waits for a node that does not listen yet, as after a change of the leader. */
+    private static final Duration LISTEN_TIMEOUT = Duration.ofSeconds(5);
 
-    private final Map<String, Listener> listeners = new LinkedHashMap<>();
-    private final Set<Listener> waiting = new LinkedHashSet<>();
+    private final Map<String, SubscriptionListener> listeners = new LinkedHashMap<>();
+    private final Set<SubscriptionListener> waiting = new LinkedHashSet<>();
     private final Map<String, LogSubscription> subscriptions = new ConcurrentHashMap<>();
     private View view;
 
@@ -50,7 +50,7 @@ final class Broker implements Reactor {
         this.view = view;
     }
 
-    /** Thread-safe. */
+    /** The subscription with this id. Thread-safe. */
     Optional<LogSubscription> subscription(String id) {
         return Optional.ofNullable(subscriptions.get(id));
     }
@@ -72,15 +72,15 @@ final class Broker implements Reactor {
     }
 
     /**
-     * A client begins to read.
+     * Starts the subscription of a client.
      *
-     * @param latest the state now, in which the client finds all that it has done before
+     * @param latest the current state of the store, which contains the client's own earlier writes
      */
     void subscribe(String id, SubscribeLogsRequest request, ClientStream client, View latest, Instant now) {
         if (client.isOver()) {
-            return; // this came too late for the message that would end the subscription
+            return; // the client has cancelled already, so no later message would remove the subscription
         }
-        LogSubscription subscription = new LogSubscription(id, request, client, now.plus(PATIENCE));
+        LogSubscription subscription = new LogSubscription(id, request, client, now.plus(LISTEN_TIMEOUT));
         subscriptions.put(id, subscription);
         Set<String> nodes = new LinkedHashSet<>(subscription.nodeIds());
         for (Task task : subscription.tasks(latest)) {
@@ -95,7 +95,7 @@ final class Broker implements Reactor {
     }
 
     private void begin(LogSubscription subscription, String nodeId) {
-        Listener listener = listeners.get(nodeId);
+        SubscriptionListener listener = listeners.get(nodeId);
         if (listener != null) {
             subscription.nodes().put(nodeId, Part.PUBLISHING);
             listener.begin(subscription.message(nodeId));
@@ -118,7 +118,7 @@ final class Broker implements Reactor {
         return node == null || node.getStatus().getState() == NodeStatus.State.DOWN;
     }
 
-    /** The client has gone. */
+    /** Ends a subscription whose client has gone. */
     void unsubscribe(String id) {
         LogSubscription subscription = subscriptions.remove(id);
         if (subscription != null) {
@@ -128,7 +128,7 @@ final class Broker implements Reactor {
 
     private void close(LogSubscription subscription) {
         for (String nodeId : subscription.nodes().keySet()) {
-            Listener listener = listeners.get(nodeId);
+            SubscriptionListener listener = listeners.get(nodeId);
             if (listener != null) {
                 listener.end(subscription.id());
                 waiting.add(listener);
@@ -143,10 +143,10 @@ final class Broker implements Reactor {
         }
     }
 
-    /** A node wants to hear of subscriptions from now on (rule 9.1.8). */
+    /** Registers a node's stream for subscriptions, and sends it those that concern it (rule 9.1.8). */
     void listen(String nodeId, Sink<SubscriptionMessage> sink) {
         drop(nodeId);
-        Listener listener = new Listener(sink);
+        SubscriptionListener listener = new SubscriptionListener(sink);
         listeners.put(nodeId, listener);
         waiting.add(listener);
         for (LogSubscription subscription : subscriptions.values()) {
@@ -171,14 +171,14 @@ final class Broker implements Reactor {
 
     /** The node has ended its stream. */
     void gone(String nodeId, Sink<SubscriptionMessage> sink) {
-        Listener listener = listeners.get(nodeId);
+        SubscriptionListener listener = listeners.get(nodeId);
         if (listener != null && listener.sink() == sink) {
             drop(nodeId);
         }
     }
 
     private void drop(String nodeId) {
-        Listener listener = listeners.remove(nodeId);
+        SubscriptionListener listener = listeners.remove(nodeId);
         if (listener != null) {
             waiting.remove(listener);
             listener.sink().end(DROPPED);
@@ -186,7 +186,7 @@ final class Broker implements Reactor {
         }
     }
 
-    /** Rule 9.1.7. */
+    /** Records that the node's output is missing from the subscription, unless the node had finished (rule 9.1.7). */
     private void lost(LogSubscription subscription, String nodeId) {
         Part part = subscription.nodes().get(nodeId);
         if (part == Part.AWAITED) {
@@ -197,9 +197,9 @@ final class Broker implements Reactor {
     }
 
     /**
-     * A node has published all it has.
+     * Records that a node has finished publishing.
      *
-     * @param reason why something is missing; empty when nothing is
+     * @param reason why output is missing; empty when it is complete
      */
     void ended(LogSubscription subscription, String nodeId, String reason) {
         if (subscription.nodes().replace(nodeId, Part.ENDED) != null) {
@@ -225,8 +225,8 @@ final class Broker implements Reactor {
     }
 
     /**
-     * When a machine loses its power, its stream stays open for a long time, so the store counts too. A node that has
-     * just returned may listen before the store has it as READY: only the moment at which it goes DOWN matters.
+     * Drops a node that has gone DOWN or was removed, since the stream of a machine without power stays open for a long
+     * time. Only the change to DOWN counts: a node that has just returned may listen before the store has it as READY.
      */
     private void nodeFailed(String nodeId, @Nullable Node former) {
         if (former == null || former.getStatus().getState() != NodeStatus.State.DOWN
@@ -236,7 +236,7 @@ final class Broker implements Reactor {
         }
     }
 
-    /** A task of a subscription that follows has a node, which may be a new one (rule 9.1.5). */
+    /** Extends a following subscription to the node of this task, if it is a new one (rule 9.1.5). */
     private void appeared(LogSubscription subscription, Task task) {
         if (!task.getNodeId().isEmpty() && !subscription.nodes().containsKey(task.getNodeId())) {
             subscription.newcomer(task.getNodeId());
@@ -247,11 +247,11 @@ final class Broker implements Reactor {
     @Override
     public void tick(Instant now) {
         for (LogSubscription subscription : List.copyOf(subscriptions.values())) {
-            if (!now.isBefore(subscription.patience())) {
+            if (!now.isBefore(subscription.listenDeadline())) {
                 awaited(subscription).forEach(nodeId -> lost(subscription, nodeId));
             }
         }
-        waiting.removeIf(Listener::flush);
+        waiting.removeIf(SubscriptionListener::flush);
     }
 
     private static List<String> awaited(LogSubscription subscription) {
@@ -265,7 +265,7 @@ final class Broker implements Reactor {
     public @Nullable Instant deadline() {
         return subscriptions.values().stream()
                 .filter(subscription -> !awaited(subscription).isEmpty())
-                .map(LogSubscription::patience)
+                .map(LogSubscription::listenDeadline)
                 .min(Instant::compareTo)
                 .orElse(null);
     }

@@ -78,7 +78,7 @@ final class ClientStream {
         taken.forEach(Runnable::run);
     }
 
-    /** Whether the client gets nothing any more. */
+    /** Whether the stream has ended or was cancelled. */
     synchronized boolean isOver() {
         return closed || call.isCancelled();
     }

@@ -5,8 +5,8 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.osmia.dispatcher.internal.CallSink;
-import io.osmia.dispatcher.internal.Entrance;
-import io.osmia.dispatcher.internal.Identity;
+import io.osmia.dispatcher.internal.CallerCheck;
+import io.osmia.dispatcher.internal.LoopInbox;
 import io.osmia.dispatcher.internal.Sink;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Ids;
@@ -35,7 +35,7 @@ public final class LogBrokerComponent implements BindableService {
     private final Store store;
     private final Broker broker;
     private final StoreLoop loop;
-    private final Entrance entrance;
+    private final LoopInbox inbox;
     private final Ids ids;
     private final Clock clock;
 
@@ -44,11 +44,11 @@ public final class LogBrokerComponent implements BindableService {
             @Reference Leadership leadership, @Reference Store store, @Reference Clock clock, @Reference Ids ids) {
         this.store = store;
         this.ids = ids;
-        // The loop measures with this clock too.
+        // The loop uses the same clock.
         this.clock = clock.steady();
         broker = new Broker(store.view());
         loop = new StoreLoop("log-broker", store, this.clock, broker);
-        entrance = new Entrance("log broker", loop::post);
+        inbox = new LoopInbox("log broker", loop::post);
         loop.start();
     }
 
@@ -58,22 +58,22 @@ public final class LogBrokerComponent implements BindableService {
             @Override
             public void listenSubscriptions(
                     ListenSubscriptionsRequest request, StreamObserver<SubscriptionMessage> observer) {
-                if (Identity.known(observer)) {
+                if (CallerCheck.known(observer)) {
                     listen(Caller.current().nodeId(), observer);
                 }
             }
 
             @Override
             public StreamObserver<PublishLogsMessage> publishLogs(StreamObserver<PublishLogsResponse> observer) {
-                return Identity.known(observer)
-                        ? new Publication(Caller.current().nodeId(), observer, broker::subscription,
+                return CallerCheck.known(observer)
+                        ? new PublishLogsObserver(Caller.current().nodeId(), observer, broker::subscription,
                                 LogBrokerComponent.this::ended)
                         : new Ignored();
             }
         }.bindService();
     }
 
-    /** The side of the clients, for the other component of this package. */
+    /** The {@code Logs} service for clients, for the other component of this package. */
     BindableService logs() {
         return new LogsGrpc.LogsImplBase() {
             @Override
@@ -105,7 +105,7 @@ public final class LogBrokerComponent implements BindableService {
         // An empty message is enough when the node can take more: after each one the loop sends what is due.
         Sink<SubscriptionMessage> sink = new CallSink<>(
                 observer, () -> loop.post(() -> {}), gone -> loop.post(() -> broker.gone(nodeId, gone)));
-        if (!entrance.post(() -> broker.listen(nodeId, sink))) {
+        if (!inbox.post(() -> broker.listen(nodeId, sink))) {
             sink.end(Broker.STOPPED);
         }
     }
@@ -113,33 +113,33 @@ public final class LogBrokerComponent implements BindableService {
     private void subscribe(SubscribeLogsRequest request, StreamObserver<SubscribeLogsMessage> observer) {
         String id = ids.next();
         ClientStream client = new ClientStream(observer, () -> loop.post(() -> broker.unsubscribe(id)));
-        if (!entrance.post(() -> broker.subscribe(id, request, client, store.view(), clock.now()))) {
+        if (!inbox.post(() -> broker.subscribe(id, request, client, store.view(), clock.now()))) {
             client.end(Broker.STOPPED);
         }
     }
 
-    /** The rest of a call that was refused. */
+    /** Discards the remaining messages of a refused call. */
     private static final class Ignored implements StreamObserver<PublishLogsMessage> {
 
         @Override
         public void onNext(PublishLogsMessage message) {
-            // it has its answer
+            // the call was refused already
         }
 
         @Override
         public void onError(Throwable cancelled) {
-            // it has its answer
+            // the call was refused already
         }
 
         @Override
         public void onCompleted() {
-            // it has its answer
+            // the call was refused already
         }
     }
 
     @Deactivate
     public void stop() {
-        entrance.close(broker::stop);
+        inbox.close(broker::stop);
         loop.close();
     }
 }

@@ -25,27 +25,27 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * What one client wants, and how far each node is with it. Used by the broker's loop only, except for {@link #client}
- * and {@link #saw}.
+ * The log request of one client, and the progress of each node. Used by the broker's loop only, except for
+ * {@link #client} and {@link #saw}.
  */
 final class LogSubscription {
 
-    /** How far a node is. */
+    /** The progress of one node. */
     enum Part {
-        /** It does not listen yet, but may do so soon. */
+        /** The node does not listen yet, but may do so soon. */
         AWAITED,
         PUBLISHING,
         ENDED
     }
 
-    /** gRPC puts the text of a status into a header, and clients accept 8 kB of them. */
+    /** Limit of the status text: gRPC puts it into a header, and clients accept 8 kB of headers. */
     private static final int LONGEST_TEXT = 3_000;
 
     private final String id;
     private final LogSelector selector;
     private final LogSubscriptionOptions options;
     private final ClientStream client;
-    private final Instant patience;
+    private final Instant listenDeadline;
     private final Map<String, Part> nodes = new TreeMap<>();
     /** Nodes whose first task came after the subscription began, so that every line is new. */
     private final Set<String> newcomers = new HashSet<>();
@@ -56,14 +56,14 @@ final class LogSubscription {
     private final Set<String> timeless = ConcurrentHashMap.newKeySet();
 
     /**
-     * @param patience until when to wait for nodes that do not listen yet
+     * @param listenDeadline until when to wait for nodes that do not listen yet
      */
-    LogSubscription(String id, SubscribeLogsRequest request, ClientStream client, Instant patience) {
+    LogSubscription(String id, SubscribeLogsRequest request, ClientStream client, Instant listenDeadline) {
         this.id = id;
         this.selector = request.getSelector();
         this.options = request.getOptions();
         this.client = client;
-        this.patience = patience;
+        this.listenDeadline = listenDeadline;
     }
 
     String id() {
@@ -78,8 +78,8 @@ final class LogSubscription {
         return client;
     }
 
-    Instant patience() {
-        return patience;
+    Instant listenDeadline() {
+        return listenDeadline;
     }
 
     Map<String, Part> nodes() {
@@ -107,7 +107,10 @@ final class LogSubscription {
         return tasks;
     }
 
-    /** A container with a health check is STARTING until it is healthy, and its output says why it is not. */
+    /**
+     * Whether a task in this state may have output. STARTING counts: a container stays in it until it is healthy, and
+     * its output says why it is not.
+     */
     private static boolean hasPrinted(TaskState state) {
         return state.getNumber() >= TaskState.STARTING_VALUE && state != TaskState.REJECTED;
     }
@@ -125,18 +128,21 @@ final class LogSubscription {
         newcomers.add(nodeId);
     }
 
-    /** For a node that has not published yet. */
+    /** The subscription for a node that has not published yet. */
     SubscriptionMessage message(String nodeId) {
         boolean all = options.getTail() < 0 && newcomers.contains(nodeId);
         return message(all ? options.toBuilder().setTail(0).build() : options);
     }
 
-    /** Whether lines that a node prints while it is away cannot be found later. */
+    /** Whether the node has sent lines without a time; its output during an absence cannot be found later. */
     boolean isTimeless(String nodeId) {
         return timeless.contains(nodeId);
     }
 
-    /** For a node that was away: it goes on after its latest line, or with new lines if nothing tells which it was. */
+    /**
+     * The subscription for a node that was away. It continues after the node's latest line, or with new lines if that
+     * line has no time.
+     */
     SubscriptionMessage messageAgain(String nodeId) {
         if (isTimeless(nodeId)) {
             return message(options.toBuilder().setTail(-1).build());
@@ -155,7 +161,7 @@ final class LogSubscription {
         return SubscriptionMessage.newBuilder().setId(id).setSelector(selector).setOptions(wanted).build();
     }
 
-    /** Thread-safe. */
+    /** Records the time of a node's line, to continue there after an absence. Thread-safe. */
     void saw(String nodeId, LogMessage line) {
         if (follows() && line.hasTimestamp()) {
             latest.put(nodeId, line.getTimestamp());
@@ -169,7 +175,7 @@ final class LogSubscription {
         return !follows() && nodes.values().stream().allMatch(Part.ENDED::equals);
     }
 
-    /** Rule 9.1.6. */
+    /** The final status for the client, with the reasons for missing output (rule 9.1.6). */
     Status outcome() {
         if (reasons.isEmpty()) {
             return Status.OK;

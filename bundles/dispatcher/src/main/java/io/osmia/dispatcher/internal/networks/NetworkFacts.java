@@ -38,7 +38,7 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** What is to be told of the networks of the cluster: functions of its state. */
+/** Derives the network facts for nodes from the state of the store. */
 final class NetworkFacts {
 
     private static final int HIGHEST_PORT = 65_535;
@@ -51,7 +51,7 @@ final class NetworkFacts {
     }
 
     /**
-     * What a fact is about.
+     * Identifies a fact: one object in one network.
      *
      * @param table kind of its object
      * @param id id of its object
@@ -87,7 +87,7 @@ final class NetworkFacts {
         return ids;
     }
 
-    /** Everything about a network. */
+    /** The keys of all facts of a network. */
     List<Key> all(View view, String network) {
         List<Key> keys = new ArrayList<>();
         keys.add(new Key(network, Table.NETWORKS, network));
@@ -112,7 +112,7 @@ final class NetworkFacts {
         return keys;
     }
 
-    /** Empty when the fact does not hold. */
+    /** The fact with this key; empty when its object is gone or no longer in the network. */
     Optional<NetworkFact> of(View view, Key key) {
         NetworkFact.Builder fact = NetworkFact.newBuilder().setKey(key.toString());
         return switch (view.get(key.table(), key.id())) {
@@ -173,7 +173,10 @@ final class NetworkFacts {
                 && one.getAttachmentsList().equals(other.getAttachmentsList());
     }
 
-    /** From the choice of its node until it has ended: others must know the way to it before its first packet. */
+    /**
+     * The endpoint of a task. It exists from the task's assignment until its end, since other nodes need the route
+     * before its first packet.
+     */
     private static Optional<NetworkEndpoint> endpoint(View view, String network, Task task) {
         if (task.getNodeId().isEmpty() || Rejections.isOver(task)) {
             return Optional.empty();
@@ -278,7 +281,7 @@ final class NetworkFacts {
         return ports;
     }
 
-    /** The address itself, if the text is one: names of machines are not looked up here. */
+    /** The host if it is an IPv4 address, otherwise an empty text; host names are not resolved. */
     static String ip(String host) {
         return Subnet.address(host).isPresent() ? host : "";
     }

@@ -22,8 +22,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells each node what changes in the networks in which it has an address, and no other node. All methods run on the thread of its
- * loop.
+ * Sends each node the changes of the networks in which it has an address, and of no others. All methods run on the
+ * thread of its loop.
  */
 final class NetworkFeed implements Reactor {
 
@@ -31,8 +31,8 @@ final class NetworkFeed implements Reactor {
     private static final Status REPLACED = Status.ABORTED.withDescription("the node has called again");
 
     private final NetworkFacts facts;
-    private final Map<String, Follower> followers = new LinkedHashMap<>();
-    private final Withdrawals withdrawals = new Withdrawals(followers);
+    private final Map<String, NodeFeed> nodeFeeds = new LinkedHashMap<>();
+    private final Withdrawals withdrawals = new Withdrawals(nodeFeeds);
     private View view;
 
     NetworkFeed(NetworkFacts facts, View view) {
@@ -48,35 +48,37 @@ final class NetworkFeed implements Reactor {
     @Override
     public void start(View from, Instant now) {
         view = from;
-        followers.forEach((node, follower) -> follower.restart(view, networks(node)));
+        nodeFeeds.forEach((node, nodeFeed) -> nodeFeed.restart(view, networks(node)));
     }
 
     private Set<String> networks(String nodeId) {
         return NetworkFacts.networks(view.get(Table.NODES, nodeId));
     }
 
-    /** The addresses of managers have changed, and with them maybe the way to their tasks. */
+    /**
+     * Resends everything after a change of the managers, since the VXLAN destination of their tasks is their address.
+     */
     void managersChanged() {
-        followers.forEach((node, follower) -> follower.restart(view, networks(node)));
+        nodeFeeds.forEach((node, nodeFeed) -> nodeFeed.restart(view, networks(node)));
     }
 
     void follow(String nodeId, Sink<NetworkNews> sink) {
-        Follower follower = new Follower(nodeId, sink, facts);
-        follower.restart(view, networks(nodeId));
-        Follower former = followers.put(nodeId, follower);
+        NodeFeed nodeFeed = new NodeFeed(nodeId, sink, facts);
+        nodeFeed.restart(view, networks(nodeId));
+        NodeFeed former = nodeFeeds.put(nodeId, nodeFeed);
         if (former != null) {
             former.sink().end(REPLACED);
         }
     }
 
     void gone(Sink<NetworkNews> sink) {
-        followers.values().removeIf(follower -> follower.sink() == sink);
+        nodeFeeds.values().removeIf(nodeFeed -> nodeFeed.sink() == sink);
     }
 
     void confirm(String nodeId, long version) {
-        Follower follower = followers.get(nodeId);
-        if (follower != null) {
-            follower.confirm(version);
+        NodeFeed nodeFeed = nodeFeeds.get(nodeId);
+        if (nodeFeed != null) {
+            nodeFeed.confirm(version);
         }
     }
 
@@ -84,10 +86,10 @@ final class NetworkFeed implements Reactor {
         return withdrawals;
     }
 
-    /** Ends all calls; nobody may follow after this. */
+    /** Ends all calls. No node may call {@link #follow} afterwards. */
     void stop() {
-        followers.values().forEach(follower -> follower.sink().end(STOPPED));
-        followers.clear();
+        nodeFeeds.values().forEach(nodeFeed -> nodeFeed.sink().end(STOPPED));
+        nodeFeeds.clear();
         withdrawals.stop();
     }
 
@@ -124,9 +126,9 @@ final class NetworkFeed implements Reactor {
         Set<String> networks = new TreeSet<>(NetworkFacts.networks(node));
         networks.addAll(NetworkFacts.networks(former));
         changed(networks, change);
-        Follower follower = followers.get(node.getId());
-        if (follower != null) {
-            follower.enter(view, networks(node.getId()));
+        NodeFeed nodeFeed = nodeFeeds.get(node.getId());
+        if (nodeFeed != null) {
+            nodeFeed.enter(view, networks(node.getId()));
         }
     }
 
@@ -135,13 +137,13 @@ final class NetworkFeed implements Reactor {
     }
 
     private void changed(Key key) {
-        followers.values().forEach(follower -> follower.changed(key));
+        nodeFeeds.values().forEach(nodeFeed -> nodeFeed.changed(key));
     }
 
     @Override
     public void tick(Instant now) {
         withdrawals.answer(view);
-        followers.values().forEach(follower -> follower.flush(view));
+        nodeFeeds.values().forEach(nodeFeed -> nodeFeed.flush(view));
     }
 
     @Override

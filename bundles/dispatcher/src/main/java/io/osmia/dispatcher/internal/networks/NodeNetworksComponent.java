@@ -4,8 +4,8 @@ import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.stub.StreamObserver;
 import io.osmia.dispatcher.internal.CallSink;
-import io.osmia.dispatcher.internal.Entrance;
-import io.osmia.dispatcher.internal.Identity;
+import io.osmia.dispatcher.internal.CallerCheck;
+import io.osmia.dispatcher.internal.LoopInbox;
 import io.osmia.dispatcher.internal.Sink;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Leadership;
@@ -33,7 +33,7 @@ public final class NodeNetworksComponent implements BindableService {
 
     private final NetworkFeed feed;
     private final StoreLoop loop;
-    private final Entrance entrance;
+    private final LoopInbox inbox;
     private final Registration members;
 
     @Activate
@@ -44,12 +44,15 @@ public final class NodeNetworksComponent implements BindableService {
             @Reference Membership membership) {
         feed = new NetworkFeed(new NetworkFacts(id -> machine(membership, id)), store.view());
         loop = new StoreLoop("node-networks", store, clock, feed);
-        entrance = new Entrance("node networks", loop::post);
+        inbox = new LoopInbox("node networks", loop::post);
         members = membership.onChange(() -> loop.post(feed::managersChanged));
         loop.start();
     }
 
-    /** A manager's own agent reaches it by an address that means nothing to others. */
+    /**
+     * The advertised address of a manager's machine; empty for a worker. The address in a manager's node object is the
+     * one from which its own agent connects, which other nodes may not reach.
+     */
     private static String machine(Membership membership, String nodeId) {
         return membership.members().stream()
                 .filter(member -> member.nodeId().equals(nodeId))
@@ -63,23 +66,23 @@ public final class NodeNetworksComponent implements BindableService {
         return new NodeNetworksGrpc.NodeNetworksImplBase() {
             @Override
             public void follow(FollowNetworksRequest request, StreamObserver<NetworkNews> observer) {
-                if (!Identity.known(observer)) {
+                if (!CallerCheck.known(observer)) {
                     return;
                 }
                 String nodeId = Caller.current().nodeId();
                 // An empty message is enough when the client can take more: after each one the loop sends what is due.
                 Sink<NetworkNews> sink = new CallSink<>(
                         observer, () -> loop.post(() -> {}), gone -> loop.post(() -> feed.gone(gone)));
-                if (!entrance.post(() -> feed.follow(nodeId, sink))) {
+                if (!inbox.post(() -> feed.follow(nodeId, sink))) {
                     sink.end(NetworkFeed.STOPPED);
                 }
             }
 
             @Override
             public void confirm(ConfirmNetworksRequest request, StreamObserver<ConfirmNetworksResponse> observer) {
-                if (Identity.known(observer)) {
+                if (CallerCheck.known(observer)) {
                     String nodeId = Caller.current().nodeId();
-                    entrance.post(() -> feed.confirm(nodeId, request.getVersion()));
+                    inbox.post(() -> feed.confirm(nodeId, request.getVersion()));
                     observer.onNext(ConfirmNetworksResponse.getDefaultInstance());
                     observer.onCompleted();
                 }
@@ -88,13 +91,13 @@ public final class NodeNetworksComponent implements BindableService {
             @Override
             public void awaitWithdrawal(AwaitWithdrawalRequest request,
                     StreamObserver<AwaitWithdrawalResponse> observer) {
-                if (!Identity.known(observer)) {
+                if (!CallerCheck.known(observer)) {
                     return;
                 }
                 String nodeId = Caller.current().nodeId();
                 // After a cancellation the loop only has to wake up, and then drops the call.
                 Sink<AwaitWithdrawalResponse> sink = new CallSink<>(observer, () -> {}, gone -> loop.post(() -> {}));
-                if (!entrance.post(() -> feed.withdrawals().await(nodeId, request.getTaskId(), sink))) {
+                if (!inbox.post(() -> feed.withdrawals().await(nodeId, request.getTaskId(), sink))) {
                     sink.end(NetworkFeed.STOPPED);
                 }
             }
@@ -104,7 +107,7 @@ public final class NodeNetworksComponent implements BindableService {
     @Deactivate
     public void stop() {
         members.close();
-        entrance.close(feed::stop);
+        inbox.close(feed::stop);
         loop.close();
     }
 }

@@ -21,7 +21,7 @@ import java.util.Set;
  */
 final class Withdrawals {
 
-    private final Map<String, Follower> followers;
+    private final Map<String, NodeFeed> nodeFeeds;
     private final List<Call> calls = new ArrayList<>();
 
     private static final class Call {
@@ -40,16 +40,16 @@ final class Withdrawals {
 
     private record Question(Set<String> networks, long version) {}
 
-    /** @param followers by node id */
-    Withdrawals(Map<String, Follower> followers) {
-        this.followers = followers;
+    /** @param nodeFeeds by node id */
+    Withdrawals(Map<String, NodeFeed> nodeFeeds) {
+        this.nodeFeeds = nodeFeeds;
     }
 
     void await(String nodeId, String taskId, Sink<AwaitWithdrawalResponse> sink) {
         calls.add(new Call(nodeId, taskId, sink));
     }
 
-    /** Answers the calls that are done, and asks the nodes that the others wait for. */
+    /** Answers the calls whose task is withdrawn, and requests the confirmations that the other calls wait for. */
     void answer(View view) {
         Map<Question, Boolean> answers = new HashMap<>();
         calls.removeIf(call -> {
@@ -68,27 +68,33 @@ final class Withdrawals {
             return true;
         }
         if (NetworkFacts.serves(view, task)) {
-            return false; // the node has heard of the stop before this loop
+            return false; // the node got the order to stop before this loop saw that commit
         }
         call.version = call.version == 0 ? view.version() : call.version;
         return answers.computeIfAbsent(
                 new Question(NetworkFacts.networks(task), call.version), question -> allConfirm(view, question));
     }
 
-    /** A node that is not connected still has its rules, so it is waited for until it is DOWN. */
+    /**
+     * Whether all nodes in the networks have confirmed the version. A node that is not connected still has its rules,
+     * so it is waited for until it is DOWN.
+     */
     private boolean allConfirm(View view, Question question) {
         boolean all = true;
         for (Node node : view.find(Table.NODES, By.ALL)) {
             if (confirms(node) && node.getAttachmentsList().stream()
                     .anyMatch(attachment -> question.networks().contains(attachment.getNetwork().getId()))) {
-                Follower follower = followers.get(node.getId());
-                all &= follower != null && follower.hasConfirmed(question.version());
+                NodeFeed nodeFeed = nodeFeeds.get(node.getId());
+                all &= nodeFeed != null && nodeFeed.hasConfirmed(question.version());
             }
         }
         return all;
     }
 
-    /** Nodes without networks and nodes of earlier versions never confirm. */
+    /**
+     * Whether to wait for the node's confirmation. Nodes that are DOWN, have no networks or are of an earlier version
+     * never send one.
+     */
     private static boolean confirms(Node node) {
         return !NetworkFacts.isDown(node) && node.getDescription().getEngine().containsLabels(NetworkLabels.ROUTES);
     }

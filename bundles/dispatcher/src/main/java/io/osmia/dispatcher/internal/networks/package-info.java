@@ -1,4 +1,4 @@
-/** Tells nodes of the networks in which they have tasks. */
+/** Sends nodes the facts of the networks in which they have tasks. */
 @NullMarked
 package io.osmia.dispatcher.internal.networks;
 

@@ -8,10 +8,13 @@ import io.osmia.wire.osmia.NetworkNews;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/** One node that follows its networks. What it has not been told yet is kept as keys, so a slow node costs little. */
-final class Follower {
+/** The stream of network facts to one node. Unsent facts are kept as keys, so a slow node costs little. */
+final class NodeFeed {
 
-    /** Facts in one message: some 100 kB. Nodes take a message with 1,000 for a continued one of an earlier version. */
+    /**
+     * Most facts in one message, about 100 kB. It stays below 1,000, which nodes take as the mark of a continued
+     * message from an earlier version.
+     */
     private static final int MOST = 900;
 
     private final String nodeId;
@@ -20,12 +23,15 @@ final class Follower {
     private final Set<Key> due = new LinkedHashSet<>();
     private Set<String> networks = Set.of();
     private boolean complete = true;
-    /** Versions of the store: the latest that the node is to confirm, that it was asked to confirm, and that it has confirmed. */
+    /**
+     * Versions of the store: the latest that needs the node's confirmation, the latest that it was asked for, and the
+     * latest that it has confirmed.
+     */
     private long wanted;
     private long asked;
     private long confirmed;
 
-    Follower(String nodeId, Sink<NetworkNews> sink, NetworkFacts facts) {
+    NodeFeed(String nodeId, Sink<NetworkNews> sink, NetworkFacts facts) {
         this.nodeId = nodeId;
         this.sink = sink;
         this.facts = facts;
@@ -39,7 +45,7 @@ final class Follower {
         return networks;
     }
 
-    /** Begins again with everything. */
+    /** Queues the complete state again. */
     void restart(View view, Set<String> now) {
         due.clear();
         complete = true;
@@ -47,7 +53,10 @@ final class Follower {
         enter(view, now);
     }
 
-    /** The node has an address in these networks now. It forgets a network as soon as it hears that it has none there. */
+    /**
+     * Sets the networks in which the node has an address. The node forgets a network when its own entry there is
+     * removed.
+     */
     void enter(View view, Set<String> now) {
         for (String network : now) {
             if (!networks.contains(network)) {
@@ -79,7 +88,7 @@ final class Follower {
         confirmed = Math.max(confirmed, Math.min(version, asked));
     }
 
-    /** Tells what there is to tell, as far as the connection takes it. */
+    /** Sends the queued facts and confirmation requests while the connection is ready. */
     void flush(View view) {
         while ((complete || !due.isEmpty() || asked < wanted) && sink.ready()) {
             NetworkNews.Builder news = NetworkNews.newBuilder().setComplete(complete);

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  * One call over which a node publishes output for one subscription (rule 9.1.9). The next message is requested only when
  * the client has taken the last one, so a slow client slows down the node. The methods are called one at a time.
  */
-final class Publication implements StreamObserver<PublishLogsMessage> {
+final class PublishLogsObserver implements StreamObserver<PublishLogsMessage> {
 
-    /** Told when the node has published all it has. The reason is empty unless it has failed. */
+    /** Called when the node has finished publishing. The reason is empty unless it has failed. */
     @FunctionalInterface
     interface End {
         void ended(LogSubscription subscription, String nodeId, String reason);
@@ -32,7 +32,7 @@ final class Publication implements StreamObserver<PublishLogsMessage> {
     private boolean over;
 
     /** Has to be created in the gRPC handler, before the handler returns. */
-    Publication(
+    PublishLogsObserver(
             String nodeId,
             StreamObserver<PublishLogsResponse> answer,
             Function<String, Optional<LogSubscription>> subscriptions,

@@ -5,15 +5,15 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class EntranceTest {
+class LoopInboxTest {
 
     @Test
     void nothingComesInBehindTheLastMessage() {
         List<String> ran = new ArrayList<>();
-        Entrance entrance = new Entrance("test", Runnable::run);
-        assertThat(entrance.post(() -> ran.add("call"))).isTrue();
-        entrance.close(() -> ran.add("last"));
-        assertThat(entrance.post(() -> ran.add("late"))).isFalse();
+        LoopInbox inbox = new LoopInbox("test", Runnable::run);
+        assertThat(inbox.post(() -> ran.add("call"))).isTrue();
+        inbox.close(() -> ran.add("last"));
+        assertThat(inbox.post(() -> ran.add("late"))).isFalse();
         assertThat(ran).containsExactly("call", "last");
     }
 }

@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.Set;
 
 /** A node that listens for subscriptions. For each of them, at most the latest message waits. */
-final class Listener {
+final class SubscriptionListener {
 
     private final Sink<SubscriptionMessage> sink;
     private final Map<String, SubscriptionMessage> due = new LinkedHashMap<>();
     private final Set<String> told = new HashSet<>();
 
-    Listener(Sink<SubscriptionMessage> sink) {
+    SubscriptionListener(Sink<SubscriptionMessage> sink) {
         this.sink = sink;
     }
 
@@ -36,7 +36,7 @@ final class Listener {
         }
     }
 
-    /** Sends what the node can take; whether nothing is left. */
+    /** Sends messages while the node is ready, and returns whether all were sent. */
     boolean flush() {
         for (Iterator<SubscriptionMessage> next = due.values().iterator(); next.hasNext() && sink.ready();) {
             SubscriptionMessage message = next.next();

@@ -5,22 +5,22 @@ import io.grpc.stub.StreamObserver;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What comes from the client or from the node. The first message tells which program it is about. */
-abstract class Side<T> implements StreamObserver<T> {
+/** Receives the messages of the client or of the node. The first message identifies the exec. */
+abstract class ExecObserver<T> implements StreamObserver<T> {
 
-    private volatile @Nullable ProgramCall program;
+    private volatile @Nullable ExecBridge program;
     private boolean begun;
 
-    /** Returns the program; null when the call was refused. */
-    abstract @Nullable ProgramCall begin(T message);
+    /** Handles the first message, and returns its exec; null when the call was refused. */
+    abstract @Nullable ExecBridge begin(T message);
 
-    abstract void pass(ProgramCall to, T message);
+    abstract void pass(ExecBridge to, T message);
 
-    /** Nothing more comes. */
-    abstract void end(ProgramCall of);
+    /** Called when the sender has completed its stream. */
+    abstract void end(ExecBridge of);
 
-    final void tell(Consumer<ProgramCall> news) {
-        ProgramCall known = program;
+    final void tell(Consumer<ExecBridge> news) {
+        ExecBridge known = program;
         if (known != null) {
             news.accept(known);
         }

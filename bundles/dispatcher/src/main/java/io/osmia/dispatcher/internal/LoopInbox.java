@@ -9,12 +9,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The way of gRPC calls into a loop. Nothing comes in behind the loop's last message, so no call waits for an answer that
+ * Passes gRPC calls to a loop. It refuses calls after the loop's last message, so that no call waits for an answer that
  * never comes. Thread-safe.
  */
-public final class Entrance {
+public final class LoopInbox {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Entrance.class);
+    private static final Logger LOG = LoggerFactory.getLogger(LoopInbox.class);
 
     private final String name;
     private final Consumer<Runnable> loop;
@@ -26,7 +26,7 @@ public final class Entrance {
      * @param name of the loop, for the log
      * @param loop runs each message
      */
-    public Entrance(String name, Consumer<Runnable> loop) {
+    public LoopInbox(String name, Consumer<Runnable> loop) {
         this.name = name;
         this.loop = loop;
     }

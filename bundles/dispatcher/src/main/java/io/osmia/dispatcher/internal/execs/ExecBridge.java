@@ -7,8 +7,8 @@ import io.osmia.wire.osmia.ExecOutput;
 import io.osmia.wire.osmia.ExecOutput.OutputCase;
 import org.jspecify.annotations.Nullable;
 
-/** A program of a client: its call, and that of the node, as soon as the node answers. */
-final class ProgramCall {
+/** Connects the two calls of one exec: that of the client, and that of the node once the node answers. */
+final class ExecBridge {
 
     private final ServerCallStreamObserver<ExecOutput> client;
     private final ExecInput start;
@@ -25,7 +25,7 @@ final class ProgramCall {
      * @param start the first message of the client
      * @param ended called when both calls have ended
      */
-    ProgramCall(ServerCallStreamObserver<ExecOutput> client, ExecInput start, String nodeId, Runnable ended) {
+    ExecBridge(ServerCallStreamObserver<ExecOutput> client, ExecInput start, String nodeId, Runnable ended) {
         this.client = client;
         this.start = start;
         this.nodeId = nodeId;
@@ -36,7 +36,7 @@ final class ProgramCall {
         return nodeId;
     }
 
-    /** The node answers; false when nobody waits for it any more. */
+    /** Connects the node's call; false if the exec has ended or has a node's call already. */
     synchronized boolean answered(ServerCallStreamObserver<ExecInput> call) {
         if (over || node != null) {
             return false;
@@ -52,7 +52,7 @@ final class ProgramCall {
         return true;
     }
 
-    /** The node had time to answer. */
+    /** Ends the exec if the node has not answered within its time limit. */
     synchronized void late() {
         if (node == null) {
             end(Status.UNAVAILABLE.withDescription("node " + nodeId + " does not answer; try again"));
@@ -98,7 +98,7 @@ final class ProgramCall {
         }
     }
 
-    /** Ends both calls, and the program with that of the node. */
+    /** Ends both calls. The node ends the program when its call ends. */
     synchronized void end(Status why) {
         if (over) {
             return;
