@@ -101,14 +101,14 @@ final class AttachmentController implements TaskController, OwnNamespace {
     /** Polls each second, since there is no notification for the end of a process that is not a child. */
     @Override
     public TaskExit await() throws ExecutorException, InterruptedException {
-        while (guest().filter(guest -> guest.runs(network)).isPresent()) {
+        while (attached().filter(attached -> attached.runs(network)).isPresent()) {
             TimeUnit.SECONDS.sleep(1);
         }
         shutdown();
         return new TaskExit(OptionalInt.of(0), "", Instant.now());
     }
 
-    private Optional<AttachedContainer> guest() throws ExecutorException {
+    private Optional<AttachedContainer> attached() throws ExecutorException {
         try {
             return AttachedContainer.read(network);
         } catch (IOException e) {
@@ -122,10 +122,10 @@ final class AttachmentController implements TaskController, OwnNamespace {
      */
     @Override
     public void shutdown() throws ExecutorException {
-        Optional<AttachedContainer> guest = guest();
+        Optional<AttachedContainer> attached = attached();
         try {
-            if (guest.isPresent()) {
-                guest.get().end(network);
+            if (attached.isPresent()) {
+                attached.get().end(network);
             }
         } catch (IOException e) {
             throw trouble(e);

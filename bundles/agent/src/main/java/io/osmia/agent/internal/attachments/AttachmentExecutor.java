@@ -77,7 +77,7 @@ public final class AttachmentExecutor implements Executor {
         try {
             TaskNetwork network = network(handle);
             return AttachedContainer.read(network)
-                    .<Recovery>map(guest -> guest.runs(network)
+                    .<Recovery>map(attached -> attached.runs(network)
                             ? new Recovery.Starting() // so that a start that was interrupted is completed
                             : new Recovery.Exited(new TaskExit(OptionalInt.of(0), "", Instant.now())))
                     .orElseGet(Recovery.Prepared::new);

@@ -7,7 +7,7 @@ import java.util.concurrent.ThreadFactory;
 
 /**
  * The thread on which an executor is called for one task. It is a platform thread, because a call that spins must not
- * block a carrier thread that all virtual threads share. The thread ends when the lane is closed and its last call has
+ * block a carrier thread that all virtual threads share. The thread ends when this is closed and its last call has
  * returned; thread locals that the executor left behind go with it.
  */
 public final class ExecutorThread {

@@ -102,7 +102,7 @@ class RunnerPermitTest extends WithWorker {
         awaitAll(TaskState.RUNNING);
     }
 
-    /** Runs all tasks and removes them; those that have a turn stay in the journal until the result is counted down. */
+    /** Runs all tasks and removes them; those that have a permit stay in the journal until the result is counted down. */
     private CountDownLatch holdRemovals(Set<String> ending) throws Exception {
         CountDownLatch written = new CountDownLatch(1);
         watch((point, id) -> {
