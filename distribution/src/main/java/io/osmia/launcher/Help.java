@@ -39,7 +39,7 @@ final class Help {
     /** A flag with its description in a column of its own; the layout is that of the other commands' help. */
     static String flag(String flag, String description) {
         StringBuilder text = new StringBuilder("  %-26s".formatted(flag));
-        int column = text.length() == MARGIN ? MARGIN : WIDTH; // a long flag has a line of its own
+        int column = 2 + flag.length() < MARGIN ? MARGIN : WIDTH; // a long flag has a line of its own
         for (String word : description.split(" ")) {
             if (column + 1 + word.length() > WIDTH) {
                 text.append('\n').repeat(' ', MARGIN);
