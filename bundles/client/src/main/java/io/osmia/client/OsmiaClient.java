@@ -32,6 +32,7 @@ import java.util.function.Consumer;
  * {@snippet :
  * try (OsmiaClient client = OsmiaClient.connect(new ManagerAddress.Socket(socket, false))) {
  *     Service web = client.services().get("web");
+ *     ConvergenceWait.Result result = client.waitFor(web).timeout(Duration.ofSeconds(30)).await();
  * }
  * }
  *
@@ -135,6 +136,16 @@ public final class OsmiaClient implements AutoCloseable {
 
     public Catalog<Cluster> clusters() {
         return Catalogs.clusters(this);
+    }
+
+    /** Prepares to wait until the service has converged, or the job has completed. */
+    public ConvergenceWait waitFor(Service service) {
+        return new ConvergenceWait(this, service);
+    }
+
+    /** Opens a watch, and reads the present state of the service into it. */
+    public ConvergenceWatch watchConvergence(String serviceId) {
+        return new ConvergenceWatch(this, serviceId);
     }
 
     /**

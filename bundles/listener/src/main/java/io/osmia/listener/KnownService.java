@@ -4,6 +4,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.ServiceDescriptor;
 import io.grpc.Status;
 import io.osmia.wire.osmia.ClientCertificatesGrpc;
+import io.osmia.wire.osmia.ConvergenceGrpc;
 import io.osmia.wire.osmia.ManagerStateGrpc;
 import io.osmia.wire.osmia.ManagersGrpc;
 import io.osmia.wire.osmia.NodeNetworksGrpc;
@@ -69,6 +70,9 @@ record KnownService(
             here(ManagerStateGrpc.SERVICE_NAME, ManagerStateGrpc::getServiceDescriptor, KnownService::unavailable),
             new KnownService(
                     PlacementsGrpc.SERVICE_NAME, PlacementsGrpc::getServiceDescriptor, KnownService::unavailable,
+                    method -> Route.READ),
+            new KnownService(
+                    ConvergenceGrpc.SERVICE_NAME, ConvergenceGrpc::getServiceDescriptor, KnownService::unavailable,
                     method -> Route.READ),
             led(
                     ClientCertificatesGrpc.SERVICE_NAME, ClientCertificatesGrpc::getServiceDescriptor,

@@ -15,6 +15,7 @@ import io.osmia.roles.Credentials;
 import io.osmia.wire.MethodRoles;
 import io.osmia.wire.osmia.AccessProto;
 import io.osmia.wire.osmia.AuditProto;
+import io.osmia.wire.osmia.ConvergenceProto;
 import io.osmia.wire.osmia.ExecProto;
 import io.osmia.wire.osmia.OsmiaProto;
 import io.osmia.wire.osmia.PlacementProto;
@@ -83,6 +84,7 @@ class AuthorizationTableTest {
                 WatchProto.getDescriptor(),
                 OsmiaProto.getDescriptor(),
                 PlacementProto.getDescriptor(),
+                ConvergenceProto.getDescriptor(),
                 AccessProto.getDescriptor(),
                 AuditProto.getDescriptor(),
                 ExecProto.getDescriptor());

@@ -30,7 +30,8 @@ class ClientRightsTest {
             CONTROL + "ListNodes", CONTROL + "GetService", CONTROL + "ListSecrets", "osmia.v1.Nodes/ListEvidence",
             "osmia.v1.Placements/ListObjections", "osmia.v1.TaskLogs/ReadLogs", "docker.swarmkit.v1.Logs/SubscribeLogs",
             "osmia.v1.Plugins/ListPlugins", "docker.swarmkit.v1.Watch/Watch", CONTROL + "ListClusters",
-            "osmia.v1.ManagerState/GetManagerStatus", "grpc.health.v1.Health/Check");
+            "osmia.v1.ManagerState/GetManagerStatus", "grpc.health.v1.Health/Check",
+            "osmia.v1.Convergence/WatchConvergence");
 
     private static final List<String> CHANGES = List.of(
             CONTROL + "CreateService", CONTROL + "UpdateNode", "osmia.v1.Audit/ListAuditRecords",

@@ -6,6 +6,7 @@ import com.google.protobuf.Descriptors.ServiceDescriptor;
 import io.osmia.wire.osmia.AccessProto;
 import io.osmia.wire.osmia.AuditProto;
 import io.osmia.wire.osmia.ClientAccess;
+import io.osmia.wire.osmia.ConvergenceProto;
 import io.osmia.wire.osmia.ExecProto;
 import io.osmia.wire.osmia.OptionsProto;
 import io.osmia.wire.osmia.OsmiaProto;
@@ -49,6 +50,7 @@ public record MethodRoles(List<String> roles, boolean insecure, ClientAccess.Rol
             WatchProto.getDescriptor(),
             OsmiaProto.getDescriptor(),
             PlacementProto.getDescriptor(),
+            ConvergenceProto.getDescriptor(),
             AccessProto.getDescriptor(),
             RegistryProto.getDescriptor(),
             TrialProto.getDescriptor(),

@@ -1,5 +1,6 @@
 package io.osmia.wire;
 
+import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import java.util.Comparator;
@@ -16,6 +17,26 @@ public final class TaskFacts {
                     .thenComparing(Task::getId);
 
     private TaskFacts() {}
+
+    /** {@code service.slot}, or {@code service.node-id} in the global modes. */
+    public static String name(Task task, Service service) {
+        return name(task, service.getSpec().hasReplicatedJob() ? "" : task.getNodeId());
+    }
+
+    /**
+     * {@code service.slot}, or {@code service.node}. The attachment of a container to a network has the container's id as its name.
+     *
+     * @param node replaces slot 0; empty for a task of a replicated job, whose slots begin at 0
+     */
+    public static String name(Task task, String node) {
+        if (task.getSpec().hasAttachment()) {
+            return task.getSpec().getAttachment().getContainerId();
+        }
+        String service = task.getServiceAnnotations().getName();
+        String owner = service.isEmpty() ? task.getServiceId() : service;
+        boolean hasSlot = task.getSlot() != 0 || node.isEmpty();
+        return owner + "." + (hasSlot ? Long.toUnsignedString(task.getSlot()) : node);
+    }
 
     /** Whether the task should run, or complete if it belongs to a job. Other tasks are kept as history. */
     public static boolean isWanted(Task task) {

@@ -1,6 +1,7 @@
 package io.osmia.shell.internal.command;
 
 import io.grpc.StatusRuntimeException;
+import io.osmia.wire.TaskFacts;
 import io.osmia.wire.swarmkit.GetServiceRequest;
 import io.osmia.wire.swarmkit.Task;
 import java.util.HashMap;
@@ -25,7 +26,7 @@ public final class Slots {
 
     /** Service and slot; the given node takes the slot's place where there are no slots. */
     public String name(Task task, String node) {
-        return TaskTexts.name(task, has(task) ? "" : node);
+        return TaskFacts.name(task, has(task) ? "" : node);
     }
 
     private boolean isOfReplicatedJob(Task task) {

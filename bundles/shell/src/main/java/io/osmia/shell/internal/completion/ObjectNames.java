@@ -4,7 +4,6 @@ import io.grpc.Channel;
 import io.grpc.StatusRuntimeException;
 import io.osmia.client.NodeName;
 import io.osmia.shell.internal.command.NodeNames;
-import io.osmia.shell.internal.command.TaskTexts;
 import io.osmia.wire.TaskFacts;
 import io.osmia.wire.osmia.ListPluginsRequest;
 import io.osmia.wire.osmia.PluginsGrpc;
@@ -73,7 +72,7 @@ final class ObjectNames {
                         .collect(Collectors.toSet());
         return control().listTasks(ListTasksRequest.getDefaultInstance()).getTasksList().stream()
                 .filter(TaskFacts::isWanted)
-                .map(task -> TaskTexts.name(
+                .map(task -> TaskFacts.name(
                         task, replicatedJobs.contains(task.getServiceId()) ? "" : nodes.get(task.getNodeId())));
     }
 

@@ -1,7 +1,7 @@
 package io.osmia.shell.internal.quickstart;
 
 import io.osmia.shell.internal.command.NodeConnection;
-import io.osmia.shell.internal.service.Convergence;
+import io.osmia.shell.internal.service.ServiceWait;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
 import io.osmia.wire.swarmkit.ListServicesRequest;
@@ -34,12 +34,12 @@ final class HelloService {
                 .setFilters(ListServicesRequest.Filters.newBuilder().addNames(NAME))
                 .build();
         List<Service> found = session.control().listServices(byName).getServicesList();
-        String id = found.isEmpty() ? create() : found.getFirst().getId();
-        new Convergence(session, id).await(BOUND, STEADY);
-        return id;
+        Service service = found.isEmpty() ? create() : found.getFirst();
+        ServiceWait.run(session.client().waitFor(service).timeout(BOUND).stableFor(STEADY), session.err(), false);
+        return service.getId();
     }
 
-    private String create() {
+    private Service create() {
         ServiceSpec.Builder spec = ServiceSpec.newBuilder();
         spec.getAnnotationsBuilder().setName(NAME);
         spec.getReplicatedBuilder().setReplicas(REPLICAS);
@@ -53,7 +53,6 @@ final class HelloService {
                 .setCondition(RestartPolicy.RestartCondition.ANY);
         return session.control()
                 .createService(CreateServiceRequest.newBuilder().setSpec(spec).build())
-                .getService()
-                .getId();
+                .getService();
     }
 }

@@ -2,7 +2,8 @@ package io.osmia.shell.internal.service;
 
 import io.osmia.shell.internal.text.Words;
 import io.osmia.text.VisibleText;
-import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.WaitingTasks;
+import io.osmia.wire.osmia.WaitingTask;
 import io.osmia.wire.swarmkit.TaskState;
 import java.io.PrintStream;
 import java.util.HashMap;
@@ -16,7 +17,7 @@ final class ServiceProgress {
     private static final int SLOTS_AT_MOST = 20;
 
     /** For who waits at a prompt; a service that is never done is no reason to stay. */
-    static final String MAY_LEAVE = "still trying; Ctrl-C ends the waiting and leaves the service as it is";
+    static final String CTRL_C_HINT = "still trying; Ctrl-C ends the waiting and leaves the service as it is";
 
     private final PrintStream err;
     private final Map<String, String> reasons = new HashMap<>();
@@ -30,26 +31,27 @@ final class ServiceProgress {
     }
 
     /** {@code running} says how many of how many. */
-    void tell(String running, List<Task> waiting, TaskReasons why) {
+    void show(String running, List<WaitingTask> waiting) {
         boolean isNew = !summary.equals(running);
         if (isNew) {
             summary = running;
             err.println(VisibleText.message(running));
         }
-        for (Task task : waiting) {
-            String slot = why.name(task);
-            if ((reasons.containsKey(slot) || reasons.size() < SLOTS_AT_MOST) && why.isKnown(task)) {
+        for (WaitingTask task : waiting) {
+            String slot = task.getName();
+            if ((reasons.containsKey(slot) || reasons.size() < SLOTS_AT_MOST) && WaitingTasks.hasReason(task)) {
                 // States pass, and one task follows another; the reason behind them stays.
-                String reason = why.of(task).replaceFirst("^[A-Z]+(: |, after one that failed: |, )", "");
+                String reason = TaskReasons.of(task).replaceFirst("^[A-Z]+(: |, after one that failed: |, )", "");
                 // Ids of tasks and ports of connections differ with each attempt.
                 reason = reason.replaceAll("\\b[0-9a-z]{25}\\b|:\\d{4,5}\\b", "");
                 if (!reason.equals(reasons.put(slot, reason))) {
                     isNew = true;
-                    Words.print(err, "  " + VisibleText.message(slot) + ": ", VisibleText.message(why.of(task)));
+                    Words.print(err, "  " + VisibleText.message(slot) + ": ",
+                            VisibleText.message(TaskReasons.of(task)));
                 }
             }
         }
-        if (!advice.isEmpty() && waiting.stream().anyMatch(task -> why.isKnown(task) && isToRun(task))) {
+        if (!advice.isEmpty() && waiting.stream().anyMatch(task -> WaitingTasks.hasReason(task) && isToRun(task))) {
             Words.print(err, "  ", advice);
             advice = "";
         }
@@ -59,7 +61,7 @@ final class ServiceProgress {
     }
 
     /** One that has ended may be the last. */
-    private static boolean isToRun(Task task) {
-        return task.getStatus().getStateValue() < TaskState.RUNNING_VALUE;
+    private static boolean isToRun(WaitingTask task) {
+        return task.getStateValue() < TaskState.RUNNING_VALUE;
     }
 }

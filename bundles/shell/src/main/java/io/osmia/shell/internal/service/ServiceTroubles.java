@@ -1,7 +1,9 @@
 package io.osmia.shell.internal.service;
 
 import io.osmia.shell.internal.command.TaskTexts;
+import io.osmia.wire.ConvergenceRules;
 import io.osmia.wire.TaskFacts;
+import io.osmia.wire.WaitingTasks;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
@@ -30,7 +32,7 @@ public final class ServiceTroubles {
             troubles.add(name + (update.getMessage().isEmpty() ? "update paused" : update.getMessage()));
         }
         List<Task> wanted = tasks.stream().filter(TaskFacts::isWanted).toList();
-        boolean job = service.getSpec().hasReplicatedJob() || service.getSpec().hasGlobalJob();
+        boolean job = ConvergenceRules.isJob(service);
         List<Task> missing = wanted.stream()
                 .filter(task -> !(job && task.getStatus().getState() == TaskState.COMPLETE))
                 .filter(task -> task.getStatus().getState() != TaskState.RUNNING
@@ -39,12 +41,12 @@ public final class ServiceTroubles {
         long expected = Math.max(wanted.size(), service.getSpec().getReplicated().getReplicas());
         int running = wanted.size() - missing.size();
         if (running < expected) {
-            TaskReasons reasons = new TaskReasons(service, tasks);
+            WaitingTasks reasons = new WaitingTasks(service, tasks);
             troubles.add(name + running + " of " + expected + " tasks run" + missing.stream().findFirst()
                     .or(() -> tasks.stream().filter(task -> !TaskTexts.why(task).isEmpty()).findFirst())
                     .map(task -> "; " + (downNodes.contains(task.getNodeId())
-                            ? reasons.name(task) + " (its node is DOWN)"
-                            : reasons.named(task)))
+                            ? TaskFacts.name(task, service) + " (its node is DOWN)"
+                            : TaskReasons.named(reasons.describe(task))))
                     .orElse(""));
         }
         return troubles;

@@ -1,5 +1,6 @@
 package io.osmia.shell.internal.service;
 
+import io.osmia.client.ConvergenceWait;
 import io.osmia.client.text.GoDuration;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
@@ -14,8 +15,6 @@ import picocli.CommandLine.TypeConversionException;
 
 /** {@code --wait}. */
 final class WaitOptions {
-
-    private static final Duration USUAL_TIMEOUT = Duration.ofMinutes(5);
 
     @Option(names = "--wait", description = "Wait until all tasks of the newest specification run, and have done so for the time of --update-monitor; for a job, until it is complete. Tells on the way why they do not.")
     private boolean wait;
@@ -60,12 +59,13 @@ final class WaitOptions {
      * @param err gets the progress
      */
     void await(NodeConnection session, Service service, boolean rollback, PrintStream err) {
-        if (wait && (service.getSpec().hasReplicatedJob() || service.getSpec().hasGlobalJob())) {
-            new Completion(session, service.getId(), err).await(timeout == null ? USUAL_TIMEOUT : timeout);
-        } else if (wait) {
-            Duration monitor = Convergence.monitor(service);
-            new Convergence(session, service.getId(), rollback, new ServiceProgress(err, ServiceProgress.MAY_LEAVE))
-                    .await(timeout == null ? USUAL_TIMEOUT.plus(monitor) : timeout, monitor);
+        if (!wait) {
+            return;
         }
+        ConvergenceWait waiting = session.client().waitFor(service);
+        if (timeout != null) {
+            waiting.timeout(timeout);
+        }
+        ServiceWait.run(rollback ? waiting.expectRollback() : waiting, err, true);
     }
 }
