@@ -1,7 +1,6 @@
 package io.osmia.control.internal.calls;
 
 import io.osmia.transport.Caller;
-import io.osmia.wire.ViewerRedaction;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Secret;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.osmia.wire;
+package io.osmia.control.internal.calls;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.osmia.wire.swarmkit.ContainerSpec;
@@ -15,13 +15,13 @@ import io.osmia.wire.swarmkit.WatchMessage;
  * Removes the credentials for registries from what a viewer reads (rule 1.7.8). Other callers need them, because an update
  * sends back the whole spec.
  */
-public final class ViewerRedaction {
+final class ViewerRedaction {
 
     private ViewerRedaction() {}
 
     /** The response without credentials; one that has neither services nor tasks is returned as it is. */
     @SuppressWarnings("unchecked") // each case returns the type that it got
-    public static <T> T of(T response) {
+    static <T> T of(T response) {
         return (T) switch (response) {
             case GetServiceResponse one -> one.toBuilder().setService(service(one.getService())).build();
             case GetTaskResponse one -> one.toBuilder().setTask(task(one.getTask())).build();
