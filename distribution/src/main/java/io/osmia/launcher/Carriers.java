@@ -98,7 +98,7 @@ final class Carriers implements Runnable {
             ask(asked);
         }
         if (more > now) {
-            said.accept("virtual threads did not move, they have " + more + " carriers now instead of " + now);
+            said.accept("virtual threads made no progress; they have " + more + " carriers now instead of " + now);
         }
     }
 }

@@ -33,7 +33,7 @@ record CertificateFolder(Path folder) {
         try (InputStream in = Files.newInputStream(certificate())) {
             return (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(in);
         } catch (CertificateException e) {
-            throw new IOException(certificate() + " is no certificate: " + e.getMessage(), e);
+            throw new IOException(certificate() + " is not a certificate: " + e.getMessage(), e);
         }
     }
 }

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 /** {@code osmia node doctor}: tells what this machine lacks or blocks for a node. It works whether or not the node runs. */
 final class Doctor {
 
-    /** A node works without these, and gets no tasks that need them. */
+    /** Checks that may fail: the node then gets no tasks that need the feature. */
     private static final Set<String> OPTIONAL = Set.of("encryption", "names", "engine");
 
     private static final Pattern MANAGER = Pattern.compile("\"addr\"\\s*:\\s*\"([^\"]+)\"");
@@ -149,7 +149,7 @@ final class Doctor {
         return Files.exists(file) ? Optional.of(CertificateFolder.of(stateDir).read()) : Optional.empty();
     }
 
-    /** The managers' clock has set the times of the certificate. */
+    /** Compares this machine's clock with the validity of the certificate, which a manager's clock has set. */
     private void checkClock(Optional<X509Certificate> certificate) throws InterruptedException {
         String remedy = "timedatectl set-ntp true";
         Instant now = Instant.now();
@@ -163,7 +163,7 @@ final class Doctor {
             }
         }
         if (synchronised().equals("no")) {
-            findings.add(new Finding("clock", "no time server keeps it right", remedy));
+            findings.add(new Finding("clock", "it is not synchronised with a time server", remedy));
         }
     }
 

@@ -109,7 +109,8 @@ final class FelixRuntime {
                 framework.stop();
                 framework.waitForStop(STOP.toMillis());
             } catch (BundleException e) {
-                Terminal.error(System.err, "osmia node: " + cache + " is damaged and made anew: " + e.getMessage());
+                Terminal.error(System.err,
+                        "osmia node: " + cache + " is damaged, and is created again: " + e.getMessage());
             }
         }
         Framework framework = framework(true);

@@ -64,8 +64,9 @@ final class FlagRules {
                     "--force-new-cluster goes on alone and --join-addr joins others; give one of them");
         }
         if (isOn(values, NodeFlag.AUTOLOCK) && joins) {
-            throw new UsageException("--autolock is for the node that founds a cluster; in a cluster that exists, say "
-                    + "'osmia cluster update --autolock=true'");
+            throw new UsageException(
+                    "--autolock is for the node that founds a cluster; in an existing cluster, run 'osmia cluster"
+                            + " update --autolock=true'");
         }
     }
 
@@ -74,7 +75,8 @@ final class FlagRules {
         boolean joins = values.containsKey(NodeFlag.JOIN_ADDR);
         if (joins && !values.containsKey(NodeFlag.JOIN_TOKEN) && !CertificateFolder.of(stateDir).holdsNode()) {
             throw new UsageException("--join-addr needs --join-token (or " + NodeFlag.JOIN_TOKEN.variable()
-                    + "), since " + stateDir + " is of no node yet; 'osmia cluster join-token worker' on a manager"
+                    + "), since " + stateDir
+                    + " does not belong to a node yet; 'osmia cluster join-token worker' on a manager"
                     + " prints the command");
         }
     }

@@ -2,7 +2,7 @@ package io.osmia.launcher;
 
 import java.io.PrintStream;
 
-/** What {@code osmia node --help} prints. */
+/** The text of {@code osmia node --help}. */
 final class Help {
 
     private static final int WIDTH = 80;

@@ -5,7 +5,9 @@ import io.osmia.text.VisibleText;
 import java.io.PrintStream;
 import java.util.function.BooleanSupplier;
 
-/** Says why the node could not go on, below everything that its components have logged while they stopped. */
+/**
+ * Prints the reason why the node has failed as the last line, after everything that its components log while they stop.
+ */
 final class LastWords {
 
     /** System property in which a bundle that stops the framework stores the reason. */
@@ -17,9 +19,9 @@ final class LastWords {
     private LastWords() {}
 
     /**
-     * Standard output, which falls silent once the node has given up, or was told to stop before it was ready. Declarative
-     * Services reports there each component that loses its services in mid-start: these reports would hide the reason, or look
-     * like a fault.
+     * Wraps standard output, and discards it once the node has failed or was stopped before it was ready. Declarative
+     * Services reports there each component that loses its services during its start; these reports would hide the
+     * reason, or look like a fault.
      */
     static PrintStream untilThen(PrintStream out, BooleanSupplier toldToStop) {
         return new PrintStream(out, true, out.charset()) {

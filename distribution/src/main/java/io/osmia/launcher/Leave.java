@@ -50,11 +50,12 @@ final class Leave {
             stop(running.get());
         } else if (force) {
             IDENTITY.forEach(this::remove);
-            out.println("nobody has ended its tasks: its processes and containers may still run");
+            out.println("its tasks were not stopped: its processes and containers may still run");
         } else {
             throw new UsageException(
-                    "no node runs on " + stateDir + ", so nobody would end its tasks; start it and say this "
-                            + "again. --force removes its identity all the same, and leaves what still runs to itself");
+                    "no node runs on " + stateDir
+                            + ", so its tasks cannot be stopped; start the node and repeat this command. --force"
+                            + " removes its identity anyway, and leaves its tasks running");
         }
         out.println("node " + id + " has left its cluster; now run on a manager:");
         out.println("  osmia node rm --force " + id);

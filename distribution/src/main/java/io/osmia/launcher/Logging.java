@@ -59,7 +59,7 @@ final class Logging {
         });
     }
 
-    /** Nothing more is logged, also by threads that still run. */
+    /** Turns logging off, also for threads that still run. */
     static void end() {
         for (Handler handler : Logger.getLogger("").getHandlers()) {
             handler.setLevel(Level.OFF);

@@ -32,7 +32,7 @@ final class Recover {
                 out.printf("  %-12s %d%n", kind, count);
             }
         });
-        out.println("nothing was changed; to go on alone:");
+        out.println("nothing was changed; to continue as the only manager:");
         out.println("  osmia node --force-new-cluster --state-dir " + stateDir);
         out.println("never while the other managers still run: both clusters would have the same id");
     }

@@ -48,7 +48,7 @@ final class Restore {
         out.println("with node " + node.nodeId() + " as its only manager; start it with");
         out.println("  osmia node --state-dir " + stateDir);
         if (node.locked()) {
-            out.println("and the unlock key that held when the backup was made;");
+            out.println("and the unlock key from the time of the backup;");
         }
         out.println("then remove the nodes that are gone for good: osmia node rm --force NODE");
     }

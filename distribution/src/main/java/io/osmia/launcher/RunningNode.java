@@ -26,9 +26,10 @@ record RunningNode(ProcessHandle process) {
         try {
             long pid = Long.parseLong(Files.readString(lock).strip());
             return Optional.of(new RunningNode(ProcessHandle.of(pid)
-                    .orElseThrow(() -> new IOException(lock + " is held, but there is no process " + pid + " here"))));
+                    .orElseThrow(
+                            () -> new IOException(lock + " is locked, but there is no process " + pid + " here"))));
         } catch (NumberFormatException e) {
-            throw new IOException(lock + " is held, and does not say by which process", e);
+            throw new IOException(lock + " is locked, and does not name the process", e);
         }
     }
 

@@ -55,7 +55,7 @@ final class AnswerFilter implements ServerInterceptor {
         @Override
         public void close(Status status, Metadata trailers) {
             if (closed.compareAndSet(false, true)) {
-                super.close(Failures.status(status, getMethodDescriptor()), trailers);
+                super.close(ErrorStatuses.status(status, getMethodDescriptor()), trailers);
             }
         }
 
@@ -63,7 +63,8 @@ final class AnswerFilter implements ServerInterceptor {
         void fail(RuntimeException thrown) {
             if (!isCancelled()) {
                 Metadata trailers = Status.trailersFromThrowable(thrown);
-                close(Failures.status(thrown, getMethodDescriptor()), trailers == null ? new Metadata() : trailers);
+                close(ErrorStatuses.status(thrown, getMethodDescriptor()),
+                        trailers == null ? new Metadata() : trailers);
             }
         }
     }

@@ -75,7 +75,7 @@ final class AuditFile implements AutoCloseable {
         size += line.length;
     }
 
-    /** Not a channel, which an interrupt of the writing thread would close. */
+    /** Uses a stream, because an interrupt of the writing thread would close a file channel. */
     private OutputStream open() throws IOException {
         if (Files.notExists(file)) {
             Files.createDirectories(file.getParent());

@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the object that a request is about. Reads only the fields that are named here, so it never sees secret data. */
+/**
+ * Finds the object that a request is about. Reads only a fixed list of name and id fields, so it never sees secret
+ * data.
+ */
 final class AuditedObject {
 
     private static final Set<String> PARTS =

@@ -22,8 +22,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 /**
- * Writes an audit record of each change, exec and refusal (rule 7.9.8). The manager that the caller is connected to writes
- * it, because only that one knows the way in.
+ * Writes an audit record of each change, exec and refusal (rule 7.9.8). The manager that the caller is connected to
+ * writes it, because the leader does not know the front that the caller used.
  */
 final class Auditing implements ServerInterceptor {
 
@@ -57,7 +57,7 @@ final class Auditing implements ServerInterceptor {
                 super.onMessage(message);
             }
 
-            /** The change may have been made all the same. */
+            /** A cancelled call is recorded too, because its change may have been made. */
             @Override
             public void onCancel() {
                 audited.ended(Status.Code.CANCELLED);
@@ -116,7 +116,7 @@ final class Auditing implements ServerInterceptor {
             }
         }
 
-        /** The record comes first, so that a caller who has the answer finds it. */
+        /** Writes the record before the status, so that a caller who has the answer finds the record. */
         @Override
         public void close(Status status, Metadata trailers) {
             ended(status.getCode());

@@ -30,7 +30,7 @@ abstract class EndableCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
     private boolean closed; // guarded by this
     private volatile boolean ended;
 
-    /** @param context what the handler gets as its current one */
+    /** @param context the handler's current context */
     EndableCall(ServerCall<Q, A> call, Context context) {
         super(call);
         this.context = context.withCancellation();
@@ -39,10 +39,10 @@ abstract class EndableCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
     /** Called before the handler gets a part of the request; may end the call. */
     void receiving() {}
 
-    /** Called when the connection has taken what was sent. */
+    /** Called when the connection has written the messages that were sent. */
     void drained() {}
 
-    /** Called when the connection has nothing of the call any more; may be called twice. */
+    /** Called when the call has completed or was cancelled, and its buffers are free; may be called twice. */
     abstract void finished();
 
     final ServerCall.Listener<Q> start(ServerCallHandler<Q, A> next, Metadata headers) {

@@ -54,7 +54,10 @@ final class FeatureGate {
         return added(request, view).flatMap(feature -> refusal(feature, view).stream()).findFirst();
     }
 
-    /** What an object uses already is left out, so that it can still be scaled or corrected. */
+    /**
+     * The features that the request newly uses. Those that the object uses already are left out, so that it can still
+     * be scaled or corrected.
+     */
     private static Stream<Feature> added(Object request, View view) {
         return switch (request) {
             case LoginRequest login -> Stream.of(Feature.REGISTRY_LOGIN);
@@ -97,7 +100,7 @@ final class FeatureGate {
                         + " on all managers; first upgrade or demote " + String.join(", ", older)));
     }
 
-    /** Includes nodes whose promotion or demotion is under way. */
+    /** Whether the node is a manager, or its promotion or demotion is under way. */
     private static boolean mayLead(Node node) {
         return node.getRole() == NodeRole.MANAGER || node.getSpec().getDesiredRole() == NodeRole.MANAGER;
     }

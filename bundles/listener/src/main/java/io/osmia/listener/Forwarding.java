@@ -14,12 +14,12 @@ import java.util.concurrent.ConcurrentHashMap;
 /** The handlers for calls that a listener of this manager forwards to the leader (rule 8.8). */
 final class Forwarding {
 
-    private final Reach reach;
+    private final ListenerKind reach;
     private final Services services;
-    private final Leaders leaders;
+    private final LeaderFinder leaders;
     private final Map<String, ServerMethodDefinition<byte[], byte[]>> handlers = new ConcurrentHashMap<>();
 
-    Forwarding(Reach reach, Services services, Leaders leaders) {
+    Forwarding(ListenerKind reach, Services services, LeaderFinder leaders) {
         this.reach = reach;
         this.services = services;
         this.leaders = leaders;
@@ -29,13 +29,13 @@ final class Forwarding {
         return services;
     }
 
-    Leaders leaders() {
+    LeaderFinder leaders() {
         return leaders;
     }
 
     ServerMethodDefinition<byte[], byte[]> handler(MethodDescriptor<?, ?> method) {
         return handlers.computeIfAbsent(
-                method.getFullMethodName(), name -> ServerMethodDefinition.create(Bytes.of(method), this::start));
+                method.getFullMethodName(), name -> ServerMethodDefinition.create(RawBytes.of(method), this::start));
     }
 
     private ServerCall.Listener<byte[]> start(ServerCall<byte[], byte[]> call, Metadata headers) {
@@ -47,12 +47,12 @@ final class Forwarding {
     private ServerCall.Listener<byte[]> stream(ServerCall<byte[], byte[]> call, Metadata headers) {
         MethodDescriptor<byte[], byte[]> method = call.getMethodDescriptor();
         return switch (target(method, headers, Optional.empty(), leaders.patience())) {
-            case Leaders.Here here -> LocalCall.start(here.method(), call, headers);
-            case Leaders.There there -> StreamForward.start(
+            case LeaderFinder.Here here -> LocalCall.start(here.method(), call, headers);
+            case LeaderFinder.There there -> StreamForward.start(
                     call,
                     there.call(method, CallOptions.DEFAULT),
                     ForwardedHeaders.of(headers, Caller.current()));
-            case Leaders.Nobody nobody -> {
+            case LeaderFinder.Nobody nobody -> {
                 call.close(nobody.status(), new Metadata());
                 yield new ServerCall.Listener<>() {};
             }
@@ -60,14 +60,14 @@ final class Forwarding {
     }
 
     /** The manager that answers. If it is this one, its answers contain the version of its store. */
-    Leaders.Target target(
+    LeaderFinder.Target target(
             MethodDescriptor<?, ?> method,
             Metadata headers,
-            Optional<Leaders.Unreachable> unreachable,
-            Leaders.Patience patience) {
-        Leaders.Target target =
+            Optional<LeaderFinder.Unreachable> unreachable,
+            LeaderFinder.Patience patience) {
+        LeaderFinder.Target target =
                 leaders.await(reach, method, ForwardedHeaders.redirects(headers), unreachable, patience);
-        return target instanceof Leaders.Here here ? new Leaders.Here(told(here.method())) : target;
+        return target instanceof LeaderFinder.Here here ? new LeaderFinder.Here(told(here.method())) : target;
     }
 
     /** Makes a method add the version of the store to its answers. */

@@ -23,13 +23,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class Handlers extends HandlerRegistry {
 
-    private final Reach reach;
+    private final ListenerKind reach;
     private final Services services;
-    private final BuiltIn builtIn;
+    private final BuiltInServices builtIn;
     private final Forwarding forwarding;
     private final Map<String, ServerServiceDefinition> fronts = new ConcurrentHashMap<>();
 
-    Handlers(Reach reach, Services services, BuiltIn builtIn, Forwarding forwarding) {
+    Handlers(ListenerKind reach, Services services, BuiltInServices builtIn, Forwarding forwarding) {
         this.reach = reach;
         this.services = services;
         this.builtIn = builtIn;

@@ -35,10 +35,10 @@ final class HealthServices {
      */
     static final class OfManager extends HealthGrpc.HealthImplBase {
 
-        private final Reach reach;
+        private final ListenerKind reach;
         private final Services services;
 
-        OfManager(Reach reach, Services services) {
+        OfManager(ListenerKind reach, Services services) {
             this.reach = reach;
             this.services = services;
         }
@@ -56,10 +56,10 @@ final class HealthServices {
         }
 
         private HealthCheckResponse.ServingStatus status(String service) {
-            if (service.isEmpty() || (service.equals("Raft") && reach == Reach.REMOTE)) {
+            if (service.isEmpty() || (service.equals("Raft") && reach == ListenerKind.REMOTE)) {
                 return HealthCheckResponse.ServingStatus.SERVING;
             }
-            if (!service.equals("ControlAPI") || reach != Reach.LOCAL) {
+            if (!service.equals("ControlAPI") || reach != ListenerKind.LOCAL) {
                 return HealthCheckResponse.ServingStatus.UNKNOWN;
             }
             return services.servesControl(reach) && services.trouble().isEmpty()
@@ -105,10 +105,10 @@ final class HealthServices {
             if (known == null) {
                 return;
             }
-            Set<String> offered = services.offers(Reach.LOCAL).stream()
+            Set<String> offered = services.offers(ListenerKind.LOCAL).stream()
                     .map(Services.Offer::name)
                     .collect(Collectors.toCollection(TreeSet::new));
-            services.offers(Reach.REMOTE).forEach(offer -> offered.add(offer.name()));
+            services.offers(ListenerKind.REMOTE).forEach(offer -> offered.add(offer.name()));
             if (offered.contains(ControlGrpc.SERVICE_NAME) && (!services.knowsCluster() || troubled())) {
                 offered.remove(ControlGrpc.SERVICE_NAME);
             }

@@ -20,7 +20,7 @@ final class LeaderChannel implements AutoCloseable {
 
     private @Nullable ManagedChannel channel; // guarded by this
     private String address = ""; // guarded by this
-    /** With calls in progress from before a change of the certificate; guarded by this. */
+    /** Connections with calls in progress from before a change of the certificate; guarded by this. */
     private final List<ManagedChannel> outdated = new ArrayList<>();
 
     synchronized ManagedChannel to(String leader, Channels channels) {
@@ -42,7 +42,7 @@ final class LeaderChannel implements AutoCloseable {
         }
     }
 
-    /** This manager has another certificate. */
+    /** Makes new calls use a new connection, after this manager's certificate has changed. */
     synchronized void renew() {
         outdated.removeIf(ManagedChannel::isTerminated);
         putAside();

@@ -46,13 +46,13 @@ final class Listeners {
     private final LocalSocket socket;
     private final AddressesFile addresses;
     private final EventLoops loops = new EventLoops();
-    private final Leaders leaders;
+    private final LeaderFinder leaders;
     private final Handshakes handshakes = new Handshakes(LOG::warn);
     private final Duration grace;
     private @Nullable Registration renewals;
-    private @Nullable Listener remote;
-    private @Nullable Listener local;
-    private final List<Listener> inProcess = new ArrayList<>();
+    private @Nullable GrpcListener remote;
+    private @Nullable GrpcListener local;
+    private final List<GrpcListener> inProcess = new ArrayList<>();
     private volatile String advertised = "";
 
     Listeners(NodeSettings settings, Credentials credentials, Services services, Clock clock) {
@@ -76,7 +76,7 @@ final class Listeners {
                 new AnswerFilter(NonNullable::fill),
                 new Authorization(services, credentials.clusterId(), clock, openCalls),
                 new Quotas());
-        this.leaders = new Leaders(services, credentials.nodeId(), LONGEST_WAIT, System::nanoTime);
+        this.leaders = new LeaderFinder(services, credentials.nodeId(), LONGEST_WAIT, System::nanoTime);
         this.health = new HealthServices.Standard(services);
         this.socket = new LocalSocket(settings.listenControlApi());
         this.addresses = new AddressesFile(settings.stateDir());
@@ -84,11 +84,11 @@ final class Listeners {
     }
 
     /** Binds all listeners, or none. */
-    Bound start() throws IOException {
+    BoundEndpoints start() throws IOException {
         try {
             InetSocketAddress address = bindRemote();
             advertised = Addresses.advertised(settings.advertiseRemoteApi(), address);
-            Bound bound = new Bound(
+            BoundEndpoints bound = new BoundEndpoints(
                     advertised,
                     Addresses.self(address),
                     InProcessServerBuilder.generateName(),
@@ -124,12 +124,12 @@ final class Listeners {
     private InetSocketAddress bindRemote() throws IOException {
         InetSocketAddress wanted = Addresses.parse(settings.listenRemoteApi());
         try {
-            Listener started = Listener.start(
+            GrpcListener started = GrpcListener.start(
                     wanted,
                     NioServerSocketChannel.class,
-                    Negotiation.remote(new Tls(credentials, Reach.REMOTE), handshakes),
+                    Negotiation.remote(new Tls(credentials, ListenerKind.REMOTE), handshakes),
                     loops,
-                    handlers(Reach.REMOTE),
+                    handlers(ListenerKind.REMOTE),
                     callers.byCertificate(handshakes),
                     interceptors);
             remote = started;
@@ -140,30 +140,31 @@ final class Listeners {
         }
     }
 
-    private Handlers handlers(Reach reach) {
+    private Handlers handlers(ListenerKind reach) {
         return new Handlers(
                 reach,
                 services,
-                new BuiltIn(reach, services, health, () -> new AuditService(audit, services, credentials.nodeId())),
+                new BuiltInServices(reach, services, health,
+                        () -> new AuditService(audit, services, credentials.nodeId())),
                 new Forwarding(reach, services, leaders));
     }
 
-    private void bindInProcess(Bound bound) throws IOException {
+    private void bindInProcess(BoundEndpoints bound) throws IOException {
         List<ServerInterceptor> all = Stream.concat(Stream.of(new InProcessCallers()), interceptors.stream()).toList();
-        for (Reach reach : Reach.values()) {
-            inProcess.add(Listener.start(bound.inProcess(reach), loops, handlers(reach), all));
+        for (ListenerKind reach : ListenerKind.values()) {
+            inProcess.add(GrpcListener.start(bound.inProcess(reach), loops, handlers(reach), all));
         }
     }
 
     private void bindLocal() throws IOException {
         socket.prepare();
         try {
-            local = Listener.start(
+            local = GrpcListener.start(
                     socket.address(),
                     NioServerDomainSocketChannel.class,
-                    Negotiation.local(new Tls(credentials, Reach.LOCAL)),
+                    Negotiation.local(new Tls(credentials, ListenerKind.LOCAL)),
                     loops,
-                    handlers(Reach.LOCAL),
+                    handlers(ListenerKind.LOCAL),
                     callers.administrators(),
                     interceptors);
             socket.restrict();
@@ -191,11 +192,11 @@ final class Listeners {
                 renewals.close();
             }
             leaders.close();
-            for (Listener listener : started()) {
+            for (GrpcListener listener : started()) {
                 listener.beginStop();
             }
             unaryCalls.awaitNone(deadline);
-            for (Listener listener : started()) {
+            for (GrpcListener listener : started()) {
                 listener.finishStop();
             }
             loops.stop();
@@ -213,7 +214,7 @@ final class Listeners {
         return handshakes.count();
     }
 
-    private List<Listener> started() {
+    private List<GrpcListener> started() {
         return Stream.concat(Stream.of(remote, local), inProcess.stream())
                 .filter(Objects::nonNull)
                 .map(Objects::requireNonNull)

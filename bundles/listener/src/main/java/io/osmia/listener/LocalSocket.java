@@ -46,7 +46,7 @@ final class LocalSocket {
 
     private void removeStale() throws IOException {
         if (!attributes().isOther()) {
-            throw new BindFailure(path + " is there and is not a socket: move it away, or give another path with"
+            throw new BindFailure(path + " exists and is not a socket: move it away, or give another path with"
                     + " --listen-control-api PATH");
         }
         if (isLive()) {

@@ -13,8 +13,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * Ends calls whose caller has lost the right to make them (rule 7.9.6). The right is checked again with each message, so
- * that nothing passes after a revocation; a thread finds the calls that are silent.
+ * Ends calls whose caller has lost the right to make them (rule 7.9.6). The right is checked again with each message,
+ * so that nothing passes after a revocation; a thread checks idle streams once a second.
  */
 final class OpenCalls implements AutoCloseable {
 

@@ -29,20 +29,20 @@ final class Quotas implements ServerInterceptor {
 
     static final long CALLER_BYTES = 16 << 20;
 
-    /** What a call may always have unsent: twice the amount at which gRPC asks a handler to pause. */
+    /** Unsent bytes that a call may always have: twice the amount at which gRPC asks a handler to pause. */
     private static final int FREE_BYTES = 64 << 10;
 
     /** How long an answer waits for the caller to read earlier ones. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-    /** Direct memory is as large as the heap. */
+    /** Limit for all callers together: a quarter of the direct memory, which is as large as the heap. */
     private final long allBytes = Runtime.getRuntime().maxMemory() / 4;
 
     // guarded by this, as are the fields of the accounts
     private final Map<String, Account> accounts = new HashMap<>();
     private long unsent;
 
-    /** What one caller uses, over all of its connections. */
+    /** The calls and unsent bytes of one caller, over all of its connections. */
     private static final class Account {
         final String name;
         int calls;

@@ -42,18 +42,18 @@ public final class Services {
 
     private final List<Runnable> watchers = new CopyOnWriteArrayList<>();
     private volatile List<Offer> offers = List.of(); // replaced under this object's lock
-    private final Present<Store> store = new Present<>();
-    private final Present<Readiness> readiness = new Present<>();
-    private final Present<Membership> membership = new Present<>();
-    private final Present<Channels> channels = new Present<>();
-    private final Present<ReadBarrier> barrier = new Present<>();
+    private final OptionalService<Store> store = new OptionalService<>();
+    private final OptionalService<Readiness> readiness = new OptionalService<>();
+    private final OptionalService<Membership> membership = new OptionalService<>();
+    private final OptionalService<Channels> channels = new OptionalService<>();
+    private final OptionalService<ReadBarrier> barrier = new OptionalService<>();
     private final CatchingUp catchingUp = new CatchingUp(this::changed);
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     void addService(BindableService service, Map<String, Object> properties) {
-        Object listener = properties.getOrDefault(Reach.PROPERTY, "both");
-        Reach.LOCAL.offers(listener);
-        Offer offer = new Offer(service, Readable.of(service.bindService()), listener);
+        Object listener = properties.getOrDefault(ListenerKind.PROPERTY, "both");
+        ListenerKind.LOCAL.offers(listener);
+        Offer offer = new Offer(service, MalformedRequests.of(service.bindService()), listener);
         synchronized (this) {
             List<Offer> more = new ArrayList<>(offers);
             more.add(offer);
@@ -141,12 +141,12 @@ public final class Services {
     }
 
     /** The services of a listener; of several with the same name the first counts. */
-    List<Offer> offers(Reach reach) {
+    List<Offer> offers(ListenerKind reach) {
         return offers.stream().filter(offer -> reach.offers(offer.listener())).toList();
     }
 
     /** Finds a service of a listener by its name. */
-    Optional<ServerServiceDefinition> find(Reach reach, String name) {
+    Optional<ServerServiceDefinition> find(ListenerKind reach, String name) {
         for (Offer offer : offers) {
             if (offer.name().equals(name) && reach.offers(offer.listener())) {
                 return Optional.of(offer.definition());
@@ -160,7 +160,7 @@ public final class Services {
      *
      * @param fullMethod service name and method name, as in gRPC
      */
-    Optional<ServerMethodDefinition<?, ?>> method(Reach reach, String service, String fullMethod) {
+    Optional<ServerMethodDefinition<?, ?>> method(ListenerKind reach, String service, String fullMethod) {
         for (Offer offer : offers) {
             if (offer.name().equals(service) && reach.offers(offer.listener())) {
                 ServerMethodDefinition<?, ?> method = offer.definition().getMethod(fullMethod);
@@ -185,7 +185,7 @@ public final class Services {
     }
 
     /** Whether a listener can answer calls of the Control service: it is registered, and the cluster is known. */
-    boolean servesControl(Reach reach) {
+    boolean servesControl(ListenerKind reach) {
         return find(reach, ControlGrpc.SERVICE_NAME).isPresent() && knowsCluster();
     }
 

@@ -38,9 +38,9 @@ final class Tls {
      * @param reach on TCP a client certificate is requested, and verified if there is one (rule 7.8.2); on the local
      *     socket it is not requested
      */
-    Tls(Credentials credentials, Reach reach) {
+    Tls(Credentials credentials, ListenerKind reach) {
         this.credentials = credentials;
-        this.clientAuth = reach == Reach.REMOTE ? ClientAuth.OPTIONAL : ClientAuth.NONE;
+        this.clientAuth = reach == ListenerKind.REMOTE ? ClientAuth.OPTIONAL : ClientAuth.NONE;
     }
 
     /**

@@ -51,21 +51,21 @@ final class UnaryForward extends ServerCall.Listener<byte[]> {
     }
 
     private void pass(byte[] whole) {
-        Leaders.Patience patience = forwarding.leaders().patience();
-        Optional<Leaders.Unreachable> unreachable = Optional.empty();
+        LeaderFinder.Patience patience = forwarding.leaders().patience();
+        Optional<LeaderFinder.Unreachable> unreachable = Optional.empty();
         boolean again = Route.isRead(String.valueOf(method.getBareMethodName()));
         while (true) {
             switch (forwarding.target(method, headers, unreachable, patience)) {
-                case Leaders.Here here -> {
+                case LeaderFinder.Here here -> {
                     handle(here, whole);
                     return;
                 }
-                case Leaders.Nobody nobody -> {
+                case LeaderFinder.Nobody nobody -> {
                     call.close(nobody.status(), new Metadata());
                     return;
                 }
-                case Leaders.There there -> {
-                    Attempt.Outcome outcome = attempt(there, whole);
+                case LeaderFinder.There there -> {
+                    ForwardAttempt.Outcome outcome = attempt(there, whole);
                     if (!outcome.wasNotMade() && !(again && outcome.connectionFailed())) {
                         answer(there.leader(), outcome);
                         return;
@@ -77,9 +77,9 @@ final class UnaryForward extends ServerCall.Listener<byte[]> {
         }
     }
 
-    private Attempt.Outcome attempt(Leaders.There target, byte[] whole) {
+    private ForwardAttempt.Outcome attempt(LeaderFinder.There target, byte[] whole) {
         try {
-            return Attempt.make(target, method, ForwardedHeaders.of(headers, Caller.current()), whole)
+            return ForwardAttempt.make(target, method, ForwardedHeaders.of(headers, Caller.current()), whole)
                     .get();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -91,14 +91,14 @@ final class UnaryForward extends ServerCall.Listener<byte[]> {
         }
     }
 
-    private void handle(Leaders.Here here, byte[] whole) {
+    private void handle(LeaderFinder.Here here, byte[] whole) {
         ServerCall.Listener<byte[]> handler = LocalCall.start(here.method(), call, headers);
         local = handler;
         handler.onMessage(whole);
         handler.onHalfClose();
     }
 
-    private void answer(Member leader, Attempt.Outcome outcome) {
+    private void answer(Member leader, ForwardAttempt.Outcome outcome) {
         if (outcome.connectionFailed()) {
             String reason = String.valueOf(outcome.status().getDescription());
             call.close(Status.UNAVAILABLE.withDescription(unknownOutcome(leader, reason)), new Metadata());
@@ -123,7 +123,7 @@ final class UnaryForward extends ServerCall.Listener<byte[]> {
                 + " was carried out is unknown";
     }
 
-    private static OptionalLong version(Attempt.Outcome outcome) {
+    private static OptionalLong version(ForwardAttempt.Outcome outcome) {
         OptionalLong inHeaders = StoreVersions.in(outcome.headers());
         return inHeaders.isPresent() ? inHeaders : StoreVersions.in(outcome.trailers());
     }

@@ -123,7 +123,7 @@ class AuthorizationTableTest {
      * since no service is registered.
      */
     private static Optional<String> refusal(Channel channel, String method) {
-        MethodDescriptor<byte[], byte[]> raw = MethodDescriptor.newBuilder(Bytes.AS_THEY_ARE, Bytes.AS_THEY_ARE)
+        MethodDescriptor<byte[], byte[]> raw = MethodDescriptor.newBuilder(RawBytes.AS_THEY_ARE, RawBytes.AS_THEY_ARE)
                 .setType(MethodDescriptor.MethodType.SERVER_STREAMING)
                 .setFullMethodName(method)
                 .build();

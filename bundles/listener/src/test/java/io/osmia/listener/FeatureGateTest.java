@@ -66,7 +66,7 @@ class FeatureGateTest extends TwoManagers {
             return tx.create(Table.NODES, released("w", NodeRole.WORKER, NodeRole.WORKER));
         });
         follower.services.addStore(store);
-        leader.services.removeService(leader.services.offers(Reach.LOCAL).getFirst().service());
+        leader.services.removeService(leader.services.offers(ListenerKind.LOCAL).getFirst().service());
         leader.offer(new ServiceWrites());
         socket = follower.plain("localhost");
     }

@@ -25,7 +25,7 @@ class ForwardedStreamsTest extends TwoManagers {
     void deadlinesAndTheEndOfACallReachTheLeader() throws Exception {
         CompletableFuture<Boolean> ended = new CompletableFuture<>();
         CompletableFuture<Boolean> hasDeadline = new CompletableFuture<>();
-        leader.services.removeService(leader.services.offers(Reach.LOCAL).getLast().service());
+        leader.services.removeService(leader.services.offers(ListenerKind.LOCAL).getLast().service());
         leader.offer(new DispatcherGrpc.DispatcherImplBase() {
             @Override
             public void session(SessionRequest request, StreamObserver<SessionMessage> answer) {
@@ -54,7 +54,7 @@ class ForwardedStreamsTest extends TwoManagers {
         int message = 64 << 10;
         int most = 500; // 32 MB
         AtomicInteger sent = new AtomicInteger();
-        leader.services.removeService(leader.services.offers(Reach.LOCAL).getLast().service());
+        leader.services.removeService(leader.services.offers(ListenerKind.LOCAL).getLast().service());
         leader.offer(new DispatcherGrpc.DispatcherImplBase() {
             @Override
             public void session(SessionRequest request, StreamObserver<SessionMessage> answer) {

@@ -178,7 +178,7 @@ class ForwardingTest extends TwoManagers {
                 entered.complete(null); // and never answers
             }
         };
-        leader.services.removeService(leader.services.offers(Reach.LOCAL).getFirst().service());
+        leader.services.removeService(leader.services.offers(ListenerKind.LOCAL).getFirst().service());
         leader.offer(silent);
         var answer = ControlGrpc.newFutureStub(follower.plain("localhost"))
                 .removeSecret(io.osmia.wire.swarmkit.RemoveSecretRequest.getDefaultInstance());

@@ -63,7 +63,7 @@ final class ListenerFixture implements AutoCloseable {
     private final EventLoopGroup clientLoop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final List<ManagedChannel> channels = new ArrayList<>();
     private final Listeners listeners;
-    private @Nullable Bound bound;
+    private @Nullable BoundEndpoints bound;
 
     ListenerFixture(Path state) {
         this(state, state.resolve("osmia.sock"), "127.0.0.1:0");
@@ -147,7 +147,7 @@ final class ListenerFixture implements AutoCloseable {
         return this;
     }
 
-    Bound bound() {
+    BoundEndpoints bound() {
         return java.util.Objects.requireNonNull(bound, "not started");
     }
 

@@ -14,7 +14,7 @@ class ServicesTest {
     private final Services services = new Services();
     private final BindableService watch = new WatchGrpc.WatchImplBase() {};
 
-    private boolean isOffered(Reach reach) {
+    private boolean isOffered(ListenerKind reach) {
         return services.find(reach, WatchGrpc.SERVICE_NAME).isPresent();
     }
 
@@ -23,23 +23,23 @@ class ServicesTest {
     void thePropertySaysWhereAServiceIsOffered(String property, boolean locally, boolean remotely) {
         services.addService(watch, Map.of("osmia.listener", property));
 
-        assertThat(isOffered(Reach.LOCAL)).isEqualTo(locally);
-        assertThat(isOffered(Reach.REMOTE)).isEqualTo(remotely);
+        assertThat(isOffered(ListenerKind.LOCAL)).isEqualTo(locally);
+        assertThat(isOffered(ListenerKind.REMOTE)).isEqualTo(remotely);
     }
 
     @Test
     void withoutThePropertyItIsOfferedOnBoth() {
         services.addService(watch, Map.of());
 
-        assertThat(isOffered(Reach.LOCAL)).isTrue();
-        assertThat(isOffered(Reach.REMOTE)).isTrue();
+        assertThat(isOffered(ListenerKind.LOCAL)).isTrue();
+        assertThat(isOffered(ListenerKind.REMOTE)).isTrue();
     }
 
     @Test
     void anyOtherValueIsRefused() {
         assertThatThrownBy(() -> services.addService(watch, Map.of("osmia.listener", "everywhere")))
                 .hasMessage("osmia.listener must be both, local or remote, not everywhere");
-        assertThat(isOffered(Reach.LOCAL)).isFalse();
+        assertThat(isOffered(ListenerKind.LOCAL)).isFalse();
     }
 
     @Test
@@ -49,9 +49,9 @@ class ServicesTest {
         services.addService(successor, Map.of());
 
         services.removeService(watch);
-        assertThat(isOffered(Reach.REMOTE)).isTrue();
+        assertThat(isOffered(ListenerKind.REMOTE)).isTrue();
 
         services.removeService(successor);
-        assertThat(isOffered(Reach.REMOTE)).isFalse();
+        assertThat(isOffered(ListenerKind.REMOTE)).isFalse();
     }
 }

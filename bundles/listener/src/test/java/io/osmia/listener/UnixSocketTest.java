@@ -193,7 +193,7 @@ class UnixSocketTest {
         try (ListenerFixture node = new ListenerFixture(state)) {
             assertThatThrownBy(node::start)
                     .isInstanceOf(BindFailure.class)
-                    .hasMessageContaining(file + " is there and is not a socket");
+                    .hasMessageContaining(file + " exists and is not a socket");
         }
         assertThat(file).hasContent("mine");
     }

@@ -4,16 +4,16 @@ import io.osmia.wire.osmia.DesiredPlugin;
 import java.util.List;
 import java.util.Optional;
 
-/** What the cluster wants of the plugins of all nodes. Registered on managers only, since workers do not know it. */
+/** The plugins that all nodes of the cluster should have. Registered on managers only, since it needs the store. */
 public interface DesiredPlugins {
 
     List<DesiredPlugin> list();
 
     /**
-     * Stores it in place of the entry with its symbolic name; waits until that is committed.
+     * Stores the plugin, replacing the entry with the same symbolic name; waits for the commit.
      *
      * @param term of the caller's leadership
-     * @return why it is not stored; empty when it is
+     * @return the reason for a failure; empty on success
      */
     Optional<String> put(long term, DesiredPlugin plugin);
 }

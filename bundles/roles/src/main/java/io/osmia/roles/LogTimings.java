@@ -2,15 +2,17 @@ package io.osmia.roles;
 
 import java.time.Duration;
 
-/** Told how long the replicated log takes, for metrics. Thread-safe; does not block. An OSGi service on every node. */
+/**
+ * Receives the durations of raft operations, for metrics. Thread-safe; does not block. An OSGi service on every node.
+ */
 public interface LogTimings {
 
-    /** Nobody wants to know. */
+    /** Discards all durations. */
     LogTimings NOBODY = new LogTimings() {};
 
-    /** From the first transaction of an entry until the entry is committed and applied, on the leader. */
+    /** The time from the first transaction of an entry until the entry is committed and applied, on the leader. */
     default void committed(Duration time) {}
 
-    /** From its beginning until it is safely on disk. */
+    /** The time from the start of a snapshot until it is synced to disk. */
     default void snapshotTaken(Duration time) {}
 }

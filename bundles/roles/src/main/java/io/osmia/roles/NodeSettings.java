@@ -33,7 +33,7 @@ public interface NodeSettings {
         return "";
     }
 
-    /** What this node has besides processors and memory, and tasks can reserve. */
+    /** The generic resources of this node, such as GPUs, which tasks can reserve. */
     default List<GenericResource> genericResources() {
         return List.of();
     }

@@ -5,12 +5,12 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 
-/** Why a file that somebody named cannot be read, in words. */
+/** Error messages for files that cannot be read. */
 public final class FileErrors {
 
     private FileErrors() {}
 
-    /** @param file as it was named */
+    /** @param file the name as the user gave it */
     public static String text(Object file, IOException e) {
         return switch (e) {
             case NoSuchFileException _ -> "there is no file " + file;

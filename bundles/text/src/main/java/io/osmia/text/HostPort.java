@@ -36,7 +36,7 @@ public record HostPort(String host, int port) {
         return host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
     }
 
-    /** What to do when the operating system refuses to listen somewhere with these words. */
+    /** Advice for the user, given the operating system's message for a failed bind. */
     public static String remedy(String refusal) {
         if (refusal.startsWith("Cannot assign")) {
             return "this machine has no such address, give another";

@@ -6,24 +6,24 @@ import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The word that somebody probably meant. */
+/** Suggests corrections for mistyped words. */
 public final class Nearest {
 
     private static final int LETTERS_PER_SLIP = 3;
 
     private Nearest() {}
 
-    /** A question to put behind an error; empty if no word is near. */
+    /** The text "; did you mean ...?" for the end of an error message; empty if no word is similar. */
     public static String question(String given, Collection<String> words) {
         return to(given, words).map(word -> "; did you mean '" + word + "'?").orElse("");
     }
 
-    /** Puts a hint behind a question, which may be empty. */
+    /** Appends a hint to the result of {@link #question}, which may be empty. */
     public static String withHint(String question, String hint) {
         return question.isEmpty() ? "; " + hint : question + " (" + hint + ")";
     }
 
-    /** The word that differs by the fewest slips, unless these are too many for its length. */
+    /** The word with the smallest edit distance; empty if that distance is too large for the length of the word. */
     public static Optional<String> to(String given, Collection<String> words) {
         String wanted = given.toLowerCase(Locale.ROOT);
         return words.stream()
@@ -37,7 +37,7 @@ public final class Nearest {
         return Math.min(given.length(), word.length()) / LETTERS_PER_SLIP;
     }
 
-    /** Letters that were left out, added, or mistaken, and neighbours that changed places. */
+    /** The edit distance: the number of omitted, added and replaced letters, and of swapped neighbours. */
     private static int slips(String a, String b) {
         int[] beforeLast = new int[b.length() + 1];
         int[] last = new int[b.length() + 1];

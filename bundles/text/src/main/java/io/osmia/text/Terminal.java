@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Text for somebody at a terminal. */
+/** Detects terminals, and wraps text for them. */
 public final class Terminal {
 
     /** Columns of a terminal, unless it is known to have more. */
@@ -20,7 +20,7 @@ public final class Terminal {
 
     private Terminal() {}
 
-    /** Whether this file descriptor of the process is one. Java only tells whether input and output are both one. */
+    /** Whether this file descriptor is a terminal. Java only tells whether input and output both are terminals. */
     public static boolean is(int descriptor) {
         try {
             String file = Files.readSymbolicLink(Path.of("/proc/self/fd/" + descriptor)).toString();
@@ -30,7 +30,7 @@ public final class Terminal {
         }
     }
 
-    /** Whether standard error is one. */
+    /** Whether standard error is a terminal. */
     public static boolean isStandardError() {
         return is(STANDARD_ERROR);
     }

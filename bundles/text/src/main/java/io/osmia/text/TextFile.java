@@ -61,7 +61,7 @@ public final class TextFile {
                 .map(text -> text.getBytes(StandardCharsets.UTF_8))
                 .orElse(content);
         if (hasZero(bytes)) {
-            throw new IOException("it is not a text");
+            throw new IOException("it is not a text file");
         }
         List<Line> lines = new ArrayList<>();
         // Latin-1 maps each byte to one character, so the lines can be divided before they are decoded.

@@ -15,7 +15,7 @@ public final class VisibleText {
 
     private VisibleText() {}
 
-    /** As a single line, whatever the text contains. */
+    /** Escapes the text so that it is a single line. */
     public static String line(String text) {
         return withoutHidden(text, "");
     }
@@ -25,12 +25,12 @@ public final class VisibleText {
         return line(text.stripTrailing().replaceAll("\\R", " "));
     }
 
-    /** As several lines, which may contain tabs. */
+    /** Escapes the text, but keeps line breaks and tabs. */
     public static String lines(String text) {
         return withoutHidden(text, "\n\t");
     }
 
-    /** As a single line that keeps its tabs and colours; the colours are reset at its end. */
+    /** Escapes the text as a single line, but keeps tabs and colours; the colours are reset at its end. */
     public static String coloured(String text) {
         Matcher colours = COLOURS.matcher(text);
         StringBuilder visible = new StringBuilder();

@@ -27,6 +27,6 @@ class TextFileTest {
 
     @Test
     void binaryDataIsRefused() {
-        assertThatThrownBy(() -> TextFile.text(new byte[] {'k', 0, 0, 0, 0, 0})).hasMessage("it is not a text");
+        assertThatThrownBy(() -> TextFile.text(new byte[] {'k', 0, 0, 0, 0, 0})).hasMessage("it is not a text file");
     }
 }

@@ -30,7 +30,9 @@ public record Backoff(Duration base, Duration factor, Duration most, RandomGener
         return least(base.plus(doubled(factor, failures)), most);
     }
 
-    /** The pause after so many failures in a row, at least one, where nobody else retries at the same time. */
+    /**
+     * The delay after so many failures in a row (at least one), without randomness: for a client that retries alone.
+     */
     public static Duration doubling(Duration first, int failures, Duration most) {
         return least(doubled(first, failures), most);
     }

@@ -36,7 +36,7 @@ public final class Handshakes {
 
     private static final long MINUTE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    /** Most log lines per minute. */
+    /** Limit of log lines per minute. */
     private static final int MOST_LINES = 10;
 
     private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -132,7 +132,7 @@ public final class Handshakes {
     }
 
     /**
-     * Whether this is the message to log: the first one that is about the certificate; deeper causes only have details.
+     * Whether to log this cause: the first one about the certificate is logged, since deeper causes only add details.
      */
     private static boolean isVerdict(@Nullable String reason, Throwable one) {
         return reason != null && !(one instanceof SSLException) && !(one instanceof CertificateException);

@@ -4,7 +4,7 @@ import io.grpc.stub.CallStreamObserver;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 
-/** One direction of a call: sends no faster than the other side takes. Thread-safe. */
+/** Sends the messages of a gRPC stream with flow control: sending blocks until the peer is ready. Thread-safe. */
 public final class PacedSender<T> {
 
     private static final long LOOK_AGAIN_MILLIS = 1_000;
@@ -12,7 +12,7 @@ public final class PacedSender<T> {
     private final CallStreamObserver<T> observer;
     private boolean ended; // guarded by this
 
-    /** To be made while the call begins, before anything is sent. */
+    /** Create it while the call starts, because gRPC accepts a ready handler only then. */
     public PacedSender(CallStreamObserver<T> observer) {
         this.observer = observer;
         observer.setOnReadyHandler(this::wake);
@@ -33,12 +33,12 @@ public final class PacedSender<T> {
             throw new InterruptedIOException("interrupted");
         }
         if (ended) {
-            throw new IOException("the other side has gone away");
+            throw new IOException("the peer has ended the call");
         }
         observer.onNext(message);
     }
 
-    /** Nothing follows. */
+    /** Ends the stream normally. */
     public synchronized void complete() {
         if (!ended) {
             ended = true;
@@ -46,7 +46,7 @@ public final class PacedSender<T> {
         }
     }
 
-    /** The other side is gone; whoever waits to send is let go. */
+    /** Marks the call as ended by the peer; blocked senders get an IOException. */
     public synchronized void gone() {
         ended = true;
         notifyAll();

@@ -10,8 +10,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a call to the leader open on one connection, over which the leader speaks to this node. Whenever the call ends, it is
- * made again after a pause, until this is closed.
+ * Keeps a stream from the leader to this node open on one connection. Whenever the call ends, it is repeated after a
+ * pause, until this object is closed.
  */
 public final class StandingCall implements AutoCloseable {
 
@@ -22,12 +22,14 @@ public final class StandingCall implements AutoCloseable {
     public interface Pauses {
 
         /**
-         * @param silent the number of calls in a row over which nothing came; 0 if something came over the last one
-         * @param end how the last one ended
+         * @param silent the number of calls in a row that received no message; 0 if the last call received one
+         * @param end the status of the last call
          */
         Duration after(int silent, Status end);
 
-        /** Doubles the pause as long as nothing comes: a manager of another make does not know the call, and will not learn it. */
+        /**
+         * Doubles the pause after each call without a message, because a SwarmKit manager never implements the method.
+         */
         static Pauses doubling(Duration first, Duration longest) {
             return (silent, end) -> {
                 Duration pause = first.multipliedBy(1L << Math.clamp(silent - 1L, 0, GREATEST_POWER));
@@ -36,20 +38,20 @@ public final class StandingCall implements AutoCloseable {
         }
     }
 
-    /** One of the calls. Its methods come one after the other, on the connection's threads. */
+    /** One attempt. Its methods are called one at a time, on the connection's threads. */
     public abstract static class Call<Q, A> implements ClientResponseObserver<Q, A> {
 
         private final CompletableFuture<Status> end = new CompletableFuture<>();
         private volatile @Nullable ClientCallStreamObserver<Q> requests;
         private volatile boolean heard;
 
-        /** The leader says something. */
+        /** Receives a message from the leader. */
         protected abstract void take(A message);
 
-        /** The leader will not say more, or this node has given the call up. */
+        /** The call has ended: the leader has closed it, or this node has cancelled it. */
         protected abstract void ended(Status why);
 
-        /** For what this node says; null until the call begins. */
+        /** The stream of requests to the leader; null until the call begins. */
         protected final @Nullable ClientCallStreamObserver<Q> requests() {
             return requests;
         }
@@ -125,11 +127,11 @@ public final class StandingCall implements AutoCloseable {
                 Thread.sleep(pauses.after(silent, end));
             }
         } catch (InterruptedException e) {
-            // closed: whoever did that knows
+            // close() has interrupted the thread.
         }
     }
 
-    /** Does not wait. */
+    /** Cancels the call, without waiting for its end. */
     @Override
     public void close() {
         closed = true;

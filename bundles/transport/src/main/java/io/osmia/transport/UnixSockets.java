@@ -3,7 +3,7 @@ package io.osmia.transport;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
-/** What the kernel allows for unix sockets. */
+/** The kernel's limit for the paths of unix sockets. */
 public final class UnixSockets {
 
     /** Longest path in bytes, without the final zero. */

@@ -13,14 +13,14 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * What one executor of a node runs, as the node describes it: an executor that takes work is an engine plugin of type
- * {@code Executor} named {@code kind@version}, and the labels {@code osmia.executor.KIND.images}, {@code .kinds} and
- * {@code .networks} say for what.
+ * The tasks that one executor of a node runs, as the node's description lists them. An available executor is an engine
+ * plugin of type {@code Executor} named {@code kind@version}; the labels {@code osmia.executor.KIND.images}, {@code
+ * .kinds} and {@code .networks} have the details.
  *
  * @param kind kind of the executor, e.g. {@code docker}
- * @param available whether it takes work now; the tasks that it runs wait for one that does not
- * @param images image repositories it runs, normalised; {@code *} for any but {@code docker.io/osmia/host}
- * @param genericKinds kinds of generic tasks it runs
+ * @param available whether it accepts tasks now; otherwise its tasks wait
+ * @param images normalised repositories of its images; {@code *} for all except {@code docker.io/osmia/host}
+ * @param genericKinds kinds of its generic tasks
  * @param networks whether its tasks can belong to networks
  */
 public record ExecutorClaims(
@@ -29,10 +29,10 @@ public record ExecutorClaims(
     /** Any image. */
     public static final String ANY_IMAGE = "*";
 
-    /** The image of programs of the machine itself: never a container. */
+    /** The image name of tasks that are plain processes, and not containers. */
     public static final String HOST_IMAGE = "docker.io/osmia/host";
 
-    /** End of the label with the reason why an executor takes no work. */
+    /** Suffix of the label with the reason why an executor is unavailable. */
     private static final String OFF = ".off";
 
     private static final String TYPE = "Executor";
@@ -46,7 +46,7 @@ public record ExecutorClaims(
         genericKinds = Set.copyOf(genericKinds);
     }
 
-    /** The labels that say it in the description of a node. */
+    /** These claims as labels for the description of a node. */
     public Map<String, String> labels() {
         Map<String, String> labels = new HashMap<>();
         labels.put(LABELS + kind + IMAGES, text(images));
@@ -61,12 +61,12 @@ public record ExecutorClaims(
         return String.join(",", new TreeSet<>(names));
     }
 
-    /** The labels of an executor that takes no work now. */
+    /** The labels of an unavailable executor. */
     public static Map<String, String> off(String kind, String why) {
         return Map.of(LABELS + kind, "off", LABELS + kind + OFF, why);
     }
 
-    /** Why executors of the node take no work, by kind; nodes of older versions give an empty reason. */
+    /** The reasons why executors of the node are unavailable, by kind; nodes of older versions give an empty reason. */
     public static SortedMap<String, String> off(EngineDescription engine) {
         Map<String, String> labels = engine.getLabelsMap();
         SortedMap<String, String> off = new TreeMap<>();
@@ -78,7 +78,7 @@ public record ExecutorClaims(
         return off;
     }
 
-    /** All that a node says, by kind. One that knows nothing of executors is a stock container engine. */
+    /** The claims of all executors of a node, by kind. A node that lists no executors is a stock container engine. */
     public static List<ExecutorClaims> of(EngineDescription engine) {
         Map<String, String> labels = engine.getLabelsMap();
         SortedMap<String, Boolean> kinds = new TreeMap<>();
@@ -118,7 +118,7 @@ public record ExecutorClaims(
         return Arrays.stream(text.split(",")).filter(name -> !name.isEmpty()).collect(Collectors.toSet());
     }
 
-    /** What an executor runs whose node does not say so: nodes of older versions do not. */
+    /** The default claims of a kind of executor, for nodes of older versions, which have no labels for them. */
     private static ExecutorClaims byKind(String kind) {
         Set<String> images = switch (kind) {
             case "process" -> Set.of(HOST_IMAGE);

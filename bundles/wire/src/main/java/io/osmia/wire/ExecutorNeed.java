@@ -8,15 +8,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a task needs an executor for. This is the one rule for which executor runs a task: the scheduler chooses nodes by it, and
- * a node's agent the executor, so that no task is sent where nobody takes it.
+ * The kind of executor that a task needs. Both the scheduler and the agent select executors with this class, so that no
+ * task is sent to a node that cannot run it.
  *
  * @param generic whether it is a generic task
- * @param name the repository of its image, normalised, or its generic kind
+ * @param name the normalised repository of the task's image, or its generic kind
  */
 public record ExecutorNeed(boolean generic, String name) {
 
-    /** Kind of the tasks that stand for containers that somebody else has made. Clients cannot use it for generic tasks. */
+    /** Kind of the tasks that attach a standalone container to a network. Clients cannot use it for generic tasks. */
     public static final String ATTACHMENT = "attachment";
 
     private static final Comparator<ExecutorClaims> BY_KIND = Comparator.comparing(ExecutorClaims::kind);
@@ -35,18 +35,18 @@ public record ExecutorNeed(boolean generic, String name) {
                 false, ImageReference.parse(image).map(ImageReference::repository).orElse(image));
     }
 
-    /** Whether it is a program of the machine itself that is to run. */
+    /** Whether the task is a plain process of the machine, and not a container. */
     public boolean hostProcess() {
         return name.equals(generic ? "process" : ExecutorClaims.HOST_IMAGE);
     }
 
     /**
-     * Which of a node's executors runs it: one that names its image or generic kind, and takes work if any of these does; else,
-     * for an image, the first by kind of those that run any. That one is always the same, and the task waits while it takes no
-     * work.
+     * Selects the executor for the task. An executor that claims the task's image or generic kind comes first,
+     * preferably one that accepts tasks. Otherwise an image goes to the first container executor in the order of kinds,
+     * and the task waits while that executor accepts no tasks.
      */
     public Optional<ExecutorClaims> choose(Collection<ExecutorClaims> executors) {
-        // the scheduler asks for each task: a loop takes a fraction of a stream's time
+        // A loop, because the scheduler calls this for each task and a stream is several times slower.
         @Nullable ExecutorClaims named = null;
         @Nullable ExecutorClaims any = null;
         for (ExecutorClaims executor : executors) {

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** What a node has besides processors and memory, as text: a number of a kind, or the name of each. */
+/** Parses and formats generic resources, such as GPUs. Each kind has either a count or a list of names. */
 public final class GenericResources {
 
     private static final Pattern NUMBER = Pattern.compile("[+-]?\\d+");

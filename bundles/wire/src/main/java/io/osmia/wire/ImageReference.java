@@ -24,7 +24,7 @@ public record ImageReference(String domain, String path, String tag, String dige
     private static final String OFFICIAL = "library/";
     private static final int LONGEST_NAME = 255;
 
-    /** Room for the longest name, tag and digest; more is not even looked at. */
+    /** Length limit of a reference; it leaves room for the longest name, tag and digest. */
     private static final int LONGEST = 1024;
 
     private static final String LABEL = "(?:[a-zA-Z0-9]|[a-zA-Z0-9][a-zA-Z0-9-]*[a-zA-Z0-9])";
@@ -35,10 +35,10 @@ public record ImageReference(String domain, String path, String tag, String dige
     private static final Pattern REFERENCE = Pattern.compile("(?<domain>" + HOST + "(?::[0-9]+)?)/(?<path>" + COMPONENT
             + "(?:/" + COMPONENT + ")*)(?::(?<tag>[A-Za-z0-9_][A-Za-z0-9_.-]{0,127}))?(?:@(?<digest>" + DIGEST + "))?");
 
-    /** A name that could be mistaken for an image id is no reference. */
+    /** Image ids are not valid as references. */
     private static final Pattern IMAGE_ID = Pattern.compile("[a-f0-9]{64}");
 
-    /** Reads a reference as users write it; empty when it is none. */
+    /** Parses a reference as users write it; empty when it is invalid. */
     public static Optional<ImageReference> parse(String text) {
         if (text.length() > LONGEST || IMAGE_ID.matcher(text).matches()) {
             return Optional.empty();
@@ -54,7 +54,8 @@ public record ImageReference(String domain, String path, String tag, String dige
     }
 
     /**
-     * Reads the name of a registry as {@code docker login} takes it, also with a scheme and a path; empty when it is none.
+     * Parses the name of a registry as {@code docker login} does, also with a scheme and a path; empty when it is
+     * invalid.
      */
     public static Optional<String> registry(String text) {
         String host = text.replaceFirst("^https?://", "").replaceFirst("/(v[12]/?)?$", "").toLowerCase(Locale.ROOT);
@@ -74,12 +75,12 @@ public record ImageReference(String domain, String path, String tag, String dige
         return !domain.equals("localhost") && !repository().equals(ExecutorClaims.HOST_IMAGE);
     }
 
-    /** Registry and path: what names the image without saying which version, e.g. {@code docker.io/osmia/host}. */
+    /** Registry and path, without tag and digest, e.g. {@code docker.io/osmia/host}. */
     public String repository() {
         return domain + "/" + path;
     }
 
-    /** The whole reference, fit to be parsed again. */
+    /** The whole reference, in a form that {@link #parse} accepts. */
     @Override
     public String toString() {
         return repository() + (tag.isEmpty() ? "" : ":" + tag) + (digest.isEmpty() ? "" : "@" + digest);

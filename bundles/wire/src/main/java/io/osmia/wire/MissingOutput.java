@@ -7,8 +7,8 @@ import io.osmia.wire.swarmkit.LogMessage;
 import io.osmia.wire.swarmkit.LogStream;
 
 /**
- * A log message by which a node says why it cannot read the output of a task. The protocol has no field for that: other
- * clients show the reason as a line of the task's standard error, and ours recognize it by an attribute.
+ * A log message with the reason why a node cannot read the output of a task. The protocol has no field for that: other
+ * clients show the reason as a line of the task's standard error, and Osmia's client recognizes it by an attribute.
  */
 public final class MissingOutput {
 

@@ -20,9 +20,9 @@ public final class NonNullable {
     private NonNullable() {}
 
     /**
-     * A message field that must be there, or that may have such fields below.
+     * A message field that is non-nullable, or whose type contains non-nullable fields.
      *
-     * @param missing what to set when it is absent; null when it may be absent
+     * @param missing the value for an absent field; null when the field may be absent
      */
     private record Step(FieldDescriptor field, @Nullable Message missing) {}
 
@@ -40,7 +40,7 @@ public final class NonNullable {
         return builder == null ? message : (M) builder.build();
     }
 
-    /** What to put in the place of the field; null when it is right as it is. */
+    /** The new value of the field; null when it needs no change. */
     private static @Nullable Message filledField(Message message, Step step) {
         if (!message.hasField(step.field())) {
             return step.missing();

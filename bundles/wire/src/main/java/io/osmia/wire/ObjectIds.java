@@ -14,12 +14,12 @@ public final class ObjectIds {
 
     private static final int TOP_BIT = 0x80;
 
-    /** Digits by one long division, and their weight: 36 to the power of it. */
+    /** Base-36 digits per division; WEIGHT is 36^5. */
     private static final int AT_ONCE = 5;
 
     private static final int WEIGHT = 60_466_176;
 
-    /** Digits that are worked out; the number has 27, of which those from the second to the 26th are the id. */
+    /** Number of computed digits. The number has 27 significant ones; the second to the 26th are the id. */
     private static final int WRITTEN = 30;
 
     private static final int FIRST = 4;
@@ -36,7 +36,7 @@ public final class ObjectIds {
             throw new IllegalArgumentException("an id is made of " + BYTES + " bytes, not " + random.length);
         }
         ByteBuffer words = ByteBuffer.wrap(random, 1, BYTES - 1);
-        // the top bit, so that the number has as many digits whatever the rest; the first of them says little and is dropped
+        // Setting the top bit fixes the number of digits. The first digit is then hardly random, and is dropped.
         int[] number = {(random[0] & 0xFF) | TOP_BIT, words.getInt(), words.getInt(), words.getInt(), words.getInt()};
         byte[] digits = new byte[WRITTEN];
         for (int end = WRITTEN; end > 0; end -= AT_ONCE) {
@@ -49,7 +49,7 @@ public final class ObjectIds {
         return new String(digits, FIRST, LENGTH, StandardCharsets.ISO_8859_1);
     }
 
-    /** Divides by the weight of the digits that are written at once; gives what remains. */
+    /** Divides the number by WEIGHT in place, and returns the remainder. */
     private static int divide(int[] number) {
         long rest = 0;
         for (int i = 0; i < number.length; i++) {

@@ -2,15 +2,18 @@ package io.osmia.wire;
 
 import java.util.regex.Pattern;
 
-/** Tokens and keys as people hand them on. */
+/** Cleans up tokens and keys that users have copied. */
 public final class PastedText {
 
-    /** White space of any kind, and characters that show nothing, such as a mark of the byte order. */
+    /** White space and invisible characters, such as a byte order mark. */
     private static final Pattern FOREIGN = Pattern.compile("[\\s\\p{Z}\\p{Cf}]+");
 
     private PastedText() {}
 
-    /** The token or key without what copying it from a terminal, a mail or a web page may have put into it: none has a space. */
+    /**
+     * Removes white space and invisible characters. Copying from a terminal, a mail or a web page adds them, and
+     * secrets never contain any.
+     */
     public static String plain(String secret) {
         return FOREIGN.matcher(secret).replaceAll("");
     }

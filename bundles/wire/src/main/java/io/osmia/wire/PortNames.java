@@ -1,6 +1,6 @@
 package io.osmia.wire;
 
-/** Names of published ports that mean something; SwarmKit has no field for it. */
+/** Names of published ports that act as options, because SwarmKit's message has no fields for them. */
 public final class PortNames {
 
     /** The tasks see the address of the client, also behind a port that every node publishes. */

@@ -35,9 +35,9 @@ public final class PredefinedNetworks {
         return Optional.of(network.build());
     }
 
-    /** The attachments of a task to all other networks, in their order. */
+    /** The attachments of a task to networks that are not predefined, in their order. */
     public static List<NetworkAttachment> overlays(Task task) {
-        return task.getNetworksCount() == 0 // asked for each task that is placed
+        return task.getNetworksCount() == 0 // Avoids a stream in the usual case, because the scheduler calls this for each task.
                 ? List.of()
                 : task.getNetworksList().stream().filter(attachment -> !is(attachment.getNetwork().getId())).toList();
     }

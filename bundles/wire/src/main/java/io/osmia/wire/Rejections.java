@@ -7,8 +7,8 @@ import io.osmia.wire.swarmkit.TaskStatus;
 import java.util.Set;
 
 /**
- * Tasks that a manager rejects, because their node or a volume no longer suits them. Their node learns that later, and stops
- * them in its own time. Until it says that it has, the status lacks the time at which a manager took such a report.
+ * Tasks that a manager rejects, because their node or a volume no longer suits them. Their node learns that later, and
+ * then stops them. The status has no {@code applied_at} until the node has reported the stop.
  */
 public final class Rejections {
 
@@ -20,9 +20,9 @@ public final class Rejections {
     private Rejections() {}
 
     /**
-     * The task as it is once it is rejected.
+     * The task with the status REJECTED.
      *
-     * @param message one of the messages above
+     * @param message one of the constants of this class
      */
     public static Task reject(Task task, String message, String reason, Timestamp now) {
         Task.Builder rejected = task.toBuilder();
@@ -35,7 +35,7 @@ public final class Rejections {
                 .clearAppliedBy()
                 .clearAppliedAt();
         if (!accepted) {
-            status.setAppliedAt(now); // its node never began with it, and has nothing to say
+            status.setAppliedAt(now); // the node never accepted the task, so no report will come
         }
         return rejected.build();
     }
@@ -46,17 +46,17 @@ public final class Rejections {
                 && MESSAGES.contains(task.getStatus().getMessage());
     }
 
-    /** Whether the task is rejected and its node may still run it. */
+    /** Whether the task is rejected, but its node has not reported its stop yet. */
     public static boolean mayStillRun(Task task) {
         return byManager(task) && !task.getStatus().hasAppliedAt();
     }
 
-    /** Whether its node has the task, or is about to get it. */
+    /** Whether the task's node has the task, or is about to get it. */
     public static boolean isOnNode(Task task) {
         return task.getStatus().getStateValue() >= TaskState.ASSIGNED_VALUE && !isOver(task);
     }
 
-    /** Whether the task has ended, and nothing of it is left to stop. */
+    /** Whether the task has ended and its workload has stopped. */
     public static boolean isOver(Task task) {
         return task.getStatus().getStateValue() > TaskState.RUNNING_VALUE && !mayStillRun(task);
     }

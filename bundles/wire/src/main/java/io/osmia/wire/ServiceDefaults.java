@@ -54,7 +54,7 @@ public final class ServiceDefaults {
         }
     }
 
-    /** A policy that is there but has no condition means NONE, and only its delay is filled in. */
+    /** A policy without a condition means NONE, so only its delay is filled in. */
     private static void restart(boolean given, RestartPolicy.Builder restart) {
         if (!given) {
             restart.setCondition(RestartPolicy.RestartCondition.ANY);

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
  * A range of IPv4 addresses in the form ADDRESS/BITS, e.g. {@code 10.0.1.0/24}. Addresses are numbers from 0 to 2^32-1.
  *
  * @param base the first address
- * @param bits length of the part that all addresses share, 0 to 32
+ * @param bits the prefix length, 0 to 32
  */
 public record Subnet(long base, int bits) {
 
@@ -23,7 +23,7 @@ public record Subnet(long base, int bits) {
         }
     }
 
-    /** The subnet that the text names; empty when it is none, or has bits set behind its shared part. */
+    /** Parses a subnet; empty when the text is invalid or has host bits set. */
     public static Optional<Subnet> parse(String text) {
         return around(text).filter(subnet -> subnet.base == address(text).orElse(-1));
     }
@@ -41,12 +41,12 @@ public record Subnet(long base, int bits) {
         return Optional.of(new Subnet(address.getAsLong() / size * size, shared));
     }
 
-    /** The subnet of a machine with this address, if that is of the usual size. */
+    /** The subnet of a machine with this address, assuming the usual prefix length. */
     public static Optional<Subnet> ofMachine(String address) {
         return around(withoutBits(address) + "/24");
     }
 
-    /** The address that the text names, with or without bits behind it; empty when it is none. */
+    /** Parses an address with or without a prefix length; empty when it is invalid. */
     public static OptionalLong address(String text) {
         String[] parts = withoutBits(text).split("\\.", -1);
         if (parts.length != PARTS) {
@@ -63,7 +63,7 @@ public record Subnet(long base, int bits) {
         return OptionalLong.of(address);
     }
 
-    /** The address alone, of one that may have its bits behind it. */
+    /** Removes the prefix length from an address, if it has one. */
     public static String withoutBits(String address) {
         int slash = address.indexOf('/');
         return slash < 0 ? address : address.substring(0, slash);
@@ -113,17 +113,17 @@ public record Subnet(long base, int bits) {
                 .findFirst();
     }
 
-    /** The first address that an interface can have: the very first names the subnet, if there is more than one pair. */
+    /** The first address for an interface. The network address is skipped if the subnet has more than two addresses. */
     public long firstHost() {
         return size() > 2 ? base + 1 : base;
     }
 
-    /** The last address that an interface can have: the very last is for broadcasts. */
+    /** The last address for an interface, before the broadcast address. */
     public long lastHost() {
         return size() > 2 ? last() - 1 : last();
     }
 
-    /** An address of the subnet with its bits, as in {@code 10.0.1.5/24}. */
+    /** Formats an address with this subnet's prefix length, as in {@code 10.0.1.5/24}. */
     public String with(long address) {
         return text(address) + "/" + bits;
     }

@@ -5,12 +5,12 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Time on the wire and in the code. What no calendar holds becomes the nearest that one does: a number that a client or a
- * worker made up must not stop the loop that reads it.
+ * Converts between protobuf's and Java's times. Values out of range are clamped, so that an invalid number from a
+ * client or a worker cannot stop a control loop.
  */
 public final class Times {
 
-    /** What protobuf allows: the years 1 to 9999. */
+    /** The range of a protobuf timestamp: the years 1 to 9999. */
     private static final long FIRST_SECOND = -62_135_596_800L;
 
     private static final long LAST_SECOND = 253_402_300_799L;

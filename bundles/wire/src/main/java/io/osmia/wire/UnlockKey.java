@@ -13,7 +13,7 @@ public final class UnlockKey {
     private UnlockKey() {}
 
     /**
-     * The text to keep for {@link #parse}.
+     * The key as text, which {@link #parse} accepts.
      *
      * @throws IllegalArgumentException when the key does not have 32 bytes
      */
@@ -27,7 +27,7 @@ public final class UnlockKey {
     /**
      * The key's 32 bytes.
      *
-     * @param pasted the text, as copying it has left it
+     * @param pasted the key as text; white space is ignored
      * @throws IllegalArgumentException {@code invalid key string}
      */
     public static byte[] parse(String pasted) {

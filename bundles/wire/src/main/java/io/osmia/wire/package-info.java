@@ -1,4 +1,4 @@
-/** Pure text and byte forms that belong to the protocol and that more than one part reads. */
+/** Formats and rules of the protocol that several bundles need. No I/O and no state. */
 @NullMarked
 package io.osmia.wire;
 

@@ -11,6 +11,7 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.TlsChannelCredentials;
 import io.osmia.itests.harness.Distribution;
+import io.osmia.itests.harness.Jcmd;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.harness.Services;
@@ -102,7 +103,10 @@ class GuardsIT {
 
     @Test
     void theFirstShellStartsTheConsole() throws Exception {
+        String console = "io.osmia.console.internal.gogo.ShellService";
+        assertThat(Jcmd.loaders(node.process(), console)).isZero();
         assertThat(node.cli("shell", "service ls | where name=web | get name").out()).isEqualTo("web\n");
+        assertThat(Jcmd.loaders(node.process(), console)).isOne();
     }
 
     @Test

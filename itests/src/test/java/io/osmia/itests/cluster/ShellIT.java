@@ -197,7 +197,7 @@ class ShellIT {
         assertThat(none.code()).isEqualTo(1);
         Distribution.Result unsaid = Distribution.osmia("node", "--state-dir", dir.resolve("no").toString(),
                 "--listen-remote-api", HOST + ":0", "--listen-ssh", ":0", "--ssh-authorized-keys", keys.toString());
-        assertThat(unsaid.err()).contains(keys + ", line 1: says no role");
+        assertThat(unsaid.err()).contains(keys + ", line 1: the key has no role");
         assertThat(unsaid.code()).isEqualTo(1);
     }
 

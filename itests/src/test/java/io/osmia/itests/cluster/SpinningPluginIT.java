@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SpinningPluginIT {
 
     private static final String JAR = "osmia-executor-process.jar";
-    private static final Pattern MORE_CARRIERS = Pattern.compile("virtual threads did not move, they have (\\d+)");
+    private static final Pattern MORE_CARRIERS = Pattern.compile("virtual threads made no progress; they have (\\d+)");
 
     @TempDir(factory = OnDisk.class)
     Path dir;

@@ -63,19 +63,19 @@ final class ConfText {
                 throw new StateException(file, "is not understood: " + e.getMessage() + " (line " + number + ")", e);
             }
             for (String name : one.stringPropertyNames()) {
-                String key = Written.trimmed(name);
+                String key = SettingText.trimmed(name);
                 if (key.isEmpty()) {
                     throw new StateException(file,
                             "is not understood: there is no key before '=' (line " + number + ")");
                 }
-                settings.add(new Setting(file, number, key, Written.trimmed(one.getProperty(name))));
+                settings.add(new Setting(file, number, key, SettingText.trimmed(one.getProperty(name))));
             }
         }
         return settings;
     }
 
     private static boolean isComment(String line) {
-        String text = Written.trimmed(line);
+        String text = SettingText.trimmed(line);
         return text.isEmpty() || "#!;".indexOf(text.charAt(0)) >= 0;
     }
 

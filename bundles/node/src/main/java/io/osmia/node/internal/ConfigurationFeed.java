@@ -29,7 +29,8 @@ import org.slf4j.LoggerFactory;
  * components are not restarted without need.
  */
 @Component(immediate = true, service = ConfigurationFeed.class)
-public final class ConfigurationFeed implements BundleTrackerCustomizer<Map<String, SortedMap<String, Attribute>>> {
+public final class ConfigurationFeed
+        implements BundleTrackerCustomizer<Map<String, SortedMap<String, DeclaredSetting>>> {
 
     private static final Logger LOG = LoggerFactory.getLogger(ConfigurationFeed.class);
 
@@ -48,10 +49,10 @@ public final class ConfigurationFeed implements BundleTrackerCustomizer<Map<Stri
 
     private final ConfigurationAdmin admin;
     private final Settings settings;
-    private final BundleTracker<Map<String, SortedMap<String, Attribute>>> bundles;
+    private final BundleTracker<Map<String, SortedMap<String, DeclaredSetting>>> bundles;
     private final Thread watch;
     // the following are guarded by this
-    private final SortedMap<String, SortedMap<String, Attribute>> known = new TreeMap<>();
+    private final SortedMap<String, SortedMap<String, DeclaredSetting>> known = new TreeMap<>();
     private SortedMap<String, SortedMap<String, Setting>> values = new TreeMap<>();
     private int quiet;
 
@@ -77,32 +78,33 @@ public final class ConfigurationFeed implements BundleTrackerCustomizer<Map<Stri
     }
 
     @Override
-    public Map<String, SortedMap<String, Attribute>> addingBundle(Bundle bundle, @Nullable BundleEvent event) {
+    public Map<String, SortedMap<String, DeclaredSetting>> addingBundle(Bundle bundle, @Nullable BundleEvent event) {
         try {
-            Map<String, SortedMap<String, Attribute>> described = SettingTypes.of(bundle);
+            Map<String, SortedMap<String, DeclaredSetting>> described = SettingTypes.of(bundle);
             if (!described.isEmpty()) {
                 learn(described);
             }
             return described;
         } catch (IOException e) {
-            LOG.warn("settings: bundle {} does not say what it takes: {}", bundle.getSymbolicName(), e.toString());
+            LOG.warn("settings: bundle {} has an invalid declaration of its settings: {}", bundle.getSymbolicName(),
+                    e.toString());
             return Map.of();
         }
     }
 
     @Override
     public void modifiedBundle(
-            Bundle bundle, @Nullable BundleEvent event, Map<String, SortedMap<String, Attribute>> described) {
+            Bundle bundle, @Nullable BundleEvent event, Map<String, SortedMap<String, DeclaredSetting>> described) {
         // A bundle's declarations do not change without a new installation.
     }
 
     @Override
     public void removedBundle(
-            Bundle bundle, @Nullable BundleEvent event, Map<String, SortedMap<String, Attribute>> described) {
+            Bundle bundle, @Nullable BundleEvent event, Map<String, SortedMap<String, DeclaredSetting>> described) {
         // Keeps the declarations; a new version of the bundle replaces them.
     }
 
-    private synchronized void learn(Map<String, SortedMap<String, Attribute>> described) throws IOException {
+    private synchronized void learn(Map<String, SortedMap<String, DeclaredSetting>> described) throws IOException {
         known.putAll(described);
         quiet = 0;
         for (String pid : described.keySet()) {
@@ -136,7 +138,7 @@ public final class ConfigurationFeed implements BundleTrackerCustomizer<Map<Stri
         try {
             take(settings.readConf(), true);
         } catch (StateException | IOException e) {
-            LOG.error("settings: what held before stays: {}", e.getMessage());
+            LOG.error("settings: the previous settings stay in effect: {}", e.getMessage());
         }
     }
 
@@ -146,7 +148,7 @@ public final class ConfigurationFeed implements BundleTrackerCustomizer<Map<Stri
             values.forEach((pid, written) -> {
                 if (!known.containsKey(pid) && !pid.equals(Settings.PID) && !written.isEmpty()) {
                     LOG.warn(
-                            "settings: {}: nothing on this node says that it has settings of this name; those that do: {}",
+                            "settings: {}: no component of this node declares settings with this name; known names: {}",
                             written.firstEntry().getValue().file(), known.keySet());
                 }
             });
@@ -181,20 +183,21 @@ public final class ConfigurationFeed implements BundleTrackerCustomizer<Map<Stri
     }
 
     private static void tellChange(String pid) {
-        LOG.info("settings: {}.cfg was changed, it holds from {} on", pid,
-                pid.equals(Settings.PID) ? "the next start" : "now");
+        LOG.info("settings: {}.cfg was changed, and takes effect {}", pid,
+                pid.equals(Settings.PID) ? "at the next start" : "now");
     }
 
     /** Called with the lock held. */
     private void hand(String pid, SortedMap<String, Setting> written) throws IOException {
-        SortedMap<String, Attribute> described = known.get(pid);
-        Values now = described == null ? Values.asTheyStand(written) : Values.of(written, described);
+        SortedMap<String, DeclaredSetting> described = known.get(pid);
+        ComponentConfiguration now = described == null ? ComponentConfiguration.asTheyStand(written)
+                : ComponentConfiguration.of(written, described);
         now.faults().forEach(fault -> LOG.error("settings: {}", fault));
         now.hints().forEach(hint -> LOG.warn("settings: {}", hint));
         try {
             admin.getConfiguration(pid, "?").updateIfDifferent(now.properties());
         } catch (IllegalArgumentException e) {
-            LOG.error("settings: {}.cfg cannot be taken over: {}", pid, e.getMessage());
+            LOG.error("settings: {}.cfg cannot be applied: {}", pid, e.getMessage());
         }
     }
 
@@ -204,7 +207,7 @@ public final class ConfigurationFeed implements BundleTrackerCustomizer<Map<Stri
         try {
             remembered = admin.listConfigurations(null);
         } catch (InvalidSyntaxException e) {
-            throw new IllegalStateException("no filter cannot be wrong", e);
+            throw new IllegalStateException("a null filter has no syntax errors", e);
         }
         if (remembered != null) {
             for (Configuration configuration : remembered) {

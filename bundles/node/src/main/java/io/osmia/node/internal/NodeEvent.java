@@ -4,7 +4,7 @@ import io.osmia.wire.swarmkit.SessionMessage;
 import java.util.OptionalLong;
 
 /**
- * An event for the node's thread. Events of a manager have the number of its {@link ManagerLife}, so that those of a
+ * An event for the node's thread. Events of a manager have the number of its {@link ManagerRuntime}, so that those of a
  * former one can be ignored.
  */
 sealed interface NodeEvent {

@@ -55,7 +55,7 @@ final class NodeLoop implements AutoCloseable {
 
         record Nothing() implements State {}
 
-        record Managing(ManagerLife life) implements State {}
+        record Managing(ManagerRuntime life) implements State {}
 
         /**
          * Raft has removed this manager; the node waits for a worker's certificate.
@@ -150,7 +150,7 @@ final class NodeLoop implements AutoCloseable {
                     return;
                 }
                 case NodeEvent.Failed(var why) -> {
-                    NodeEnd.because(new IllegalStateException(why), context);
+                    FatalStop.because(new IllegalStateException(why), context);
                     return;
                 }
                 case NodeEvent.Led(var life, var term) when isCurrent(life) -> current().led(term, this::found);
@@ -164,7 +164,7 @@ final class NodeLoop implements AutoCloseable {
                     notice.hasSession();
                     told(message);
                 }
-                default -> LOG.debug("node: {} is of a former life as a manager", event);
+                default -> LOG.debug("node: ignoring {}, an event from an earlier period as a manager", event);
             }
             notice.text(state instanceof State.Managing).ifPresent(ReadyNotice::announce);
         }
@@ -180,7 +180,7 @@ final class NodeLoop implements AutoCloseable {
         return state instanceof State.Managing(var current) && current.is(life);
     }
 
-    private ManagerLife current() {
+    private ManagerRuntime current() {
         if (state instanceof State.Managing(var life)) {
             return life;
         }
@@ -208,7 +208,7 @@ final class NodeLoop implements AutoCloseable {
         store = raft;
         long raftId = RaftState.raftId(settings.stateDir()).orElseThrow();
         state = new State.Managing(
-                ManagerLife.begin(++lives, raft, raftId, certificates, remotes, context, events::add));
+                ManagerRuntime.begin(++lives, raft, raftId, certificates, remotes, context, events::add));
     }
 
     /** Why a node may not use the raft port although it has a manager's certificate; empty when it may. */
@@ -318,8 +318,8 @@ final class NodeLoop implements AutoCloseable {
      */
     private void found(RaftNode raft) {
         boolean keyless = certificates.rootKeyMaterial().keyPem().length == 0;
-        if (keyless && ManagerLife.unfounded(raft) && raft.members().size() < 2) {
-            LOG.info("node: the cluster was never founded, its root is made anew");
+        if (keyless && ManagerRuntime.unfounded(raft) && raft.members().size() < 2) {
+            LOG.info("node: the founding of the cluster was interrupted; creating a new root certificate");
             certificates.foundAnew(clock);
         }
     }

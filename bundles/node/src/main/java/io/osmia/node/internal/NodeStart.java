@@ -84,7 +84,7 @@ final class NodeStart {
         try {
             return known.read();
         } catch (StateException e) {
-            LOG.warn("node: it asks {} alone for the managers: {}", settings.joinAddress(), e.getMessage());
+            LOG.warn("node: using only {} to find the managers: {}", settings.joinAddress(), e.getMessage());
             return List.of();
         }
     }
@@ -100,7 +100,7 @@ final class NodeStart {
         try {
             new KnownManagers(stateDir).write(managers.all());
         } catch (IOException e) {
-            LOG.warn("node: the managers it knows cannot be written down: {}", e.toString());
+            LOG.warn("node: cannot store the list of known managers: {}", e.toString());
         }
     }
 

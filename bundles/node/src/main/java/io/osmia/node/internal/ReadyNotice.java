@@ -5,10 +5,10 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells once that the node is ready, and what to type next, for people who run it in the foreground. */
+/** Logs once that the node is ready, with the next command to try, for users who run it in the foreground. */
 final class ReadyNotice {
 
-    /** System property by which the launcher tells a stop from a start that is broken off. */
+    /** System property by which the launcher distinguishes a normal stop from an aborted start. */
     private static final String READY = "osmia.ready";
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeLoop.class);
@@ -23,17 +23,17 @@ final class ReadyNotice {
         this.socket = socket;
     }
 
-    /** The listeners of the manager accept connections. */
+    /** Called when the listeners of the manager accept connections. */
     void serves() {
         serves = true;
     }
 
-    /** A manager knows that this node takes tasks. */
+    /** Called when the agent has a session with a manager. */
     void hasSession() {
         hasSession = true;
     }
 
-    /** The text when there is something new to tell. */
+    /** The notice; empty if the node is not ready yet, or the notice was given already. */
     Optional<String> text(boolean manager) {
         if (given || !hasSession || (manager && !serves)) {
             return Optional.empty();
@@ -44,7 +44,7 @@ final class ReadyNotice {
                 : "ready, and takes tasks; a worker accepts no commands, so ask a manager: osmia node ls");
     }
 
-    /** Tells the log and the launcher. */
+    /** Logs the text, and sets the system property for the launcher. */
     static void announce(String text) {
         System.setProperty(READY, "true");
         LOG.info("node: {}", text);

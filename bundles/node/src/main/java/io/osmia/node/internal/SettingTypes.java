@@ -22,10 +22,10 @@ final class SettingTypes extends DefaultHandler {
 
     private static final String FOLDER = "OSGI-INF/metatype";
 
-    private final Map<String, SortedMap<String, Attribute>> definitions = new HashMap<>();
-    private final Map<String, SortedMap<String, Attribute>> byPid = new HashMap<>();
-    private SortedMap<String, Attribute> current = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-    private @Nullable Attribute last;
+    private final Map<String, SortedMap<String, DeclaredSetting>> definitions = new HashMap<>();
+    private final Map<String, SortedMap<String, DeclaredSetting>> byPid = new HashMap<>();
+    private SortedMap<String, DeclaredSetting> current = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private @Nullable DeclaredSetting last;
     private String pid = "";
 
     private SettingTypes() {}
@@ -35,7 +35,7 @@ final class SettingTypes extends DefaultHandler {
      *
      * @throws IOException when a declaration is invalid
      */
-    static Map<String, SortedMap<String, Attribute>> of(Bundle bundle) throws IOException {
+    static Map<String, SortedMap<String, DeclaredSetting>> of(Bundle bundle) throws IOException {
         SettingTypes types = new SettingTypes();
         Enumeration<String> paths = bundle.getEntryPaths(FOLDER);
         while (paths != null && paths.hasMoreElements()) {
@@ -50,7 +50,7 @@ final class SettingTypes extends DefaultHandler {
     }
 
     /** Like {@link #of(Bundle)}, for a single declaration. */
-    static Map<String, SortedMap<String, Attribute>> of(InputStream description) throws IOException {
+    static Map<String, SortedMap<String, DeclaredSetting>> of(InputStream description) throws IOException {
         SettingTypes types = new SettingTypes();
         types.read(description);
         return types.byPid;
@@ -62,7 +62,7 @@ final class SettingTypes extends DefaultHandler {
         } catch (SAXException e) {
             throw new IOException(e);
         } catch (ParserConfigurationException e) {
-            throw new IllegalStateException("the plainest parser is not there", e);
+            throw new IllegalStateException("the JDK has no XML parser", e);
         }
     }
 
@@ -73,18 +73,18 @@ final class SettingTypes extends DefaultHandler {
                 current = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
                 definitions.put(text(values, "id"), current);
             }
-            case "AD" -> define(new Attribute(
+            case "AD" -> define(new DeclaredSetting(
                     text(values, "id"),
                     text(values, "type"),
                     !text(values, "cardinality").matches("0?"),
                     List.of(),
                     text(values, "min").matches("-?\\d{1,18}") ? Long.parseLong(text(values, "min")) : Long.MIN_VALUE));
             case "Option" -> {
-                Attribute of = last;
+                DeclaredSetting of = last;
                 if (of != null) {
                     List<String> options = new ArrayList<>(of.options());
                     options.add(text(values, "value"));
-                    define(new Attribute(of.key(), of.type(), of.several(), List.copyOf(options), of.least()));
+                    define(new DeclaredSetting(of.key(), of.type(), of.several(), List.copyOf(options), of.least()));
                 }
             }
             case "Designate" -> pid = text(values, "pid");
@@ -93,7 +93,7 @@ final class SettingTypes extends DefaultHandler {
         }
     }
 
-    private void define(Attribute attribute) {
+    private void define(DeclaredSetting attribute) {
         current.put(attribute.key(), attribute);
         last = attribute;
     }

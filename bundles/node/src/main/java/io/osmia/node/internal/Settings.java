@@ -121,7 +121,7 @@ public final class Settings implements NodeSettings {
     /** Unknown settings only cause a warning: earlier releases ignored them, and the node must still start. */
     private static void requireKnown(Setting setting) {
         String key = setting.key().toLowerCase(Locale.ROOT);
-        if (TEXTS.contains(key) && !Written.word(setting.text()).equals(setting.text())) {
+        if (TEXTS.contains(key) && !SettingText.word(setting.text()).equals(setting.text())) {
             LOG.warn("settings: {}", setting.doubt());
         }
         if (!TEXTS.contains(key) && !SWITCHES.contains(key) && !WORDS.contains(key)) {
@@ -132,7 +132,7 @@ public final class Settings implements NodeSettings {
 
     private void requireSwitch(String key) {
         String value = value(key, "");
-        if (!value.isEmpty() && Written.bool(value).isEmpty()) {
+        if (!value.isEmpty() && SettingText.bool(value).isEmpty()) {
             throw wrong(key, "is true or false", value);
         }
     }
@@ -332,17 +332,17 @@ public final class Settings implements NodeSettings {
             return flag;
         }
         String text = conf.value(PID, key, otherwise);
-        return TEXTS.contains(key) ? text : Written.word(text);
+        return TEXTS.contains(key) ? text : SettingText.word(text);
     }
 
     /** An invalid value counts as absent here; {@link #requireSound} refuses it and the node stops. */
     private boolean isOn(String key, boolean otherwise) {
-        return Written.bool(value(key, "")).orElse(otherwise);
+        return SettingText.bool(value(key, "")).orElse(otherwise);
     }
 
     /**
-     * As the command {@code hostname} prints it. Java would also look up its address, and wait for seconds where no name server
-     * answers.
+     * The name that the command {@code hostname} prints. Java would also look up its address, which takes seconds when
+     * no name server answers.
      */
     private static String machineName() {
         try {

@@ -5,10 +5,10 @@ import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** What the other side of a call sends, as a stream. The next part is asked for when one is used up. */
+/** The data of a gRPC request stream as an input stream. The next message is requested when reading of one begins. */
 final class CallInput extends InputStream {
 
-    private static final ByteString END = ByteString.copyFromUtf8("end"); // by identity
+    private static final ByteString END = ByteString.copyFromUtf8("end"); // compared by identity
 
     private final LinkedBlockingQueue<ByteString> parts = new LinkedBlockingQueue<>();
     private final Runnable more;
@@ -46,12 +46,12 @@ final class CallInput extends InputStream {
         return count;
     }
 
-    @SuppressWarnings("ReferenceEquality") // the end may look like a part
+    @SuppressWarnings("ReferenceEquality") // a message may have the same bytes as END
     private boolean advance() throws InterruptedIOException {
         try {
             ByteString next = parts.take();
             if (next == END) {
-                parts.add(END); // for the next one who asks
+                parts.add(END); // later reads see the end too
                 return false;
             }
             current = next;

@@ -67,7 +67,7 @@ final class Console implements AutoCloseable {
         this.out = new PrintStream(out, true, StandardCharsets.UTF_8);
         this.err = out == err ? this.out : new PrintStream(err, true, StandardCharsets.UTF_8);
         this.session = new ConsoleSession(processor, in, this.out, this.err);
-        // An asterisk is an asterisk, not the files of the folder that the node was started in.
+        // Keeps * literal; Gogo would expand it to the files in the node's working directory.
         session.put(CommandSessionImpl.OPTION_NO_GLOB, true);
     }
 
@@ -94,7 +94,7 @@ final class Console implements AutoCloseable {
             if (result != null) {
                 out.println(session.format(result, Converter.INSPECT));
             }
-        } catch (Refusal e) {
+        } catch (LineRefusal e) {
             say(String.valueOf(e.getMessage()), e.exitCode());
         } catch (CommandNotFoundException e) {
             say(unknown(e.getCommand()), ExitCode.USAGE);
@@ -102,7 +102,7 @@ final class Console implements AutoCloseable {
             say("the line is not understood: " + e.getMessage(), ExitCode.USAGE);
         } catch (CancellationException | InterruptedException e) {
             own.trigger();
-        } catch (Exception e) { // whatever a command of somebody else throws
+        } catch (Exception e) { // a command of a plugin may throw anything
             if (!own.isTriggered()) {
                 say(String.valueOf(e.getMessage() == null ? e : e.getMessage()), ExitCode.REFUSED);
             }
@@ -122,7 +122,7 @@ final class Console implements AutoCloseable {
                 : Nearest.withHint(EmbeddedShell.suggestion(command, commandNames()), "'help' lists them"));
     }
 
-    /** Ends a line that a command has left open, so that what follows begins a new one. */
+    /** Prints a line break if a command has left the cursor in the middle of a line. */
     void endLine() {
         ScreenOutput shown = screen;
         try {
@@ -131,11 +131,11 @@ final class Console implements AutoCloseable {
                 shown.endLine();
             }
         } catch (IOException e) {
-            LOG.debug("shell: nobody sees the end of a line: {}", e.toString());
+            LOG.debug("shell: cannot write to the terminal: {}", e.toString());
         }
     }
 
-    /** Those that the role may give. */
+    /** The names of the commands that the role may run. */
     private List<String> commandNames() {
         return commands.all().stream()
                 .filter(command -> command.role() != null && role.may(command.role()))
@@ -148,7 +148,7 @@ final class Console implements AutoCloseable {
         return code;
     }
 
-    /** Forgets that a command has failed, as that was only a question. */
+    /** Resets the exit code, because a command that fails as a condition does not fail the line. */
     void succeeded() {
         code = ExitCode.DONE;
     }
@@ -160,7 +160,7 @@ final class Console implements AutoCloseable {
                 .isPresent();
     }
 
-    /** Runs line by line what is read, until its end. Returns the exit code of the last one. */
+    /** Runs all lines of the stream. Returns the exit code of the last line. */
     int executeAll(InputStream lines) throws IOException {
         BufferedReader reader = new BufferedReader(new InputStreamReader(lines, StandardCharsets.UTF_8));
         int last = ExitCode.DONE;
@@ -180,7 +180,7 @@ final class Console implements AutoCloseable {
         return screen != null ? Terminal.fold(line, columns().orElseThrow()) : line;
     }
 
-    /** Ends what runs in the foreground. */
+    /** Interrupts the foreground job. */
     void interrupt() {
         Job job = session.foregroundJob();
         if (job != null) {

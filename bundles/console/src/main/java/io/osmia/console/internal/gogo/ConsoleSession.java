@@ -10,8 +10,8 @@ import org.apache.felix.gogo.runtime.CommandProcessorImpl;
 import org.apache.felix.gogo.runtime.CommandSessionImpl;
 
 /**
- * A session that outlives its commands: Java's own channels, which Gogo takes, are closed for good when a thread is interrupted while
- * it uses them, and with them the console's streams. Those here stay open until the console is closed.
+ * A Gogo session whose streams survive the interruption of a command. Gogo wraps the streams in the JDK's channels,
+ * which close their stream when a thread is interrupted during I/O; this class replaces those channels.
  */
 final class ConsoleSession extends CommandSessionImpl {
 
@@ -41,7 +41,7 @@ final class ConsoleSession extends CommandSessionImpl {
 
         @Override
         public void close() {
-            // the console's
+            // The console closes the stream.
         }
     }
 
@@ -63,7 +63,7 @@ final class ConsoleSession extends CommandSessionImpl {
 
         @Override
         public void close() {
-            // the console's
+            // The console closes the stream.
         }
     }
 }

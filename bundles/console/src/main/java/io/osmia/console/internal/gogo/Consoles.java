@@ -82,7 +82,7 @@ public final class Consoles {
             console.interrupt();
             terminal.close();
         } catch (IOException e) {
-            LOG.debug("shell: no more keys: {}", e.toString());
+            LOG.debug("shell: cannot read from the terminal: {}", e.toString());
         }
     }
 }

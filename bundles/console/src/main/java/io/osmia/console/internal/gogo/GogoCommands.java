@@ -6,15 +6,13 @@ import java.util.Optional;
 import org.apache.felix.service.command.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The Gogo commands that there are at this moment, whoever offers them. */
+/** The Gogo commands that are registered at this moment, by any bundle. */
 interface GogoCommands {
 
     /** Any scope. */
     String ANY = "*";
 
-    /**
-     * @param role who may give it; nobody when it is absent
-     */
+    /** @param role the lowest role that may run the command; null if no role may */
     record Command(String scope, String function, Function body, @Nullable ClientRole role) {
 
         String name() {
@@ -22,10 +20,10 @@ interface GogoCommands {
         }
     }
 
-    /** Those of ours first, then by name. */
+    /** The commands of the scope {@code osmia} first, then the others; both by name. */
     List<Command> all();
 
-    /** By name; in any scope the first counts. */
+    /** Finds a command by name. For the scope {@link #ANY}, the first match in {@link #all} counts. */
     default Optional<Command> find(String scope, String function) {
         return all().stream()
                 .filter(command -> scope.equals(ANY) || command.scope().equals(scope))

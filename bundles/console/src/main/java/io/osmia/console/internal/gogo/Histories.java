@@ -11,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The lines that were typed in former sessions, one file for each role: what operators type may be more than viewers should read.
+ * The command histories. Each role has its own file, because the lines of operators may contain secrets.
  *
  * @param folder in the node's state directory
  */
@@ -19,7 +19,7 @@ record Histories(Path folder) {
 
     private static final Logger LOG = LoggerFactory.getLogger(Histories.class);
 
-    /** The file, which exists and is the node's alone; empty when there can be none. */
+    /** The history file of a role, created with mode 0600 if it is missing; empty if it cannot be created. */
     Optional<Path> file(ClientRole role) {
         Path file = folder.resolve("history-" + role.word());
         try {
@@ -32,7 +32,7 @@ record Histories(Path folder) {
         } catch (FileAlreadyExistsException e) {
             return Optional.of(file);
         } catch (IOException e) {
-            LOG.warn("shell: no history of this session is kept: {}", e.toString());
+            LOG.warn("shell: this session has no history file: {}", e.toString());
             return Optional.empty();
         }
     }

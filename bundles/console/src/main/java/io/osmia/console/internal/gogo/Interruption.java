@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 
-/** What the commands of one line may print: nothing more once somebody has interrupted them, as they end a little later. */
+/** The Ctrl-C state of one line. Interrupted commands take a moment to end, so their further output is discarded. */
 final class Interruption {
 
     private volatile boolean triggered;
@@ -36,9 +36,9 @@ final class Interruption {
 
             @Override
             public void flush() throws IOException {
-                // It keeps to itself that nobody reads it any more.
+                // A PrintStream hides write errors, such as a closed pipe.
                 if (!triggered && stream.checkError()) {
-                    throw new IOException("the reader has gone");
+                    throw new IOException("the pipe is closed");
                 }
             }
         };

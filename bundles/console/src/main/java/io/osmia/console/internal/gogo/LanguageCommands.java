@@ -12,8 +12,8 @@ import org.apache.felix.service.command.Process;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The commands that Gogo's language is used with. Gogo calls the public methods by name; an underscore stands before names that Java
- * keeps for itself. A condition holds when its value is true, or, without a value, when its last command has succeeded.
+ * The control commands of Gogo's language. Gogo calls the public methods by name, with an underscore before Java
+ * keywords. A condition holds when its value is true, or, without a value, when its last command has succeeded.
  */
 public final class LanguageCommands {
 
@@ -21,13 +21,13 @@ public final class LanguageCommands {
 
     static final List<String> NAMES = List.of("each", "echo", "if", "not", "try", "while");
 
-    /** Prints its words. */
+    /** Prints the arguments. */
     public void echo(Object[] words) {
         Process.Utils.current().out()
                 .println(Arrays.stream(words).map(String::valueOf).collect(Collectors.joining(" ")));
     }
 
-    /** Runs a closure for each element, which it gets as {@code $it}; gives back what it gave, if anything. */
+    /** Runs a closure with each element as {@code $it}. Returns the results; null if there are none. */
     public @Nullable List<Object> each(CommandSession session, Collection<Object> elements, Function body)
             throws Exception {
         List<Object> results = new ArrayList<>();

@@ -17,8 +17,8 @@ import org.osgi.framework.InvalidSyntaxException;
 import org.osgi.framework.ServiceReference;
 
 /**
- * The commands in the service registry: services with the properties {@code osgi.command.scope} and
- * {@code osgi.command.function}, as everywhere in Gogo, and with {@value #ROLE}, without which nobody may give them.
+ * The commands in the service registry: services with Gogo's properties {@code osgi.command.scope} and {@code
+ * osgi.command.function}. A command without the property {@value #ROLE} is refused for every role.
  */
 final class RegisteredCommands implements GogoCommands {
 
@@ -75,7 +75,7 @@ final class RegisteredCommands implements GogoCommands {
             throws Exception {
         @Nullable Object service = bundles.getService(reference);
         if (service == null) {
-            throw new IllegalStateException("the command " + function + " has just gone away");
+            throw new IllegalStateException("the command " + function + " was uninstalled just now");
         }
         try {
             return service instanceof Function body

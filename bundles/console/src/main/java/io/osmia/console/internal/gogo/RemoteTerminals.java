@@ -22,27 +22,27 @@ import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.impl.LineDisciplineTerminal;
 
-/** A person at a console: the terminal is at the other end of a connection, so no device of this machine is touched. */
+/** Interactive sessions with JLine. The terminal is at the other end of a connection, so no local device is opened. */
 public final class RemoteTerminals {
 
-    /** Words that the session itself understands. */
+    /** Commands that the session handles without Gogo. */
     static final List<String> BUILT_IN = List.of("exit", "help");
 
     private static final Set<String> LEAVE = Set.of("exit", "quit", "logout");
     private static final int LONGEST_SIDE = 10_000;
 
-    /** Lines that are kept for later sessions. */
+    /** Number of lines in a history file. */
     private static final int HISTORY = 1_000;
     private static final Size USUAL = new Size(80, 24);
 
-    /** JLine asks a program of the machine about types that it does not know. */
+    /** Allowed terminal types. JLine passes unknown types to the program infocmp. */
     private static final Pattern TYPE = Pattern.compile("[A-Za-z0-9][A-Za-z0-9+._-]{0,63}");
 
     private RemoteTerminals() {}
 
     /**
-     * @param type as in TERM
-     * @param screen gets what is to be shown
+     * @param type as in the environment variable TERM
+     * @param screen receives the terminal's output
      */
     public static LineDisciplineTerminal open(String type, int columns, int rows, OutputStream screen)
             throws IOException {
@@ -52,18 +52,18 @@ public final class RemoteTerminals {
         return terminal;
     }
 
-    /** What is no size leaves the terminal as it is, or as usual. */
+    /** Sets the size of the terminal; an invalid size becomes 80 by 24. */
     public static void resize(LineDisciplineTerminal terminal, int columns, int rows) {
         boolean possible = columns > 0 && rows > 0 && columns <= LONGEST_SIDE && rows <= LONGEST_SIDE;
         terminal.setSize(possible ? new Size(columns, rows) : USUAL);
         terminal.raise(Terminal.Signal.WINCH);
     }
 
-    /** Reads lines and runs them until the person leaves or is gone. Returns the exit code of the last one. */
+    /** Reads and runs lines until the user leaves or disconnects. Returns the exit code of the last line. */
     static int interact(Console console, Terminal terminal, String nodeName, Optional<Path> history) {
         LineReader reader = reader(terminal, new LineCompletion(console), history);
         terminal.handle(Terminal.Signal.INT, signal -> {
-            // JLine has written ^C to this buffer; what follows it begins a new line.
+            // JLine has echoed ^C; further output starts on a new line.
             terminal.writer().println();
             terminal.flush();
             console.interrupt();
@@ -83,9 +83,9 @@ public final class RemoteTerminals {
                     console.endLine();
                 }
             } catch (UserInterruptException e) {
-                // the line was given up, not the session
+                // Ctrl-C at the prompt discards the line; the session continues.
             } catch (EndOfFileException | IOError | IllegalStateException e) {
-                return code; // the last two: the terminal was closed in the middle of it
+                return code; // IOError and IllegalStateException: the terminal was closed during the read
             }
         }
     }
@@ -98,13 +98,13 @@ public final class RemoteTerminals {
                 .appName("osmia")
                 .parser(parser)
                 .completer((own, line, candidates) -> candidates.addAll(candidates(line, completion)))
-                // An exclamation mark is one.
+                // Keeps ! literal, instead of expanding it from the history.
                 .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)
                 .option(LineReader.Option.INSERT_TAB, false);
         history.ifPresent(file -> builder.variable(LineReader.HISTORY_FILE, file)
                 .variable(LineReader.HISTORY_FILE_SIZE, HISTORY));
         LineReader reader = builder.build();
-        // It opens files of the node.
+        // This widget would start an editor on the node's machine.
         reader.getWidgets().remove(LineReader.EDIT_AND_EXECUTE_COMMAND);
         return reader;
     }

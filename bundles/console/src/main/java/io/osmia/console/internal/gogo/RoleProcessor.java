@@ -12,7 +12,9 @@ import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Gogo for one session: it finds the commands of the moment, and gives out only those that the role may give. */
+/**
+ * The Gogo processor of one session. It looks commands up at each use, and checks the session's role before they run.
+ */
 final class RoleProcessor extends CommandProcessorImpl {
 
     private final Console console;
@@ -21,12 +23,13 @@ final class RoleProcessor extends CommandProcessorImpl {
         this.console = console;
     }
 
-    /** The console that a command was given at. */
+    /** The console that the session belongs to. */
     static Console console(CommandSession session) {
         if (session instanceof CommandSessionImpl own && own.processor() instanceof RoleProcessor processor) {
             return processor.console;
         }
-        throw new Refusal(ExitCode.REFUSED, "this command is for the shells of the node, which know who gives it");
+        throw new LineRefusal(ExitCode.REFUSED,
+                "this command only runs in Osmia's own shell; use 'osmia shell' or SSH");
     }
 
     @Override
@@ -59,10 +62,11 @@ final class RoleProcessor extends CommandProcessorImpl {
         };
     }
 
-    /** The files would be those of the node's machine, and the node's rights on them. */
+    /** Refuses redirections, because they would access files of the node's machine with the node's rights. */
     @Override
     public Path redirect(CommandSessionImpl session, Path path, int mode) {
-        throw new Refusal(ExitCode.REFUSED, "a shell of the node reads and writes no files; redirect outside, as in:"
-                + " osmia shell 'service ls' > FILE");
+        throw new LineRefusal(ExitCode.REFUSED,
+                "a shell of the node reads and writes no files; redirect outside, as in:"
+                        + " osmia shell 'service ls' > FILE");
     }
 }

@@ -5,7 +5,9 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.function.IntSupplier;
 
-/** The screen of a session. It knows how wide it is, and whether a line has begun. */
+/**
+ * The output stream to a terminal. It knows the terminal's width, and whether the cursor is in the middle of a line.
+ */
 final class ScreenOutput extends FilterOutputStream {
 
     private final IntSupplier columns;
@@ -34,7 +36,7 @@ final class ScreenOutput extends FilterOutputStream {
         }
     }
 
-    /** So that a prompt stands alone, whatever a command has left behind. */
+    /** Prints a line break unless the cursor is at the beginning of a line. */
     synchronized void endLine() throws IOException {
         if (inLine) {
             write('\n');

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One call of {@code osmia.v1.Shells}: a console whose streams are the call's. */
+/** One call of {@code osmia.v1.Shells}: runs a console on the call's request and response streams. */
 final class ShellCall implements StreamObserver<ShellInput> {
 
     private static final Logger LOG = LoggerFactory.getLogger(ShellCall.class);
@@ -26,7 +26,7 @@ final class ShellCall implements StreamObserver<ShellInput> {
     private final Consoles consoles;
     private final PacedSender<ShellOutput> output;
     private final CallInput feed;
-    private @Nullable Thread runner; // of gRPC's thread alone, as the rest
+    private @Nullable Thread runner; // used by gRPC's callbacks only
     private volatile @Nullable LineDisciplineTerminal terminal;
 
     ShellCall(Consoles consoles, ServerCallStreamObserver<ShellOutput> observer) {
@@ -75,7 +75,7 @@ final class ShellCall implements StreamObserver<ShellInput> {
         try {
             code = start.hasTerminal() ? atTerminal(start) : withoutTerminal(start);
         } catch (IOException e) {
-            LOG.debug("shell: the other side is gone: {}", e.toString());
+            LOG.debug("shell: the client has disconnected: {}", e.toString());
             code = ExitCode.REFUSED;
         } catch (RuntimeException e) {
             LOG.error("shell: a session failed", e);
@@ -84,7 +84,7 @@ final class ShellCall implements StreamObserver<ShellInput> {
         try {
             output.send(ShellOutput.newBuilder().setEnd(ShellEnd.newBuilder().setExitCode(code)).build());
         } catch (IOException e) {
-            LOG.debug("shell: nobody waits for its end: {}", e.toString());
+            LOG.debug("shell: cannot send the exit code: {}", e.toString());
         }
         output.complete();
     }
@@ -112,7 +112,7 @@ final class ShellCall implements StreamObserver<ShellInput> {
         }
     }
 
-    /** Sends what is written, buffer by buffer. */
+    /** Sends the buffered bytes as one message at each flush. */
     private final class Sending extends OutputStream {
 
         private final Function<ByteString, ShellOutput> message;

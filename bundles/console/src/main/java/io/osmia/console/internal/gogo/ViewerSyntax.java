@@ -13,22 +13,23 @@ import org.apache.felix.gogo.runtime.Parser.Statement;
 import org.apache.felix.gogo.runtime.Token;
 
 /**
- * A line that is commands with words, alone, in pipes or one after another, and nothing else of Gogo's language. With
- * variables, closures and method calls one reaches every object of the node; so they are not for those who may only look.
+ * The subset of Gogo's language that viewers may use: commands with literal words, in pipes and sequences. Variables,
+ * closures and method calls are refused, because they give access to every object of the node.
  */
 final class ViewerSyntax {
 
     private static final Set<String> OPERATORS = Set.of("|", ";", "&&", "||", "\n");
 
-    /** What begins something other than a word, unless it stands between single quotes. */
+    /** Characters that have a meaning in Gogo, except between single quotes. */
     private static final String SPECIAL = "$%`(){}[]<>&~\\";
 
     private ViewerSyntax() {}
 
     /**
-     * @param isCommand whether a word names a command: anything else in its place is a value, whose methods would be called
-     * @return the line, parsed, so that what is run is what was looked at
-     * @throws Refusal when there is more in it
+     * @param isCommand whether a word names a command; Gogo would treat any other first word as a value, and call its
+     *     methods
+     * @return the parsed line; run it instead of the text, so that it is not parsed again
+     * @throws LineRefusal if the line uses more of the language
      */
     static Program parse(CharSequence line, Predicate<String> isCommand) {
         Program program = new Parser(line).program();
@@ -56,7 +57,7 @@ final class ViewerSyntax {
             require(i != 1 || !token.toString().equals("="), token);
         }
         if (!tokens.isEmpty() && !isCommand.test(tokens.getFirst().toString())) {
-            throw new Refusal(ExitCode.USAGE, "there is no command '" + tokens.getFirst() + "'; 'help' lists them");
+            throw new LineRefusal(ExitCode.USAGE, "there is no command '" + tokens.getFirst() + "'; 'help' lists them");
         }
     }
 
@@ -75,9 +76,10 @@ final class ViewerSyntax {
 
     private static void require(boolean plain, Token token) {
         if (!plain) {
-            throw new Refusal(ExitCode.REFUSED,
-                    "'" + token + "' is for the role operator: a shell of a viewer runs commands and pipes"
-                            + " of them, and takes other letters as they are between single quotes only");
+            throw new LineRefusal(ExitCode.REFUSED,
+                    "'" + token
+                            + "' is for the role operator: a viewer can only run commands and pipes; put special"
+                            + " characters between single quotes");
         }
     }
 }

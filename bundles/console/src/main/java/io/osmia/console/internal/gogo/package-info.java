@@ -1,4 +1,4 @@
-/** Shells inside the node: Gogo sessions over the command classes, limited by a role. */
+/** Gogo sessions inside a manager, with the commands of the command line and the rights of a role. */
 @NullMarked
 package io.osmia.console.internal.gogo;
 

@@ -21,9 +21,9 @@ import org.apache.sshd.common.config.keys.KeyUtils;
 import org.apache.sshd.common.config.keys.PublicKeyEntryResolver;
 
 /**
- * Who may come in by SSH: a file in the form of OpenSSH's {@code authorized_keys}, each line of which says by the option
- * {@code osmia-role="viewer"} or {@code osmia-role="operator"} what its key may do. A line that says anything that would not be
- * kept makes the whole file refused.
+ * The keys that may log in by SSH, from a file in the format of OpenSSH's {@code authorized_keys}. Each line needs the
+ * option {@code osmia-role="viewer"} or {@code osmia-role="operator"}. Any other option makes the whole file invalid,
+ * because it would not be enforced.
  *
  * @param keys in the order of the file
  */
@@ -34,19 +34,19 @@ record AuthorizedKeys(List<Key> keys) {
     private static final Set<PosixFilePermission> OTHERS_WRITE =
             EnumSet.of(PosixFilePermission.GROUP_WRITE, PosixFilePermission.OTHERS_WRITE);
 
-    /** @param comment what the line says at its end, to recognize it by */
+    /** @param comment the text after the key, usually the name of its owner */
     record Key(PublicKey key, ClientRole role, String comment) {}
 
     AuthorizedKeys {
         keys = List.copyOf(keys);
     }
 
-    /** @throws IOException if it cannot be read, others may write it, or a line is not understood; the message says which */
+    /** @throws IOException if the file is unreadable, is writable for other users, or has an invalid line */
     static AuthorizedKeys read(Path file) throws IOException {
         Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);
         if (permissions.stream().anyMatch(OTHERS_WRITE::contains)) {
             throw new IOException(file + " may be written by others (" + PosixFilePermissions.toString(permissions)
-                    + "), who could let themselves in; say 'chmod go-w' to it");
+                    + "), who could add their own keys; run 'chmod go-w' on it");
         }
         List<Key> keys = new ArrayList<>();
         for (TextFile.Line typed : TextFile.lines(file)) {
@@ -64,11 +64,11 @@ record AuthorizedKeys(List<Key> keys) {
             Map<String, String> options = entry.getLoginOptions();
             ClientRole role = ClientRole.of(options.getOrDefault(ROLE, ""))
                     .orElseThrow(() -> new IOException(
-                            where + ": says no role; it begins with " + ROLE + "=\"viewer\" or " + ROLE
+                            where + ": the key has no role; begin the line with " + ROLE + "=\"viewer\" or " + ROLE
                                     + "=\"operator\""));
             for (String option : options.keySet()) {
                 if (!option.equals(ROLE)) {
-                    throw new IOException(where + ": the option " + option + " is not kept here; take it away");
+                    throw new IOException(where + ": the option " + option + " is not supported; remove it");
                 }
             }
             return new Key(resolved(where, entry), role, Objects.toString(entry.getComment(), ""));
@@ -86,7 +86,7 @@ record AuthorizedKeys(List<Key> keys) {
     }
 
     private static IOException noKey(String where, Exception cause) {
-        return new IOException(where + ": is no public key: " + cause.getMessage(), cause);
+        return new IOException(where + ": not a public key: " + cause.getMessage(), cause);
     }
 
     Optional<Key> find(PublicKey shown) {

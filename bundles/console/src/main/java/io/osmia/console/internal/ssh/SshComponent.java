@@ -19,8 +19,8 @@ import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * Opens the door for SSH while this node is a manager, if the settings say where. Nothing of SSH is loaded if they do not. A door that
- * was wanted and cannot be opened ends the node.
+ * Runs the SSH server while this node is a manager, if {@code --listen-ssh} is set. If the server cannot start, the
+ * node stops.
  */
 @Component(service = {}, immediate = true)
 public final class SshComponent {
@@ -28,7 +28,7 @@ public final class SshComponent {
     private @Nullable AutoCloseable listener;
     private @Nullable ServiceRegistration<StartFailure> failure;
 
-    /** @param endpoints the commands need what answers there */
+    /** @param endpoints makes the component start on managers only */
     @Activate
     public SshComponent(
             BundleContext bundles,
@@ -58,7 +58,7 @@ public final class SshComponent {
         return opened;
     }
 
-    /** Other machines come in only where that was said. */
+    /** An address without a host means loopback. */
     private static HostPort address(String given) {
         HostPort address = HostPort.parse(given);
         return address.host().isEmpty() ? address.withHost("127.0.0.1") : address;

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A console whose streams are an SSH channel's: one line, or a session at the terminal that the client has asked for. */
+/** Runs a console on an SSH channel: one line, or an interactive session if the client has requested a terminal. */
 final class SshConsole implements Command {
 
     private static final Logger LOG = LoggerFactory.getLogger(SshConsole.class);
@@ -72,7 +72,7 @@ final class SshConsole implements Command {
             code = atTerminal ? runAtTerminal(environment)
                     : consoles.run(user, line, input(), output(), Objects.requireNonNull(err));
         } catch (IOException e) {
-            LOG.debug("ssh: the other side is gone: {}", e.toString());
+            LOG.debug("ssh: the client has disconnected: {}", e.toString());
         } catch (RuntimeException e) {
             LOG.error("ssh: a session failed", e);
         }
@@ -105,7 +105,7 @@ final class SshConsole implements Command {
         return number(environment.get(Environment.ENV_LINES));
     }
 
-    /** What the client sends; anything that is no number is no size. */
+    /** Parses a terminal dimension from the client; 0 if it is missing or not a number. */
     private static int number(@Nullable String text) {
         try {
             return text == null ? 0 : Integer.parseInt(text);

@@ -29,7 +29,7 @@ import org.apache.sshd.server.session.ServerSession;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Listens for SSH. Keys only; consoles only: no files, no forwarding. */
+/** The SSH server. It accepts public keys only, and offers consoles only: no file transfer and no forwarding. */
 final class SshListener implements SessionListener, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(SshListener.class);
@@ -37,7 +37,7 @@ final class SshListener implements SessionListener, AutoCloseable {
     private static final int WORKERS = 2;
     private static final String WAY = "ssh";
 
-    /** The fingerprint of the last key that a client offered in vain. */
+    /** The fingerprint of the last unknown key that a client has offered. */
     private static final AttributeKey<String> UNKNOWN_KEY = new AttributeKey<>();
 
     private final Path authorized;
@@ -45,8 +45,8 @@ final class SshListener implements SessionListener, AutoCloseable {
     private final SshServer server = SshServer.setUpDefaultServer();
 
     /**
-     * @param hostKey where this node's key is, or is put when there is none
-     * @param authorized read at each login, and each second while there are sessions
+     * @param hostKey file of this node's host key, created if it is missing
+     * @param authorized file of the authorized keys, read at each login and once a second while there are sessions
      */
     SshListener(HostPort address, Path hostKey, Path authorized, Consoles consoles, AuditTrail audit) {
         this.authorized = authorized;
@@ -65,7 +65,10 @@ final class SshListener implements SessionListener, AutoCloseable {
         CoreModuleProperties.NIO_WORKERS.set(server, WORKERS);
     }
 
-    /** @throws IOException if it cannot listen, or the keys are not to be had; the message says what to do */
+    /**
+     * @throws IOException if the address cannot be bound or the authorized keys cannot be read; the message says what
+     *     to do
+     */
     void open() throws IOException {
         AuthorizedKeys keys = AuthorizedKeys.read(authorized);
         try {
@@ -97,8 +100,8 @@ final class SshListener implements SessionListener, AutoCloseable {
                 }
             }
         } catch (IOException e) {
-            LOG.debug("ssh: sessions go on until the keys can be read: {}", e.getMessage());
-        } catch (RuntimeException e) { // the scheduler would never run this again
+            LOG.debug("ssh: sessions stay open while the authorized keys cannot be read: {}", e.getMessage());
+        } catch (RuntimeException e) { // an exception would cancel the periodic check
             LOG.error("ssh: the keys of the sessions were not checked", e);
         }
     }
@@ -107,7 +110,7 @@ final class SshListener implements SessionListener, AutoCloseable {
         return user(channel.getServerSession(), key(channel.getServerSession()));
     }
 
-    /** The user name of SSH is the client's choice, so the key gives the name. */
+    /** Names the user after the key, because the client can choose any SSH user name. */
     private static ConsoleUser user(Session session, AuthorizedKeys.Key key) {
         String name = key.comment().isBlank() ? KeyUtils.getFingerPrint(key.key()) : key.comment();
         return new ConsoleUser(name, key.role(), WAY, address(session));
@@ -136,7 +139,7 @@ final class SshListener implements SessionListener, AutoCloseable {
         return server.getPort();
     }
 
-    /** Called again with the key that is then proven, so that of several the last one counts. */
+    /** Called for each key that the client offers. The last call is for the key that the client has signed with. */
     private boolean authenticate(String user, PublicKey shown, ServerSession session) {
         try {
             Optional<AuthorizedKeys.Key> key = AuthorizedKeys.read(authorized).find(shown);
@@ -149,12 +152,14 @@ final class SshListener implements SessionListener, AutoCloseable {
             }
             return key.isPresent();
         } catch (IOException e) {
-            LOG.warn("ssh: nobody is let in: {}", e.getMessage());
+            LOG.warn("ssh: all logins are refused: {}", e.getMessage());
             return false;
         }
     }
 
-    /** A client asks about each of its keys before it proves that one is its own; only then is somebody there. */
+    /**
+     * Logs the login here, because {@link #authenticate} is also called for keys that the client has not signed with.
+     */
     @Override
     public void sessionEvent(Session session, SessionListener.Event event) {
         if (event == SessionListener.Event.Authenticated) {
@@ -164,13 +169,13 @@ final class SshListener implements SessionListener, AutoCloseable {
         }
     }
 
-    /** What a client says may hold anything. */
+    /** Replaces control characters, so that text from a client cannot forge log lines. */
     private static String plain(String text) {
         return text.replaceAll("\\p{Cntrl}", "?");
     }
 
     private static AuthorizedKeys.Key key(Session session) {
-        return Objects.requireNonNull(session.getAttribute(KEY), "nobody is let in but by a key");
+        return Objects.requireNonNull(session.getAttribute(KEY), "an authenticated session has a key");
     }
 
     @Override
@@ -178,7 +183,7 @@ final class SshListener implements SessionListener, AutoCloseable {
         try {
             server.stop(true);
         } catch (IOException e) {
-            LOG.warn("ssh: does not stop: {}", e.toString());
+            LOG.warn("ssh: cannot stop the server: {}", e.toString());
         }
     }
 }

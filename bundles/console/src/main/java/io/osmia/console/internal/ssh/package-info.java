@@ -1,4 +1,4 @@
-/** The way to a shell inside the node from other machines, off unless told. */
+/** The SSH server for consoles; off by default. */
 @NullMarked
 package io.osmia.console.internal.ssh;
 

@@ -54,23 +54,23 @@ class AuthorizedKeysTest {
     @Test
     void aKeyWithoutRoleIsRefusedWithItsLine() throws Exception {
         String key = PublicKeyEntry.toString(pair().getPublic());
-        refused("# none\n" + key, "line 2: says no role");
-        refused("osmia-role=\"root\" " + key, "line 1: says no role");
-        refused("osmia-role " + key, "says no role");
+        refused("# none\n" + key, "line 2: the key has no role");
+        refused("osmia-role=\"root\" " + key, "line 1: the key has no role");
+        refused("osmia-role " + key, "the key has no role");
     }
 
     @Test
     void whatWouldNotBeKeptIsRefused() throws Exception {
         String key = PublicKeyEntry.toString(pair().getPublic());
-        refused("osmia-role=\"viewer\",from=\"10.0.0.1\" " + key, "the option from is not kept here");
-        refused("osmia-role=\"viewer\",restrict " + key, "the option restrict is not kept here");
+        refused("osmia-role=\"viewer\",from=\"10.0.0.1\" " + key, "the option from is not supported");
+        refused("osmia-role=\"viewer\",restrict " + key, "the option restrict is not supported");
     }
 
     @Test
     void whatIsNoKeyIsRefused() throws Exception {
-        refused("osmia-role=\"viewer\" ssh-rsa AAAA", "line 1: is no public key");
+        refused("osmia-role=\"viewer\" ssh-rsa AAAA", "line 1: not a public key");
         refused("osmia-role=\"viewer\"", "line 1");
-        refused("osmia-role=\"viewer\" ssh-unheard AAAA", "line 1: is no public key");
+        refused("osmia-role=\"viewer\" ssh-unheard AAAA", "line 1: not a public key");
         assertThatThrownBy(() -> AuthorizedKeys.read(folder.resolve("nowhere"))).isInstanceOf(IOException.class);
     }
 

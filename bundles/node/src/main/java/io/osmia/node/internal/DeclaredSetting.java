@@ -13,7 +13,7 @@ import java.util.OptionalLong;
  * @param options the allowed values; empty when any value is allowed
  * @param least smallest allowed number
  */
-record Attribute(String key, String type, boolean several, List<String> options, long least) {
+record DeclaredSetting(String key, String type, boolean several, List<String> options, long least) {
 
     static final String BOOLEAN = "Boolean";
 
@@ -24,20 +24,21 @@ record Attribute(String key, String type, boolean several, List<String> options,
      */
     Object value(String text) {
         if (several) {
-            return Arrays.stream(Written.unquoted(text).split(",")).map(Written::unquoted).filter(one -> !one.isEmpty())
+            return Arrays.stream(SettingText.unquoted(text).split(",")).map(SettingText::unquoted)
+                    .filter(one -> !one.isEmpty())
                     .toArray(String[]::new);
         }
         return switch (type) {
-            case BOOLEAN -> Written.bool(text).orElseThrow(() -> new IllegalArgumentException("is true or false"));
+            case BOOLEAN -> SettingText.bool(text).orElseThrow(() -> new IllegalArgumentException("is true or false"));
             case "Long" -> number(text, Long.MAX_VALUE);
             case "Integer" -> Math.toIntExact(number(text, Integer.MAX_VALUE));
-            default -> options.isEmpty() ? text : option(Written.word(text));
+            default -> options.isEmpty() ? text : option(SettingText.word(text));
         };
     }
 
     private long number(String text, long greatest) {
         boolean bytes = key.endsWith("bytes");
-        OptionalLong number = bytes ? Written.bytes(text) : Written.whole(text);
+        OptionalLong number = bytes ? SettingText.bytes(text) : SettingText.whole(text);
         if (number.isEmpty() || number.getAsLong() < least || number.getAsLong() > greatest) {
             throw new IllegalArgumentException("is a whole number" + (bytes ? " of bytes such as 67108864 or 64M" : "")
                     + (least > Long.MIN_VALUE ? ", " + least + " or more" : ""));
@@ -57,6 +58,6 @@ record Attribute(String key, String type, boolean several, List<String> options,
      */
     boolean isDoubtful(String text) {
         return type.equals("String") && options.isEmpty()
-                && (several ? Written.hasComment(text) : !Written.word(text).equals(text));
+                && (several ? SettingText.hasComment(text) : !SettingText.word(text).equals(text));
     }
 }

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * @param faults errors; a component with errors is turned off if it supports that
  * @param hints values that were accepted, but may not mean what the user intended
  */
-record Values(Dictionary<String, Object> properties, List<String> faults, List<String> hints) {
+record ComponentConfiguration(Dictionary<String, Object> properties, List<String> faults, List<String> hints) {
 
     private static final String SWITCH = "enabled";
 
@@ -23,10 +23,10 @@ record Values(Dictionary<String, Object> properties, List<String> faults, List<S
     private static final String FAULT = "settings.fault";
 
     /** For a component without declared settings: all values are strings, or lists where they contain commas. */
-    static Values asTheyStand(SortedMap<String, Setting> settings) {
+    static ComponentConfiguration asTheyStand(SortedMap<String, Setting> settings) {
         Dictionary<String, Object> properties = new Hashtable<>();
         settings.forEach((key, setting) -> put(properties, key, setting.text()));
-        return new Values(properties, List.of(), List.of());
+        return new ComponentConfiguration(properties, List.of(), List.of());
     }
 
     private static void put(Dictionary<String, Object> properties, String key, String text) {
@@ -41,8 +41,9 @@ record Values(Dictionary<String, Object> properties, List<String> faults, List<S
      * Converts the settings to the declared types. An empty value counts as absent, so that the component's default
      * applies.
      */
-    static Values of(SortedMap<String, Setting> settings, SortedMap<String, Attribute> known) {
-        Values values = new Values(new Hashtable<>(), new ArrayList<>(), new ArrayList<>());
+    static ComponentConfiguration of(SortedMap<String, Setting> settings, SortedMap<String, DeclaredSetting> known) {
+        ComponentConfiguration values =
+                new ComponentConfiguration(new Hashtable<>(), new ArrayList<>(), new ArrayList<>());
         settings.values().forEach(setting -> values.add(setting, known));
         if (!values.faults.isEmpty() && known.containsKey(SWITCH)) {
             values.properties.put(SWITCH, false);
@@ -53,8 +54,8 @@ record Values(Dictionary<String, Object> properties, List<String> faults, List<S
         return values;
     }
 
-    private void add(Setting setting, SortedMap<String, Attribute> known) {
-        Attribute attribute = known.get(setting.key());
+    private void add(Setting setting, SortedMap<String, DeclaredSetting> known) {
+        DeclaredSetting attribute = known.get(setting.key());
         if (attribute == null) {
             hints.add(setting.file() + ": there is no setting '" + setting.key() + "' (line " + setting.line()
                     + "), but "
@@ -62,7 +63,7 @@ record Values(Dictionary<String, Object> properties, List<String> faults, List<S
             put(properties, setting.key(), setting.text());
             return;
         }
-        if (Written.word(setting.text()).isEmpty()) {
+        if (SettingText.word(setting.text()).isEmpty()) {
             return;
         }
         try {

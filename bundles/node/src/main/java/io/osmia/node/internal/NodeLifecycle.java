@@ -22,10 +22,10 @@ import org.slf4j.LoggerFactory;
  * Starts and stops the node. One thread opens the state directory and registers the roles as services; components
  * follow them. The service of an old leadership is removed before a new one is registered.
  */
-@Component(immediate = true, service = NodeLife.class)
-public final class NodeLife {
+@Component(immediate = true, service = NodeLifecycle.class)
+public final class NodeLifecycle {
 
-    private static final Logger LOG = LoggerFactory.getLogger(NodeLife.class);
+    private static final Logger LOG = LoggerFactory.getLogger(NodeLifecycle.class);
 
     /** Time for stopping tasks; it leaves the store some time to close within {@link #STOP_BOUND}. */
     private static final Duration TASKS_BOUND = Duration.ofSeconds(6);
@@ -46,7 +46,7 @@ public final class NodeLife {
     private volatile boolean stopping;
 
     @Activate
-    public NodeLife(
+    public NodeLifecycle(
             BundleContext context,
             @Reference Settings settings,
             @Reference Clock clock,
@@ -69,7 +69,7 @@ public final class NodeLife {
             thread.interrupt();
         }
         if (!thread.join(STOP_BOUND)) {
-            LOG.warn("node: still stopping after {} s, left behind", STOP_BOUND.toSeconds());
+            LOG.warn("node: has not stopped after {} s, and is abandoned", STOP_BOUND.toSeconds());
         }
     }
 
@@ -114,7 +114,7 @@ public final class NodeLife {
             // The outermost handler of the thread: a node that cannot open its state must stop rather than look like a
             // running one.
             if (!stopping) {
-                NodeEnd.because(e, context);
+                FatalStop.because(e, context);
             }
         }
     }

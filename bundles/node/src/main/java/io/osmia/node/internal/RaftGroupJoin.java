@@ -26,9 +26,9 @@ import org.slf4j.LoggerFactory;
  * Asks the leader, through any manager, to add this manager to the raft group or to record its new addresses (rules
  * 8.3.1 and 8.4.4). Repeats the request until it succeeds; a repeated request is harmless.
  */
-final class Joining implements AutoCloseable {
+final class RaftGroupJoin implements AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Joining.class);
+    private static final Logger LOG = LoggerFactory.getLogger(RaftGroupJoin.class);
 
     /** Rule 8.1: 5 s plus two election timeouts. */
     private static final long CALL_SECONDS = 25;
@@ -47,7 +47,7 @@ final class Joining implements AutoCloseable {
     /**
      * @param before called before each attempt; fetches the keys that this manager needs to read the log
      */
-    Joining(String ownNode, Channels channels, Remotes remotes, JoinRequest request, Runnable before) {
+    RaftGroupJoin(String ownNode, Channels channels, Remotes remotes, JoinRequest request, Runnable before) {
         this.ownNode = ownNode;
         this.channels = channels;
         this.remotes = remotes;
@@ -55,7 +55,7 @@ final class Joining implements AutoCloseable {
         this.before = before;
     }
 
-    Joining start() {
+    RaftGroupJoin start() {
         thread.start();
         return this;
     }
@@ -106,7 +106,7 @@ final class Joining implements AutoCloseable {
 
     private boolean failed(Trouble trouble, String why) {
         if (over.getCount() > 0 && trouble.begins(why)) {
-            LOG.warn("node: the raft group has not taken this manager in yet, it is tried again: {}", why);
+            LOG.warn("node: this manager is not a member of the raft group yet, trying again: {}", why);
         }
         return false;
     }

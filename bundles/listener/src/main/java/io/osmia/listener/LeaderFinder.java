@@ -18,7 +18,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the manager that answers calls for the leader, and waits while there is none (rule 8.8.5). */
-final class Leaders implements AutoCloseable {
+final class LeaderFinder implements AutoCloseable {
 
     static final String NO_LEADER = "The swarm does not have a leader. It's possible that too few managers are online."
             + " Make sure more than half of the managers are online.";
@@ -47,7 +47,7 @@ final class Leaders implements AutoCloseable {
      * @param longest how long a call without a deadline waits. When the cluster has had no leader for longer than this,
      *     calls are refused at once
      */
-    Leaders(Services services, String self, Duration longest, LongSupplier nanoTime) {
+    LeaderFinder(Services services, String self, Duration longest, LongSupplier nanoTime) {
         this.services = services;
         this.self = self;
         this.longestNanos = longest.toNanos();
@@ -104,7 +104,7 @@ final class Leaders implements AutoCloseable {
      * @param unreachable a leader that could not be reached; it is tried again only after a pause
      */
     Target await(
-            Reach reach,
+            ListenerKind reach,
             MethodDescriptor<?, ?> method,
             Optional<String> redirects,
             Optional<Unreachable> unreachable,
@@ -142,7 +142,7 @@ final class Leaders implements AutoCloseable {
     }
 
     private Optional<Target> look(
-            Reach reach,
+            ListenerKind reach,
             MethodDescriptor<?, ?> method,
             Optional<String> redirects,
             Optional<Unreachable> unreachable) {
@@ -176,7 +176,7 @@ final class Leaders implements AutoCloseable {
         return KnownService.named(String.valueOf(method.getServiceName()))
                 .map(known -> known.absent().apply(method))
                 .filter(status -> status.getCode() == Status.Code.UNIMPLEMENTED)
-                .flatMap(Leaders::nobody);
+                .flatMap(LeaderFinder::nobody);
     }
 
     private static Optional<Target> nobody(Status status) {
@@ -241,7 +241,7 @@ final class Leaders implements AutoCloseable {
         leader.ifPresent(member -> channel.leads(member.nodeId().equals(self) ? "" : member.address()));
     }
 
-    /** This manager has another certificate. */
+    /** Called when this manager's certificate has changed. */
     void renew() {
         channel.renew();
     }
@@ -256,7 +256,7 @@ final class Leaders implements AutoCloseable {
     }
 
     private static Status stopping() {
-        return Status.UNAVAILABLE.withDescription("this manager stops; nothing was done, ask another one");
+        return Status.UNAVAILABLE.withDescription("this manager is stopping; nothing was done, ask another one");
     }
 
     private Status exhausted(MethodDescriptor<?, ?> method, Optional<Unreachable> unreachable) {

@@ -30,9 +30,9 @@ import org.slf4j.LoggerFactory;
  * The manager part of this node: the replicated store and the role services that depend on it. A node may become a
  * manager several times; each period has a number of its own. Used by the node's thread only.
  */
-final class ManagerLife implements AutoCloseable {
+final class ManagerRuntime implements AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ManagerLife.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ManagerRuntime.class);
 
     private record Role(String nodeId, String clusterId) implements ManagerRole {}
 
@@ -45,9 +45,9 @@ final class ManagerLife implements AutoCloseable {
     private final Remotes remotes;
     private final RoleServices roles;
     private final RoleServices leadership;
-    private @Nullable Joining joining;
+    private @Nullable RaftGroupJoin joining;
 
-    private ManagerLife(
+    private ManagerRuntime(
             int number,
             RaftNode raft,
             long raftId,
@@ -64,7 +64,7 @@ final class ManagerLife implements AutoCloseable {
     }
 
     /** Takes ownership of the raft node and closes it in the end. */
-    static ManagerLife begin(
+    static ManagerRuntime begin(
             int number,
             RaftNode raft,
             long raftId,
@@ -72,7 +72,7 @@ final class ManagerLife implements AutoCloseable {
             Remotes remotes,
             BundleContext context,
             Consumer<NodeEvent> events) {
-        ManagerLife life = new ManagerLife(number, raft, raftId, certificates, remotes, context);
+        ManagerRuntime life = new ManagerRuntime(number, raft, raftId, certificates, remotes, context);
         life.listen(events);
         life.hold();
         return life;
@@ -115,7 +115,8 @@ final class ManagerLife implements AutoCloseable {
                 .setFeatureLevel(FeatureLevel.CURRENT)
                 .build();
         LogKeyFetcher keys = new LogKeyFetcher(certificates.channels(), remotes, certificates.logKeys());
-        joining = new Joining(certificates.nodeId(), certificates.channels(), remotes, request, keys::fetch).start();
+        joining = new RaftGroupJoin(certificates.nodeId(), certificates.channels(), remotes, request, keys::fetch)
+                .start();
     }
 
     /**
@@ -145,12 +146,13 @@ final class ManagerLife implements AutoCloseable {
         try {
             raft.transferLeadership(OptionalLong.empty());
         } catch (MembershipException e) {
-            LOG.warn("node: stops while it leads, the others will elect: {}", e.getMessage());
+            LOG.warn("node: stops without handing over leadership, the other managers will elect a leader: {}",
+                    e.getMessage());
         }
     }
 
     private void stopJoining() {
-        Joining running = joining;
+        RaftGroupJoin running = joining;
         joining = null;
         if (running != null) {
             running.close();

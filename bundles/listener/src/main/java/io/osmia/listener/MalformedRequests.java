@@ -19,9 +19,9 @@ import java.util.List;
  * Makes a service answer requests that are not valid protobuf. gRPC itself parses outside of all interceptors and
  * treats a failure there as a server error: the client gets UNKNOWN, and the log a stack trace.
  */
-final class Readable {
+final class MalformedRequests {
 
-    private Readable() {}
+    private MalformedRequests() {}
 
     /** Takes the place of a request that could not be parsed. */
     private record Unreadable(Status status) {}
@@ -93,7 +93,7 @@ final class Readable {
         private final ServerCall<?, ?> call;
         private boolean refused; // gRPC calls a listener from one thread at a time
 
-        @SuppressWarnings("unchecked") // what is not Unreadable comes from the strict marshaller
+        @SuppressWarnings("unchecked") // every other message comes from the strict marshaller
         Requests(ServerCall.Listener<?> delegate, ServerCall<?, ?> call) {
             super((ServerCall.Listener<Object>) delegate);
             this.call = call;

@@ -11,11 +11,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The only place where exceptions become gRPC statuses. Unexpected exceptions are logged here, once. */
-final class Failures {
+final class ErrorStatuses {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Failures.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ErrorStatuses.class);
 
-    private Failures() {}
+    private ErrorStatuses() {}
 
     /** The status for an exception that a handler threw. */
     static Status status(Throwable thrown, MethodDescriptor<?, ?> method) {
@@ -51,7 +51,7 @@ final class Failures {
     }
 
     private static Status unforeseen(Throwable thrown, MethodDescriptor<?, ?> method) {
-        LOG.error("{} failed on an error that nobody foresaw", method.getFullMethodName(), thrown);
+        LOG.error("{} failed with an unexpected error", method.getFullMethodName(), thrown);
         return Status.INTERNAL.withDescription(
                 method.getFullMethodName() + " failed on an internal error; the log of this node has the details");
     }

@@ -16,13 +16,14 @@ import java.util.function.Supplier;
  * The services that each listener provides itself: health, reflection and audit records. Each is created by its first call, which
  * makes the node start faster.
  */
-final class BuiltIn {
+final class BuiltInServices {
 
     private final Map<String, Supplier<BindableService>> makers;
     private final Map<String, ServerServiceDefinition> made = new ConcurrentHashMap<>();
 
     @SuppressWarnings("deprecation") // older tools only know v1alpha
-    BuiltIn(Reach reach, Services services, HealthServices.Standard standard, Supplier<BindableService> audit) {
+    BuiltInServices(ListenerKind reach, Services services, HealthServices.Standard standard,
+            Supplier<BindableService> audit) {
         makers = Map.of(
                 AuditGrpc.SERVICE_NAME, audit,
                 io.osmia.wire.swarmkit.HealthGrpc.SERVICE_NAME, () -> new HealthServices.OfManager(reach, services),
@@ -38,7 +39,7 @@ final class BuiltIn {
             return Optional.empty();
         }
         return Optional.of(
-                made.computeIfAbsent(serviceName, name -> Readable.of(maker.get().bindService())));
+                made.computeIfAbsent(serviceName, name -> MalformedRequests.of(maker.get().bindService())));
     }
 
     List<ServerServiceDefinition> all() {

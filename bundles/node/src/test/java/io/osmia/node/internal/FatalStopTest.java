@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 
-class NodeEndTest {
+class FatalStopTest {
 
     private final CountDownLatch stopped = new CountDownLatch(1);
 
@@ -30,8 +30,8 @@ class NodeEndTest {
     void theFirstReasonIsLeftForTheLauncherWhichPrintsItLast() throws InterruptedException {
         Bundle framework = always(Bundle.class, stopped::countDown, "");
         BundleContext context = always(BundleContext.class, () -> {}, framework);
-        NodeEnd.because(new IllegalStateException("the port is taken; give another"), context);
-        NodeEnd.because(new IllegalStateException("the store is stopped"), context);
+        FatalStop.because(new IllegalStateException("the port is taken; give another"), context);
+        FatalStop.because(new IllegalStateException("the store is stopped"), context);
         assertThat(stopped.await(20, TimeUnit.SECONDS)).as("the framework is stopped").isTrue();
         assertThat(System.getProperty("osmia.exit.reason")).isEqualTo("the port is taken; give another");
         assertThat(System.getProperty("osmia.exit.code")).isEqualTo("1");

@@ -6,9 +6,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Ends the process when the node cannot work, so that it does not look like a running node. */
-final class NodeEnd {
+final class FatalStop {
 
-    private static final Logger LOG = LoggerFactory.getLogger(NodeEnd.class);
+    private static final Logger LOG = LoggerFactory.getLogger(FatalStop.class);
 
     /** System property with the exit code that the launcher uses when the framework was stopped from inside. */
     private static final String EXIT_CODE = "osmia.exit.code";
@@ -16,7 +16,7 @@ final class NodeEnd {
     /** System property with the reason, which the launcher prints once all has stopped. */
     private static final String EXIT_REASON = "osmia.exit.reason";
 
-    private NodeEnd() {}
+    private FatalStop() {}
 
     /**
      * Leaves the reason for the launcher and stops the framework on a separate thread; returns at once. Only the first call has

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** One attempt to make a unary call at another manager. */
-final class Attempt extends ClientCall.Listener<byte[]> {
+final class ForwardAttempt extends ClientCall.Listener<byte[]> {
 
     /**
      * The result.
@@ -38,7 +38,7 @@ final class Attempt extends ClientCall.Listener<byte[]> {
 
         private boolean refusedAsRedirect() {
             return status.getCode() == Status.Code.RESOURCE_EXHAUSTED
-                    && String.valueOf(status.getDescription()).startsWith(Leaders.ONE_REDIRECT);
+                    && String.valueOf(status.getDescription()).startsWith(LeaderFinder.ONE_REDIRECT);
         }
     }
 
@@ -69,7 +69,7 @@ final class Attempt extends ClientCall.Listener<byte[]> {
     private @Nullable Metadata headers; // gRPC calls a listener from one thread at a time
     private byte @Nullable [] message;
 
-    private Attempt() {}
+    private ForwardAttempt() {}
 
     /**
      * Makes the call. It inherits deadline and cancellation from the current context.
@@ -77,8 +77,8 @@ final class Attempt extends ClientCall.Listener<byte[]> {
      * @return completed once, never exceptionally
      */
     static CompletableFuture<Outcome> make(
-            Leaders.There target, MethodDescriptor<byte[], byte[]> method, Metadata headers, byte[] request) {
-        Attempt attempt = new Attempt();
+            LeaderFinder.There target, MethodDescriptor<byte[], byte[]> method, Metadata headers, byte[] request) {
+        ForwardAttempt attempt = new ForwardAttempt();
         ClientCall<byte[], byte[]> call =
                 target.call(method, CallOptions.DEFAULT.withStreamTracerFactory(attempt.trace));
         call.start(attempt, headers);

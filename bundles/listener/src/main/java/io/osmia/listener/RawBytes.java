@@ -7,7 +7,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 
 /** Marshals messages as raw bytes: a manager that forwards a call does not parse it. */
-enum Bytes implements MethodDescriptor.Marshaller<byte[]> {
+enum RawBytes implements MethodDescriptor.Marshaller<byte[]> {
     AS_THEY_ARE;
 
     /** The same method with raw bytes as messages. */

@@ -13,18 +13,18 @@ import java.util.concurrent.Executor;
  * @param inProcess prefix of the names of the two in-process listeners
  * @param calls runs the callbacks of clients in this process
  */
-record Bound(
+record BoundEndpoints(
         String remoteAddress, String selfAddress, String inProcess, Callers callers, Executor calls, AuditTrail audit)
         implements Endpoints {
 
     /** The name of the in-process listener that offers the services of the control socket, or those of the TCP port. */
-    String inProcess(Reach reach) {
+    String inProcess(ListenerKind reach) {
         return inProcess + "-" + reach;
     }
 
     @Override
     public ManagedChannel openAs(ApiUser user) {
-        Reach reach = user instanceof ApiUser.Administrator ? Reach.LOCAL : Reach.REMOTE;
+        ListenerKind reach = user instanceof ApiUser.Administrator ? ListenerKind.LOCAL : ListenerKind.REMOTE;
         return InProcessChannelBuilder.forName(inProcess(reach))
                 .intercept(InProcessCallers.attaching(callers.of(user)))
                 .executor(calls)

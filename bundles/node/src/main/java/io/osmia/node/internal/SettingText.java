@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Cleans up values as people and editors write them: removes only what does not change their meaning. */
-final class Written {
+/** Removes blanks, quotes and comments that users and editors leave around the value of a setting. */
+final class SettingText {
 
     private static final Set<String> YES = Set.of("true", "yes", "on", "1");
     private static final Set<String> NO = Set.of("false", "no", "off", "0");
@@ -22,7 +22,7 @@ final class Written {
     private static final Pattern QUOTED = Pattern.compile("[\"'`“”„‘’]([^\"'`“”„‘’]*)[\"'`“”‘’]");
     private static final Pattern BYTES = Pattern.compile("([+-]?\\d+)([kmgt]?)(i?b)?");
 
-    private Written() {}
+    private SettingText() {}
 
     static String trimmed(String text) {
         return AROUND.matcher(text).replaceAll("");

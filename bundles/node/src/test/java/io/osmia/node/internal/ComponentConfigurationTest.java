@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The configuration that a component gets from its file. */
-class ValuesTest {
+class ComponentConfigurationTest {
 
     private static final String PID = "io.osmia.executor.process";
 
@@ -43,7 +43,7 @@ class ValuesTest {
     @TempDir
     private Path folder;
 
-    private SortedMap<String, Attribute> known;
+    private SortedMap<String, DeclaredSetting> known;
     private Path file;
 
     @BeforeEach
@@ -52,13 +52,13 @@ class ValuesTest {
         file = folder.resolve(PID + ".cfg");
     }
 
-    private Values values(String text) throws IOException {
+    private ComponentConfiguration values(String text) throws IOException {
         return values(text, StandardCharsets.UTF_8);
     }
 
-    private Values values(String text, Charset charset) throws IOException {
+    private ComponentConfiguration values(String text, Charset charset) throws IOException {
         Files.write(file, text.getBytes(charset));
-        return Values.of(ConfFiles.read(folder.resolve("none"), folder).values().get(PID), known);
+        return ComponentConfiguration.of(ConfFiles.read(folder.resolve("none"), folder).values().get(PID), known);
     }
 
     @ParameterizedTest
@@ -67,7 +67,7 @@ class ValuesTest {
         "enabled\u00A0=\u00A0true", "\u00A0enabled = true", "\u00A0\nenabled = true", "enabled = false\nEnabled = yes",
         "; Processes\nenabled true"})
     void itIsOnHoweverItIsWritten(String text) throws IOException {
-        Values values = values(text);
+        ComponentConfiguration values = values(text);
 
         assertThat(values.properties().get("enabled")).isEqualTo(true);
         assertThat(values.properties().size()).isEqualTo(1);
@@ -84,7 +84,7 @@ class ValuesTest {
 
     @Test
     void valuesHaveTheTypesOfTheComponent() throws IOException {
-        Values values = values("""
+        ComponentConfiguration values = values("""
                 users = ann, bob,
                 mode = Isolated # if it can
                 log.max.bytes = 64M
@@ -103,7 +103,7 @@ class ValuesTest {
     @ParameterizedTest
     @ValueSource(strings = {"ann, bob", "\"ann, bob\"", "\"ann\", \"bob\"", "ann,bob,", " ann ,\u00A0bob "})
     void severalValuesAreSeparatedByCommas(String users) throws IOException {
-        Values values = values("users = " + users);
+        ComponentConfiguration values = values("users = " + users);
 
         assertThat((String[]) values.properties().get("users")).containsExactly("ann", "bob");
         assertThat(values.hints()).isEmpty();
@@ -112,7 +112,8 @@ class ValuesTest {
 
     @Test
     void whatIsNotUnderstoodTurnsItOffAndIsNamedWithItsLine() throws IOException {
-        Values values = values("enabled = true\n\nmode = isolatd\nlog.max.bytes = lots\nparallel = 0\n");
+        ComponentConfiguration values =
+                values("enabled = true\n\nmode = isolatd\nlog.max.bytes = lots\nparallel = 0\n");
 
         assertThat(values.faults()).containsExactlyInAnyOrder(
                 file + ": mode is one of plain, isolated, not 'isolatd' (line 3)",
@@ -125,7 +126,7 @@ class ValuesTest {
 
     @Test
     void aKeyThatThereIsNotIsNamedWithThoseThatThereAre() throws IOException {
-        Values values = values("# on\nenabeld = true\n");
+        ComponentConfiguration values = values("# on\nenabeld = true\n");
 
         assertThat(values.hints()).singleElement().asString()
                 .startsWith(file + ": there is no setting 'enabeld' (line 2), but enabled, host, log.max.bytes")
@@ -157,7 +158,7 @@ class ValuesTest {
 
     @Test
     void aFreeTextStaysAsItIsAndIsAskedAbout() throws IOException {
-        Values values = values("host = unix:///a,b # the second\n");
+        ComponentConfiguration values = values("host = unix:///a,b # the second\n");
 
         assertThat(values.properties().get("host")).isEqualTo("unix:///a,b # the second");
         assertThat(values.hints()).singleElement().asString()
@@ -167,7 +168,8 @@ class ValuesTest {
     @Test
     void whatNobodyHasDescribedStaysAsItWas() throws IOException {
         Files.writeString(file, "maxSize = 3\nnames = a, b\nnone =\nenabled = yes\n");
-        Values values = Values.asTheyStand(ConfFiles.read(folder.resolve("none"), folder).values().get(PID));
+        ComponentConfiguration values =
+                ComponentConfiguration.asTheyStand(ConfFiles.read(folder.resolve("none"), folder).values().get(PID));
 
         assertThat(values.properties().get("maxSize")).isEqualTo("3");
         assertThat((String[]) values.properties().get("names")).containsExactly("a", "b");

@@ -1,7 +1,7 @@
 package io.osmia.listener;
 
 /** The two listeners: local and remote. */
-enum Reach {
+enum ListenerKind {
     LOCAL,
     REMOTE;
 

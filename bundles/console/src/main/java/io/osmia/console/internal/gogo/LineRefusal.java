@@ -1,13 +1,13 @@
 package io.osmia.console.internal.gogo;
 
 /** Ends a line of Gogo with an error message for the user. */
-final class Refusal extends RuntimeException {
+final class LineRefusal extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
     private final int exitCode;
 
-    Refusal(int exitCode, String message) {
+    LineRefusal(int exitCode, String message) {
         super(message);
         this.exitCode = exitCode;
     }

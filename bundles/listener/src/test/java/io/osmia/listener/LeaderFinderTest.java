@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Rule 8.8.5, with a clock controlled by the test. */
-class LeadersTest {
+class LeaderFinderTest {
 
     private static final MethodDescriptor<?, ?> CREATE = ControlGrpc.getCreateSecretMethod();
 
@@ -21,7 +21,7 @@ class LeadersTest {
     private final TestMembership membership = new TestMembership();
 
     /** The clock advances by two seconds each time it is read. */
-    private final Leaders leaders = new Leaders(
+    private final LeaderFinder leaders = new LeaderFinder(
             services, "self", Duration.ofSeconds(10), () -> nanos.getAndAdd(TimeUnit.SECONDS.toNanos(2)));
 
     @AfterEach
@@ -29,12 +29,12 @@ class LeadersTest {
         leaders.close();
     }
 
-    private Leaders.Target await() {
-        return leaders.await(Reach.REMOTE, CREATE, Optional.empty(), Optional.empty(), leaders.patience());
+    private LeaderFinder.Target await() {
+        return leaders.await(ListenerKind.REMOTE, CREATE, Optional.empty(), Optional.empty(), leaders.patience());
     }
 
-    private static Status status(Leaders.Target target) {
-        return ((Leaders.Nobody) target).status();
+    private static Status status(LeaderFinder.Target target) {
+        return ((LeaderFinder.Nobody) target).status();
     }
 
     @Test
@@ -67,6 +67,6 @@ class LeadersTest {
         services.addMembership(membership);
         leaders.close();
 
-        assertThat(status(await()).getDescription()).startsWith("this manager stops");
+        assertThat(status(await()).getDescription()).startsWith("this manager is stopping");
     }
 }

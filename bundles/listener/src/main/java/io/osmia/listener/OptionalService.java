@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** An optional service. When it is replaced, the new one may arrive before the old one leaves. Thread-safe. */
-final class Present<S> {
+final class OptionalService<S> {
 
     private volatile @Nullable S service;
 

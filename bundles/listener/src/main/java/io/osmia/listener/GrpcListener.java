@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** One gRPC server. Its services are looked up anew for each call. */
-final class Listener {
+final class GrpcListener {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Listener.class);
+    private static final Logger LOG = LoggerFactory.getLogger(GrpcListener.class);
 
     /** Largest request, in bytes. */
     static final int LARGEST_MESSAGE = 4 << 20;
@@ -49,14 +49,14 @@ final class Listener {
 
     private final Server server;
 
-    private Listener(Server server) {
+    private GrpcListener(Server server) {
         this.server = server;
     }
 
     /**
      * @param interceptors outermost first
      */
-    static Listener start(
+    static GrpcListener start(
             SocketAddress address,
             Class<? extends ServerChannel> channel,
             Negotiation negotiation,
@@ -81,13 +81,13 @@ final class Listener {
     }
 
     /** Starts an in-process server, which is reached by its name. */
-    static Listener start(
+    static GrpcListener start(
             String name, EventLoops loops, HandlerRegistry handlers, List<ServerInterceptor> interceptors)
             throws IOException {
         return start(InProcessServerBuilder.forName(name), loops, handlers, interceptors);
     }
 
-    private static Listener start(
+    private static GrpcListener start(
             ServerBuilder<?> builder,
             EventLoops loops,
             HandlerRegistry handlers,
@@ -95,7 +95,7 @@ final class Listener {
             throws IOException {
         builder.executor(loops.calls()).fallbackHandlerRegistry(handlers);
         interceptors.reversed().forEach(builder::intercept); // the interceptor that is added last runs first
-        return new Listener(builder.build().start());
+        return new GrpcListener(builder.build().start());
     }
 
     /**
