@@ -1,10 +1,6 @@
 package io.osmia.plugins.internal;
 
-import io.osmia.api.scheduling.ConstraintEvaluator;
-import io.osmia.api.scheduling.SchedulingStrategy;
-import io.osmia.checks.EvaluatorChecks;
 import io.osmia.checks.Flaw;
-import io.osmia.checks.StrategyChecks;
 import io.osmia.plugins.internal.Bounded.Failure;
 import java.util.Arrays;
 import java.util.Collection;
@@ -13,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
@@ -40,7 +37,10 @@ final class Audition implements AutoCloseable, EventListenerHook, FindHook, Sync
     private static final String LEFT_BEHIND = "; if it never returns, its thread stays until the node is restarted";
 
     private static final Set<String> CHECKED =
-            Set.of(SchedulingStrategy.class.getName(), ConstraintEvaluator.class.getName());
+            Arrays.stream(PluginKind.values())
+                    .filter(PluginKind::hasChecks)
+                    .map(kind -> kind.serviceType().getName())
+                    .collect(Collectors.toUnmodifiableSet());
 
     private final BundleContext context;
     private final Bundle candidate;
@@ -83,10 +83,7 @@ final class Audition implements AutoCloseable, EventListenerHook, FindHook, Sync
             if (plugin == null) {
                 return Optional.of(new Flaw("its service cannot be created; the node's log has the cause", ""));
             }
-            Optional<Flaw> flaw =
-                    plugin instanceof SchedulingStrategy strategy ? StrategyChecks.all(strategy) : Optional.empty();
-            return flaw.or(() -> plugin instanceof ConstraintEvaluator evaluator ? EvaluatorChecks.all(evaluator)
-                    : Optional.empty());
+            return Arrays.stream(PluginKind.values()).flatMap(kind -> kind.check(plugin).stream()).findFirst();
         } catch (RuntimeException | LinkageError | StackOverflowError e) {
             LOG.warn("plugin bundle {} throws in its checks", candidate, e);
             return Optional.of(new Flaw("it throws " + e, ""));

@@ -20,7 +20,7 @@ record ClusterWishes(long term, DesiredPlugins stored, Supplier<String> ids) {
         DesiredPlugin.Builder wanted = DesiredPlugin.newBuilder()
                 .setSymbolicName(jar.symbolicName())
                 .setName(jar.name())
-                .setKind(jar.kind())
+                .setKind(jar.kind().label())
                 .setVersion(jar.version().toString())
                 .setDigest(jar.digest())
                 .setWish(Wish.INSTALLED);

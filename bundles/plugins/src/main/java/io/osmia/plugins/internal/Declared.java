@@ -30,9 +30,9 @@ record Declared(VersionRange spi, String executor, Set<Integer> handleVersions) 
     }
 
     /** Reads the headers of a plugin of that kind. */
-    static Declared of(Attributes manifest, String kind) throws JarReader.NotAPlugin {
+    static Declared of(Attributes manifest, PluginKind kind) throws JarReader.NotAPlugin {
         VersionRange spi = range(header(manifest, SPI));
-        if (!kind.equals(PluginJar.EXECUTOR)) {
+        if (kind != PluginKind.EXECUTOR) {
             return new Declared(spi, "", Set.of());
         }
         String executor = header(manifest, EXECUTOR).strip();

@@ -9,7 +9,7 @@ import org.osgi.framework.Version;
 /** Compares what a jar declares with this node, before anything is touched. */
 final class Gate {
 
-    private final Function<String, Optional<Version>> spi;
+    private final Function<PluginKind, Optional<Version>> spi;
     private final Supplier<Optional<ExecutorExchange>> worker;
     private final Function<PluginJar, Optional<String>> signature;
 
@@ -19,7 +19,7 @@ final class Gate {
      * @param signature why a jar's signature does not do; empty when it does, or none is asked for
      */
     Gate(
-            Function<String, Optional<Version>> spi,
+            Function<PluginKind, Optional<Version>> spi,
             Supplier<Optional<ExecutorExchange>> worker,
             Function<PluginJar, Optional<String>> signature) {
         this.spi = spi;
@@ -38,7 +38,7 @@ final class Gate {
         Declared declared = jar.declared();
         Optional<Version> ours = spi.apply(jar.kind());
         if (ours.isEmpty()) {
-            return Optional.of("this node has no SPI for plugins of kind " + jar.kind());
+            return Optional.of("this node has no SPI for plugins of kind " + jar.kind().label());
         }
         if (!declared.spi().includes(ours.get())) {
             return Optional.of("it was written for version " + declared.spi() + " of the plugin SPI, and this node has "

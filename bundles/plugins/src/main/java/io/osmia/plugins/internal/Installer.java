@@ -164,7 +164,7 @@ final class Installer {
     }
 
     private Optional<Failure> exchange(PluginJar jar, List<Bundle> former, Bundle candidate) {
-        if (!jar.kind().equals(PluginJar.EXECUTOR)) {
+        if (jar.kind() != PluginKind.EXECUTOR) {
             return starting(candidate);
         }
         List<Bundle> running = former.stream().filter(b -> b.getState() == Bundle.ACTIVE).toList();

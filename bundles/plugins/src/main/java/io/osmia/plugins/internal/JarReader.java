@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.Optional;
 import java.util.jar.Attributes;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,7 +22,7 @@ final class JarReader {
 
     private static final Pattern HEADER_VALUE =
             Pattern.compile(
-                    "\\s*(executor|strategy|constraint|filter)\\s*;\\s*name\\s*=\\s*\"?([a-z0-9][a-z0-9-]{0,62})\"?\\s*");
+                    "\\s*([a-z]+)\\s*;\\s*name\\s*=\\s*\"?([a-z0-9][a-z0-9-]{0,62})\"?\\s*");
 
     private static final Pattern SYMBOLIC_NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9._-]{0,199}");
 
@@ -70,9 +71,10 @@ final class JarReader {
     private static PluginJar describe(Path file, boolean shipped, byte[] bytes, Attributes manifest) throws NotAPlugin {
         String plugin = Declared.header(manifest, HEADER);
         Matcher clause = HEADER_VALUE.matcher(plugin);
-        if (!clause.matches()) {
+        Optional<PluginKind> kind = clause.matches() ? PluginKind.labelled(clause.group(1)) : Optional.empty();
+        if (kind.isEmpty()) {
             throw new NotAPlugin("its manifest header " + HEADER + " is '" + plugin
-                    + "'; it must be executor, strategy, constraint or filter, then ;name=NAME");
+                    + "'; it must be " + PluginKind.labels() + ", then ;name=NAME");
         }
         Version version;
         try {
@@ -81,8 +83,8 @@ final class JarReader {
             throw new NotAPlugin("its Bundle-Version is invalid: " + e.getMessage());
         }
         return new PluginJar(
-                file, shipped, symbolicName(manifest), version, clause.group(1), clause.group(2),
-                Declared.of(manifest, clause.group(1)), sha256(bytes));
+                file, shipped, symbolicName(manifest), version, kind.get(), clause.group(2),
+                Declared.of(manifest, kind.get()), sha256(bytes));
     }
 
     /** Whether files can be named after it. */

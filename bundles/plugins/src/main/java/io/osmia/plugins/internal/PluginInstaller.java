@@ -223,8 +223,7 @@ final class PluginInstaller {
 
     /** A jar that was active before has to come back after an upgrade and with a rollback, whatever the checks are by then. */
     private boolean needsChecks(PluginJar jar) {
-        boolean places = jar.kind().equals(PluginJar.STRATEGY) || jar.kind().equals(PluginJar.CONSTRAINT);
-        return places && !jar.shipped() && !jar.declared().spi().includes(UNCHECKED_SPI)
+        return jar.kind().hasChecks() && !jar.shipped() && !jar.declared().spi().includes(UNCHECKED_SPI)
                 && !kept.has(jar);
     }
 

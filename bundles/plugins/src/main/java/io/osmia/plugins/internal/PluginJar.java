@@ -11,7 +11,7 @@ import org.osgi.framework.Version;
  * @param shipped whether it came with the distribution
  * @param symbolicName the bundle's name: jars of the same name replace each other
  * @param version the bundle's version
- * @param kind executor, strategy, constraint or filter
+  * @param kind kind from the manifest header {@code Osmia-Plugin}
  * @param name name for people, from the manifest header {@code Osmia-Plugin}
  * @param declared what has to fit the node
  * @param digest SHA-256 of the file's bytes, hex
@@ -21,17 +21,10 @@ record PluginJar(
         boolean shipped,
         String symbolicName,
         Version version,
-        String kind,
+        PluginKind kind,
         String name,
         Declared declared,
         String digest) {
-
-    /** The kind of plugins of which only one at a time may run. */
-    static final String EXECUTOR = "executor";
-
-    static final String STRATEGY = "strategy";
-
-    static final String CONSTRAINT = "constraint";
 
     /** The location that the framework knows the bundle by: the same bytes are not installed twice. */
     String location() {
@@ -48,6 +41,6 @@ record PluginJar(
 
     @Override
     public String toString() {
-        return kind + " " + name + " " + version + " (" + file.getFileName() + ")";
+        return kind.label() + " " + name + " " + version + " (" + file.getFileName() + ")";
     }
 }

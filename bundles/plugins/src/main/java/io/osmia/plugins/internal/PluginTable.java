@@ -78,7 +78,7 @@ record PluginTable(
         // The name it had before, when its former content is still the active one.
         for (PluginJar former : active.values()) {
             if (former.file().equals(file)) {
-                return new PluginStatus(former.name(), former.kind(), "", State.REFUSED, file, why);
+                return new PluginStatus(former.name(), former.kind().label(), "", State.REFUSED, file, why);
             }
         }
         return new PluginStatus(file.getFileName().toString(), "", "", State.REFUSED, file, why);

@@ -19,8 +19,8 @@ final class Spi {
     }
 
     /** The version for a kind of plugin; empty when no bundle of the node itself offers that package. */
-    Optional<Version> version(String kind) {
-        String name = kind.equals(PluginJar.EXECUTOR) ? "io.osmia.api.executor" : "io.osmia.api.scheduling";
+    Optional<Version> version(PluginKind kind) {
+        String name = kind.spiPackage();
         return Stream.of(context.getBundles())
                 .filter(bundle -> !bundle.getLocation().startsWith(PluginJar.PREFIX)) // it may bring packages of its own
                 .map(bundle -> bundle.adapt(BundleWiring.class))

@@ -25,8 +25,8 @@ class SpiTest {
             install(felix.getBundleContext(), "file:api.jar", "1.2.0");
             install(felix.getBundleContext(), PluginJar.PREFIX + "vendor:x", "2.0.0");
             Spi spi = new Spi(felix.getBundleContext());
-            assertThat(spi.version(PluginJar.EXECUTOR)).contains(Version.valueOf("1.2.0"));
-            assertThat(spi.version("strategy")).isEmpty();
+            assertThat(spi.version(PluginKind.EXECUTOR)).contains(Version.valueOf("1.2.0"));
+            assertThat(spi.version(PluginKind.STRATEGY)).isEmpty();
         } finally {
             felix.stop();
             felix.waitForStop(PluginsInFelix.AMPLE.toMillis());
