@@ -21,6 +21,7 @@
     <!-- what everyone may depend on -->
     <module>bundles/api</module>
     <module>bundles/checks</module>
+    <module>bundles/containment</module>
     <module>bundles/lib/docker</module>
     <module>bundles/lib/grpc</module>
     <module>bundles/lib/okhttp</module>
@@ -181,6 +182,7 @@
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-allocator</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-ca</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-client</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.osmia</groupId><artifactId>osmia-containment</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-constraint-engine</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-constraint-expression</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-constraint-node</artifactId><version>${project.version}</version></dependency>

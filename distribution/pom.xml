@@ -52,6 +52,7 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-ca</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-checks</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-importer</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-containment</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-listener</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-client</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-control</artifactId></dependency>

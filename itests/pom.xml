@@ -63,6 +63,7 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-volumes</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-checks</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-importer</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-containment</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-templates</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-wire</artifactId><scope>test</scope></dependency>
     <!-- Needed by tests that run the command line in their own JVM. -->

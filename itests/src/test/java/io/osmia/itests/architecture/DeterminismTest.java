@@ -69,7 +69,8 @@ class DeterminismTest {
     @Test
     void theStoreAndTheLoopsOfTheLeaderTakeTheWorldAsArguments() {
         classes().that().resideInAnyPackage(
-                "io.osmia.store..", "io.osmia.orchestrator..", "io.osmia.allocator..", "io.osmia.scheduler..")
+                "io.osmia.store..", "io.osmia.orchestrator..", "io.osmia.allocator..", "io.osmia.scheduler..",
+                "io.osmia.containment..")
                 .should(TAKE_THE_WORLD_AS_ARGUMENTS)
                 .check(OsmiaClasses.ALL);
     }

@@ -28,6 +28,7 @@ class LayersTest {
     private static final Map<String, Set<String>> MAY_KNOW = Map.ofEntries(
             Map.entry("api", Set.of()),
             Map.entry("checks", Set.of("api")),
+            Map.entry("containment", Set.of()),
             Map.entry("wire", Set.of()),
             Map.entry("roles", Set.of("wire")),
             Map.entry("text", Set.of()),
@@ -39,7 +40,7 @@ class LayersTest {
             Map.entry("allocator", Set.of("store", "wire", "roles")),
             // The constraint enforcer and global services use the scheduler's placement rules.
             Map.entry("orchestrator", Set.of("scheduler", "store", "wire", "roles", "api")),
-            Map.entry("scheduler", Set.of("store", "wire", "roles", "api")),
+            Map.entry("scheduler", Set.of("containment", "store", "wire", "roles", "api")),
             // The control service asks orchestrator which tasks are up to date, and ca for the root after a changed
             // configuration.
             Map.entry("listener", Set.of("store", "text", "transport", "wire", "roles")),

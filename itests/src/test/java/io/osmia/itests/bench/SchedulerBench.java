@@ -1,15 +1,15 @@
 package io.osmia.itests.bench;
 
 import io.osmia.constraint.node.NodeConstraints;
+import io.osmia.containment.Attempts;
+import io.osmia.containment.InstalledPlugin;
+import io.osmia.containment.WatchedAttempts;
 import io.osmia.raft.RaftConfig;
 import io.osmia.raft.RaftIdentity;
 import io.osmia.raft.RaftNode;
 import io.osmia.scheduler.internal.Scheduler;
-import io.osmia.scheduler.internal.plugin.Attempts;
 import io.osmia.scheduler.internal.plugin.ConstraintCompiler;
-import io.osmia.scheduler.internal.plugin.InstalledPlugin;
 import io.osmia.scheduler.internal.plugin.PluginSet;
-import io.osmia.scheduler.internal.plugin.WatchedAttempts;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;

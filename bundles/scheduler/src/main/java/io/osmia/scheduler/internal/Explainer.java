@@ -1,5 +1,7 @@
 package io.osmia.scheduler.internal;
 
+import io.osmia.containment.CallTracker;
+import io.osmia.containment.Containment;
 import io.osmia.scheduler.Objection;
 import io.osmia.scheduler.internal.cluster.Accounting;
 import io.osmia.scheduler.internal.cluster.FailureMemory;
@@ -7,8 +9,6 @@ import io.osmia.scheduler.internal.cluster.NodeState;
 import io.osmia.scheduler.internal.filter.Pipeline;
 import io.osmia.scheduler.internal.filter.VolumeUse;
 import io.osmia.scheduler.internal.plugin.ConstraintCompiler;
-import io.osmia.scheduler.internal.plugin.Containment;
-import io.osmia.scheduler.internal.plugin.Lifeline;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
@@ -30,12 +30,12 @@ final class Explainer {
 
     /** See {@link io.osmia.scheduler.TaskObjections#byNode}. */
     static SortedMap<String, List<Objection>> byNode(
-            View view, Task task, ConstraintCompiler plugins, Containment containment, Lifeline lifeline) {
+            View view, Task task, ConstraintCompiler plugins, Containment containment, CallTracker tracker) {
         Group group = Group.of(view, List.of(task));
         // Only the running scheduler knows recent failures; the filters of plugins see none here.
         FailureMemory failures = new FailureMemory();
         Pipeline common = Pipeline.of(task, ExecutorNeed.of(task.getSpec()), group.forPlugins(), plugins, containment,
-                node -> group.candidate(node, failures, Instant.EPOCH), lifeline);
+                node -> group.candidate(node, failures, Instant.EPOCH), tracker);
         Pipeline pipeline = VolumeUse.of(view).filter(task).map(common::and).orElse(common);
 
         SortedMap<String, List<Objection>> objections = new TreeMap<>();

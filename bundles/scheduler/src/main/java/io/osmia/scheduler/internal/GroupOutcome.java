@@ -1,7 +1,7 @@
 package io.osmia.scheduler.internal;
 
 import io.osmia.api.scheduling.SchedulingStrategy;
-import io.osmia.scheduler.internal.plugin.InstalledPlugin;
+import io.osmia.containment.InstalledPlugin;
 import io.osmia.wire.swarmkit.Task;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,14 +1,14 @@
 package io.osmia.scheduler.internal;
 
 import io.osmia.api.NodeFacts;
+import io.osmia.containment.CallTracker;
+import io.osmia.containment.Containment;
+import io.osmia.containment.PluginFault;
+import io.osmia.containment.WatchedAttempts;
 import io.osmia.scheduler.Objection;
 import io.osmia.scheduler.PlacementRules;
 import io.osmia.scheduler.TaskObjections;
 import io.osmia.scheduler.internal.cluster.Facts;
-import io.osmia.scheduler.internal.plugin.Containment;
-import io.osmia.scheduler.internal.plugin.Lifeline;
-import io.osmia.scheduler.internal.plugin.PluginFault;
-import io.osmia.scheduler.internal.plugin.WatchedAttempts;
 import io.osmia.store.View;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Placement;
@@ -57,22 +57,22 @@ public final class InstalledRules implements PlacementRules, TaskObjections {
             return Match.YES;
         }
         return watched(
-                lifeline -> plugins.current().compile(placement.getConstraintsList(), lifeline)
-                        .check(facts(node), lifeline));
+                tracker -> plugins.current().compile(placement.getConstraintsList(), tracker)
+                        .check(facts(node), tracker));
     }
 
     @Override
     public Optional<String> objection(String constraint) {
-        return watched(lifeline -> plugins.current().objection(constraint, lifeline));
+        return watched(tracker -> plugins.current().objection(constraint, tracker));
     }
 
     @Override
     public SortedMap<String, List<Objection>> byNode(View view, Task task) {
-        return watched(lifeline -> Explainer.byNode(view, task, plugins.current(), blockedFilters, lifeline));
+        return watched(tracker -> Explainer.byNode(view, task, plugins.current(), blockedFilters, tracker));
     }
 
     /** Repeats the attempt without each evaluator and filter that blocks. */
-    private <R> R watched(Function<Lifeline, R> attempt) {
+    private <R> R watched(Function<CallTracker, R> attempt) {
         while (true) {
             try {
                 return attempts.run(attempt);

@@ -3,6 +3,8 @@ package io.osmia.scheduler.internal;
 import io.osmia.api.scheduling.Candidate;
 import io.osmia.api.scheduling.PackingStrategy;
 import io.osmia.api.scheduling.SchedulingStrategy;
+import io.osmia.containment.CallTracker;
+import io.osmia.containment.InstalledPlugin;
 import io.osmia.scheduler.internal.cluster.FailureMemory;
 import io.osmia.scheduler.internal.cluster.NodeState;
 import io.osmia.scheduler.internal.cluster.Ranking;
@@ -17,8 +19,6 @@ import io.osmia.scheduler.internal.placement.Placed;
 import io.osmia.scheduler.internal.plugin.Constraints;
 import io.osmia.scheduler.internal.plugin.GuardedOrder;
 import io.osmia.scheduler.internal.plugin.GuardedRank;
-import io.osmia.scheduler.internal.plugin.InstalledPlugin;
-import io.osmia.scheduler.internal.plugin.Lifeline;
 import io.osmia.store.View;
 import io.osmia.wire.swarmkit.Task;
 import java.time.Instant;
@@ -78,7 +78,7 @@ final class Placer {
         List<GroupOutcome> outcomes = plugins.inTurn(
                 groups,
                 trial,
-                (tasks, lifeline) -> place(view, trial, tasks, lifeline, now),
+                (tasks, tracker) -> place(view, trial, tasks, tracker, now),
                 tasks -> GroupOutcome.again(Group.of(view, tasks)));
         volumes = null; // lets go of the view
         return outcomes;
@@ -91,15 +91,15 @@ final class Placer {
         GroupOutcome outcome = plugins.inTurn(
                 List.of(group),
                 trial,
-                (each, lifeline) -> placeWanted(trial, each, lifeline, now),
+                (each, tracker) -> placeWanted(trial, each, tracker, now),
                 GroupOutcome::again).getFirst();
         volumes = null;
         return outcome;
     }
 
-    private GroupOutcome place(View view, Trial trial, List<Task> tasks, Lifeline lifeline, Instant now) {
+    private GroupOutcome place(View view, Trial trial, List<Task> tasks, CallTracker tracker, Instant now) {
         if (allWanted(tasks)) {
-            return placeWanted(trial, Group.of(view, tasks), lifeline, now);
+            return placeWanted(trial, Group.of(view, tasks), tracker, now);
         }
         List<Task> wanted = tasks.stream().filter(Statuses::wanted).toList();
         List<Decision> all = new ArrayList<>();
@@ -109,7 +109,7 @@ final class Placer {
         if (wanted.isEmpty()) {
             return new GroupOutcome("", "", null, all, List.of(), false);
         }
-        GroupOutcome outcome = placeWanted(trial, Group.of(view, wanted), lifeline, now);
+        GroupOutcome outcome = placeWanted(trial, Group.of(view, wanted), tracker, now);
         all.addAll(outcome.decisions());
         return new GroupOutcome(
                 outcome.serviceId(),
@@ -129,7 +129,7 @@ final class Placer {
         return true;
     }
 
-    private GroupOutcome placeWanted(Trial trial, Group group, Lifeline lifeline, Instant now) {
+    private GroupOutcome placeWanted(Trial trial, Group group, CallTracker tracker, Instant now) {
         StrategyChoice choice = group.strategy();
         Optional<InstalledPlugin<SchedulingStrategy>> strategy = plugins.strategy(choice);
         Optional<String> obstacle = plugins.obstacle(choice, strategy);
@@ -137,7 +137,7 @@ final class Placer {
             return leave(group, obstacle.get());
         }
         @Nullable InstalledPlugin<SchedulingStrategy> used = plugins.usable(strategy).orElse(null);
-        GroupOutcome outcome = placeWith(trial, group, used, lifeline, now);
+        GroupOutcome outcome = placeWith(trial, group, used, tracker, now);
         plugins.worked(used);
         return outcome;
     }
@@ -146,26 +146,26 @@ final class Placer {
             Trial trial,
             Group group,
             @Nullable InstalledPlugin<SchedulingStrategy> strategy,
-            Lifeline lifeline,
+            CallTracker tracker,
             Instant now) {
         Function<NodeState, Candidate> candidates = node -> group.candidate(node, failures, now);
-        Pipeline pipeline = plugins.pipeline(group, candidates, lifeline);
+        Pipeline pipeline = plugins.pipeline(group, candidates, tracker);
         VolumeUse use = Objects.requireNonNull(volumes);
         if (use.filter(group.sample()).isPresent()) {
-            return placeOneByOne(trial, group, strategy, pipeline, candidates, lifeline, use);
+            return placeOneByOne(trial, group, strategy, pipeline, candidates, tracker, use);
         }
         List<Placed> placed = List.of();
         if (!refusals.has(trial, pipeline)) {
-            for (Pipeline relaxed : pipeline.relaxed(constraints(group, lifeline), candidates, lifeline)) {
+            for (Pipeline relaxed : pipeline.relaxed(constraints(group, tracker), candidates, tracker)) {
                 placed = placeRest(placed, group, rest -> placeTogether(
-                        trial, rest, strategy, relaxed, candidates, lifeline));
+                        trial, rest, strategy, relaxed, candidates, tracker));
             }
         }
         return outcome(trial, group, placed, strategy, pipeline);
     }
 
-    private Constraints constraints(Group group, Lifeline lifeline) {
-        return plugins.current().compile(group.sample().getSpec().getPlacement().getConstraintsList(), lifeline);
+    private Constraints constraints(Group group, CallTracker tracker) {
+        return plugins.current().compile(group.sample().getSpec().getPlacement().getConstraintsList(), tracker);
     }
 
     /** Those that were placed, and those that can be placed of the others. */
@@ -188,11 +188,11 @@ final class Placer {
             @Nullable InstalledPlugin<SchedulingStrategy> strategy,
             Pipeline pipeline,
             Function<NodeState, Candidate> candidates,
-            Lifeline lifeline) {
-        Collection<NodeState> nodes = nodes(trial, group, strategy, pipeline, lifeline);
+            CallTracker tracker) {
+        Collection<NodeState> nodes = nodes(trial, group, strategy, pipeline, tracker);
         // no strategy can help where no node passes, and such groups are looked at again and again
         List<Placed> placed = pipeline.passesAny(nodes)
-                ? place(trial, nodes, group, strategy, pipeline, candidates, lifeline, ALONE)
+                ? place(trial, nodes, group, strategy, pipeline, candidates, tracker, ALONE)
                 : List.of();
         if (placed.size() == group.tasks().size()
                 || nodes.size() == trial.nodes().size()
@@ -201,7 +201,7 @@ final class Placer {
         }
         // an evaluator may look at more than its key says, so that nodes of a kind are not equal to it
         return placeRest(placed, group, rest -> place(
-                trial, trial.nodes(), rest, strategy, pipeline, candidates, lifeline, ALONE));
+                trial, trial.nodes(), rest, strategy, pipeline, candidates, tracker, ALONE));
     }
 
     /** The nodes that matter to the group, or all if the strategy does not say enough to know them. */
@@ -210,10 +210,10 @@ final class Placer {
             Group group,
             @Nullable InstalledPlugin<SchedulingStrategy> strategy,
             Pipeline pipeline,
-            Lifeline lifeline) {
+            CallTracker tracker) {
         @Nullable ToLongFunction<Candidate> rank = strategy == null
                 ? Candidate::activeTasks
-                : GuardedRank.of(strategy, lifeline, time).orElse(null);
+                : GuardedRank.of(strategy, tracker, time).orElse(null);
         if (rank == null) {
             return trial.nodes();
         }
@@ -249,7 +249,7 @@ final class Placer {
             @Nullable InstalledPlugin<SchedulingStrategy> strategy,
             Pipeline conditions,
             Function<NodeState, Candidate> candidates,
-            Lifeline lifeline,
+            CallTracker tracker,
             VolumeUse before) {
         VolumeUse use = before;
         Pipeline pipeline = conditions;
@@ -258,10 +258,10 @@ final class Placer {
             VolumeFilter volume = use.filter(task).orElseThrow();
             pipeline = conditions.and(volume);
             Group single = group.only(List.of(task));
-            List<Placed> one = pipeline.relaxed(constraints(group, lifeline), candidates, lifeline).stream()
+            List<Placed> one = pipeline.relaxed(constraints(group, tracker), candidates, tracker).stream()
                     .filter(relaxed -> relaxed.passesAny(trial.nodes()))
                     .findFirst()
-                    .map(relaxed -> place(trial, trial.nodes(), single, strategy, relaxed, candidates, lifeline,
+                    .map(relaxed -> place(trial, trial.nodes(), single, strategy, relaxed, candidates, tracker,
                             volume::attached))
                     .orElse(List.of());
             if (one.isEmpty()) {
@@ -285,7 +285,7 @@ final class Placer {
             @Nullable InstalledPlugin<SchedulingStrategy> strategy,
             Pipeline pipeline,
             Function<NodeState, Candidate> candidates,
-            Lifeline lifeline,
+            CallTracker tracker,
             BiFunction<Task, NodeState, Task> more) {
         BiFunction<Task, NodeState, Task> assigned =
                 (task, node) -> more.apply(Statuses.assigned(task, node, Statuses.ASSIGNED), node);
@@ -293,7 +293,7 @@ final class Placer {
         if (strategy == null || chosen) {
             return new GroupPlacement(trial, nodes, pipeline, PLAIN, candidates, assigned).place(group.tasks());
         }
-        GuardedOrder order = GuardedOrder.of(strategy, group.forPlugins(), lifeline, time);
+        GuardedOrder order = GuardedOrder.of(strategy, group.forPlugins(), tracker, time);
         return order.guard(
                 () -> new GroupPlacement(trial, nodes, pipeline, order, candidates, assigned).place(group.tasks()));
     }
@@ -360,11 +360,11 @@ final class Placer {
         return plugins.inTurn(
                 tasks,
                 trial,
-                (task, lifeline) -> new Confirmation(confirm(view, trial, task, lifeline, now), false),
+                (task, tracker) -> new Confirmation(confirm(view, trial, task, tracker, now), false),
                 task -> new Confirmation(Optional.empty(), true));
     }
 
-    private Optional<Decision> confirm(View view, Trial trial, Task task, Lifeline lifeline, Instant now) {
+    private Optional<Decision> confirm(View view, Trial trial, Task task, CallTracker tracker, Instant now) {
         if (!Statuses.wanted(task)) {
             return Optional.of(new Decision.Retire(Statuses.retired(task)));
         }
@@ -375,7 +375,7 @@ final class Placer {
         Group group = Group.of(view, List.of(task));
         VolumeUse use = Objects.requireNonNull(volumes);
         Optional<VolumeFilter> volume = use.filter(task);
-        Pipeline conditions = plugins.pipeline(group, each -> group.candidate(each, failures, now), lifeline);
+        Pipeline conditions = plugins.pipeline(group, each -> group.candidate(each, failures, now), tracker);
         String explanation =
                 volume.map(conditions::and).orElse(conditions).summary(List.of(node));
         plugins.worked(null);

@@ -2,16 +2,16 @@ package io.osmia.scheduler.internal;
 
 import io.osmia.api.scheduling.Candidate;
 import io.osmia.api.scheduling.SchedulingStrategy;
+import io.osmia.containment.Attempts;
+import io.osmia.containment.CallTracker;
+import io.osmia.containment.Containment;
+import io.osmia.containment.InstalledPlugin;
+import io.osmia.containment.PluginFault;
 import io.osmia.scheduler.internal.cluster.NodeState;
 import io.osmia.scheduler.internal.cluster.Trial;
 import io.osmia.scheduler.internal.filter.ExecutorNeeds;
 import io.osmia.scheduler.internal.filter.Pipeline;
-import io.osmia.scheduler.internal.plugin.Attempts;
 import io.osmia.scheduler.internal.plugin.ConstraintCompiler;
-import io.osmia.scheduler.internal.plugin.Containment;
-import io.osmia.scheduler.internal.plugin.InstalledPlugin;
-import io.osmia.scheduler.internal.plugin.Lifeline;
-import io.osmia.scheduler.internal.plugin.PluginFault;
 import io.osmia.wire.swarmkit.Task;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,10 +52,10 @@ final class PluginCalls {
     }
 
     /** The filters for a group. */
-    Pipeline pipeline(Group group, Function<NodeState, Candidate> candidates, Lifeline lifeline) {
+    Pipeline pipeline(Group group, Function<NodeState, Candidate> candidates, CallTracker tracker) {
         Task task = group.sample();
         return Pipeline.of(
-                task, needs.of(task.getSpec()), group.forPlugins(), plugins.get(), containment, candidates, lifeline);
+                task, needs.of(task.getSpec()), group.forPlugins(), plugins.get(), containment, candidates, tracker);
     }
 
     /** The chosen strategy, if it is installed. Another call may find it replaced or gone. */
@@ -91,16 +91,16 @@ final class PluginCalls {
      *
      * @param failed the result for an item at which a plugin failed; the trial is then as it was before that item
      */
-    <T, R> List<R> inTurn(List<T> items, Trial trial, BiFunction<T, Lifeline, R> work, Function<T, R> failed) {
+    <T, R> List<R> inTurn(List<T> items, Trial trial, BiFunction<T, CallTracker, R> work, Function<T, R> failed) {
         List<R> results = new ArrayList<>(items.size());
         while (results.size() < items.size()) {
             Trial.Mark before = trial.mark();
             try {
                 // a thread that a plugin keeps never comes back to what is shared here
-                attempts.run(lifeline -> {
+                attempts.run(tracker -> {
                     while (results.size() < items.size()) {
                         before.move();
-                        results.add(work.apply(items.get(results.size()), lifeline));
+                        results.add(work.apply(items.get(results.size()), tracker));
                     }
                     return results;
                 });

@@ -1,11 +1,11 @@
 package io.osmia.scheduler.internal;
 
+import io.osmia.containment.Attempts;
+import io.osmia.containment.Containment;
 import io.osmia.scheduler.internal.cluster.Accounting;
 import io.osmia.scheduler.internal.cluster.FailureMemory;
 import io.osmia.scheduler.internal.cluster.Trial;
-import io.osmia.scheduler.internal.plugin.Attempts;
 import io.osmia.scheduler.internal.plugin.ConstraintCompiler;
-import io.osmia.scheduler.internal.plugin.Containment;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;

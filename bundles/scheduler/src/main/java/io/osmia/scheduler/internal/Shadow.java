@@ -1,9 +1,9 @@
 package io.osmia.scheduler.internal;
 
 import com.google.protobuf.Timestamp;
-import io.osmia.scheduler.internal.plugin.Attempts;
+import io.osmia.containment.Attempts;
+import io.osmia.containment.Containment;
 import io.osmia.scheduler.internal.plugin.ConstraintCompiler;
-import io.osmia.scheduler.internal.plugin.Containment;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;

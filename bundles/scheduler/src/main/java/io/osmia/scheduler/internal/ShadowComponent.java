@@ -1,9 +1,9 @@
 package io.osmia.scheduler.internal;
 
+import io.osmia.containment.WatchedAttempts;
 import io.osmia.roles.Clock;
 import io.osmia.roles.ManagerRole;
 import io.osmia.scheduler.ShadowDecisions;
-import io.osmia.scheduler.internal.plugin.WatchedAttempts;
 import io.osmia.store.Store;
 import io.osmia.store.loop.StoreLoop;
 import io.osmia.wire.osmia.ListShadowDecisionsResponse;

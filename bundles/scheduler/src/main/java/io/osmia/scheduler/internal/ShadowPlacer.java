@@ -2,6 +2,8 @@ package io.osmia.scheduler.internal;
 
 import io.osmia.api.scheduling.Candidate;
 import io.osmia.api.scheduling.SchedulingStrategy;
+import io.osmia.containment.CallTracker;
+import io.osmia.containment.InstalledPlugin;
 import io.osmia.scheduler.internal.ShadowRecord.Pair;
 import io.osmia.scheduler.internal.cluster.Accounting;
 import io.osmia.scheduler.internal.cluster.FailureMemory;
@@ -9,8 +11,6 @@ import io.osmia.scheduler.internal.cluster.NodeState;
 import io.osmia.scheduler.internal.cluster.Trial;
 import io.osmia.scheduler.internal.filter.Pipeline;
 import io.osmia.scheduler.internal.plugin.GuardedOrder;
-import io.osmia.scheduler.internal.plugin.InstalledPlugin;
-import io.osmia.scheduler.internal.plugin.Lifeline;
 import io.osmia.store.Change;
 import io.osmia.store.View;
 import io.osmia.wire.Rejections;
@@ -131,19 +131,19 @@ final class ShadowPlacer {
     /** Ids of the nodes that may get a task of the group, in the order of its strategy; none if that fails. */
     private List<String> order(Group group, Instant now) {
         return plugins.inTurn(
-                List.of(group), trial, (each, lifeline) -> order(each, lifeline, now), failed -> List.<String>of())
+                List.of(group), trial, (each, tracker) -> order(each, tracker, now), failed -> List.<String>of())
                 .getFirst();
     }
 
-    private List<String> order(Group group, Lifeline lifeline, Instant now) {
+    private List<String> order(Group group, CallTracker tracker, Instant now) {
         Function<NodeState, Candidate> candidates = node -> group.candidate(node, failures, now);
-        Pipeline pipeline = plugins.pipeline(group, candidates, lifeline);
+        Pipeline pipeline = plugins.pipeline(group, candidates, tracker);
         Optional<InstalledPlugin<SchedulingStrategy>> strategy =
                 plugins.usable(plugins.strategy(group.strategy()));
         if (strategy.isEmpty()) {
             return List.of();
         }
-        GuardedOrder order = GuardedOrder.of(strategy.get(), group.forPlugins(), lifeline, time);
+        GuardedOrder order = GuardedOrder.of(strategy.get(), group.forPlugins(), tracker, time);
         return order.guard(() -> trial.nodes().stream()
                 .filter(pipeline::passes)
                 .map(candidates)

@@ -3,12 +3,12 @@ package io.osmia.scheduler.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.api.scheduling.ConstraintEvaluator;
 import io.osmia.api.scheduling.NodePredicate;
+import io.osmia.containment.CallTracker;
+import io.osmia.containment.InstalledPlugin;
 import io.osmia.scheduler.PlacementRules.Match;
 import io.osmia.scheduler.internal.cluster.Facts;
 import io.osmia.scheduler.internal.plugin.ConstraintCompiler;
 import io.osmia.scheduler.internal.plugin.Constraints;
-import io.osmia.scheduler.internal.plugin.InstalledPlugin;
-import io.osmia.scheduler.internal.plugin.Lifeline;
 import io.osmia.scheduler.internal.plugin.PluginSet;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeRole;
@@ -21,15 +21,15 @@ import org.osgi.framework.Version;
 
 class ConstraintsTest {
 
-    private final Lifeline lifeline = new Lifeline();
+    private final CallTracker tracker = new CallTracker();
     private final Scene scene = new Scene();
     private final ConstraintCompiler compiler = new ConstraintCompiler(scene.builtIn().build());
 
     @Test
     @DisplayName("without a readable constraint every node will do")
     void nothingToCheck() {
-        assertThat(compiler.compile(List.of(), lifeline)).isEqualTo(Constraints.NONE);
-        assertThat(compiler.compile(List.of("node.id==x", "nonsense"), lifeline)).isEqualTo(Constraints.NONE);
+        assertThat(compiler.compile(List.of(), tracker)).isEqualTo(Constraints.NONE);
+        assertThat(compiler.compile(List.of("node.id==x", "nonsense"), tracker)).isEqualTo(Constraints.NONE);
     }
 
     @Test
@@ -44,7 +44,7 @@ class ConstraintsTest {
         assertThat(check("node.colour==red")).isEqualTo(Match.UNKNOWN);
         assertThat(check("node.colour!=red")).isEqualTo(Match.UNKNOWN);
         assertThat(check("node.colour!=red", "node.id==other")).isEqualTo(Match.NO);
-        assertThat(compiler.compile(List.of("node.colour!=red"), lifeline).obstacle())
+        assertThat(compiler.compile(List.of("node.colour!=red"), tracker).obstacle())
                 .contains("no evaluator for node.colour is installed");
     }
 
@@ -72,7 +72,7 @@ class ConstraintsTest {
                 }))
                 .build());
         for (int i = 0; i < 5; i++) {
-            assertThat(once.compile(List.of("node.id==n1"), lifeline).check(Facts.of(node()), lifeline))
+            assertThat(once.compile(List.of("node.id==n1"), tracker).check(Facts.of(node()), tracker))
                     .isEqualTo(Match.YES);
         }
         assertThat(compiled).hasValue(1);
@@ -82,15 +82,15 @@ class ConstraintsTest {
     void anEvaluatorThatFailsSaysNothingAboutTheNode() {
         assertThat(with((key, operator, value) -> node -> {
             throw new IllegalStateException("broken");
-        }).check(Facts.of(node()), lifeline))
+        }).check(Facts.of(node()), tracker))
                 .isEqualTo(Match.UNKNOWN);
         assertThat(with((key, operator, value) -> node -> {
             throw new StackOverflowError();
-        }).check(Facts.of(node()), lifeline)).isEqualTo(Match.UNKNOWN);
+        }).check(Facts.of(node()), tracker)).isEqualTo(Match.UNKNOWN);
         Constraints refused = with((key, operator, value) -> {
             throw new IllegalArgumentException("no such colour");
         });
-        assertThat(refused.check(Facts.of(node()), lifeline)).isEqualTo(Match.UNKNOWN);
+        assertThat(refused.check(Facts.of(node()), tracker)).isEqualTo(Match.UNKNOWN);
         assertThat(refused.obstacle()).contains("test@1.0.0 refused node.id==n1: no such colour");
         assertThat(with((key, operator, value) -> null).obstacle())
                 .contains("test@1.0.0 gave no answer to node.id==n1");
@@ -101,17 +101,17 @@ class ConstraintsTest {
         ConstraintCompiler refusing = compiler((key, operator, value) -> {
             throw new IllegalArgumentException("no such colour");
         });
-        assertThat(refusing.objection("node.id==n1", lifeline)).contains("no such colour");
-        assertThat(refusing.objection("node.id", lifeline)).contains("constraint expected one operator from ==, !=");
-        assertThat(refusing.objection("node.other==n1", lifeline)).isEmpty();
+        assertThat(refusing.objection("node.id==n1", tracker)).contains("no such colour");
+        assertThat(refusing.objection("node.id", tracker)).contains("constraint expected one operator from ==, !=");
+        assertThat(refusing.objection("node.other==n1", tracker)).isEmpty();
         assertThat(compiler((key, operator, value) -> {
             throw new IllegalStateException("broken");
-        }).objection("node.id==n1", lifeline)).isEmpty();
-        assertThat(compiler.objection("node.id==n1", lifeline)).isEmpty();
+        }).objection("node.id==n1", tracker)).isEmpty();
+        assertThat(compiler.objection("node.id==n1", tracker)).isEmpty();
     }
 
     private Constraints with(Compiling compiling) {
-        return compiler(compiling).compile(List.of("node.id==n1"), lifeline);
+        return compiler(compiling).compile(List.of("node.id==n1"), tracker);
     }
 
     private static ConstraintCompiler compiler(Compiling compiling) {
@@ -120,7 +120,7 @@ class ConstraintsTest {
     }
 
     private Match check(String... expressions) {
-        return compiler.compile(List.of(expressions), lifeline).check(Facts.of(node()), lifeline);
+        return compiler.compile(List.of(expressions), tracker).check(Facts.of(node()), tracker);
     }
 
     private static Node node() {

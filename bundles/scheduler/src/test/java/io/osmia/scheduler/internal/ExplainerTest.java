@@ -8,11 +8,11 @@ import io.osmia.api.scheduling.ConstraintEvaluator;
 import io.osmia.api.scheduling.NodeFilter.Veto;
 import io.osmia.api.scheduling.NodePredicate;
 import io.osmia.api.scheduling.NodeTasks;
+import io.osmia.containment.CallTracker;
+import io.osmia.containment.Containment;
+import io.osmia.containment.InstalledPlugin;
 import io.osmia.scheduler.Objection;
 import io.osmia.scheduler.internal.plugin.ConstraintCompiler;
-import io.osmia.scheduler.internal.plugin.Containment;
-import io.osmia.scheduler.internal.plugin.InstalledPlugin;
-import io.osmia.scheduler.internal.plugin.Lifeline;
 import io.osmia.scheduler.internal.plugin.PluginSet;
 import io.osmia.store.Table;
 import io.osmia.wire.GenericResources;
@@ -76,7 +76,7 @@ class ExplainerTest {
 
     private SortedMap<String, List<Objection>> objections() {
         return Explainer.byNode(scene.simulation.store().view(), task.build(), new ConstraintCompiler(plugins.build()),
-                new Containment(), new Lifeline());
+                new Containment(), new CallTracker());
     }
 
     @Test

@@ -7,7 +7,7 @@ import io.osmia.api.scheduling.Candidate;
 import io.osmia.api.scheduling.ConstraintEvaluator;
 import io.osmia.api.scheduling.NodePredicate;
 import io.osmia.api.scheduling.NodeTasks;
-import io.osmia.scheduler.internal.plugin.InstalledPlugin;
+import io.osmia.containment.InstalledPlugin;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import java.util.Comparator;

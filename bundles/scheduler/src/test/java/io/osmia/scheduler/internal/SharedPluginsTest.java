@@ -8,7 +8,7 @@ import io.osmia.api.scheduling.NodeFilter;
 import io.osmia.api.scheduling.RankingStrategy;
 import io.osmia.api.scheduling.SchedulingStrategy;
 import io.osmia.api.scheduling.TaskGroup;
-import io.osmia.scheduler.internal.plugin.InstalledPlugin;
+import io.osmia.containment.InstalledPlugin;
 import io.osmia.scheduler.internal.plugin.PluginSet;
 import java.util.Comparator;
 import java.util.Optional;

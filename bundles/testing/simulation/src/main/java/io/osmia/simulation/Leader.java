@@ -1,6 +1,7 @@
 package io.osmia.simulation;
 
 import io.osmia.allocator.internal.Allocator;
+import io.osmia.containment.Attempts;
 import io.osmia.dispatcher.internal.Dispatching;
 import io.osmia.dispatcher.internal.Pace;
 import io.osmia.dispatcher.internal.SecretValues;
@@ -16,7 +17,6 @@ import io.osmia.orchestrator.internal.TaskReaper;
 import io.osmia.roles.Membership;
 import io.osmia.roles.Registration;
 import io.osmia.scheduler.internal.Scheduler;
-import io.osmia.scheduler.internal.plugin.Attempts;
 import io.osmia.store.Store;
 import io.osmia.store.loop.LoopRunner;
 import io.osmia.store.loop.Reconciler;

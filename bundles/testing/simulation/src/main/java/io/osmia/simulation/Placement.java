@@ -3,11 +3,11 @@ package io.osmia.simulation;
 import io.osmia.api.scheduling.ConstraintEvaluator;
 import io.osmia.api.scheduling.SchedulingStrategy;
 import io.osmia.constraint.node.NodeConstraints;
+import io.osmia.containment.CallTracker;
+import io.osmia.containment.InstalledPlugin;
 import io.osmia.scheduler.PlacementRules.Match;
 import io.osmia.scheduler.internal.cluster.Facts;
 import io.osmia.scheduler.internal.plugin.ConstraintCompiler;
-import io.osmia.scheduler.internal.plugin.InstalledPlugin;
-import io.osmia.scheduler.internal.plugin.Lifeline;
 import io.osmia.scheduler.internal.plugin.PluginSet;
 import io.osmia.strategy.spread.SpreadStrategy;
 import io.osmia.wire.swarmkit.Node;
@@ -36,6 +36,7 @@ final class Placement {
     Match check(io.osmia.wire.swarmkit.Placement placement, Node node) {
         return placement.getConstraintsCount() == 0
                 ? Match.YES
-                : plugins.compile(placement.getConstraintsList(), new Lifeline()).check(Facts.of(node), new Lifeline());
+                : plugins.compile(placement.getConstraintsList(), new CallTracker()).check(Facts.of(node),
+                        new CallTracker());
     }
 }

@@ -1,11 +1,11 @@
 package io.osmia.scheduler.internal.filter;
 
+import io.osmia.containment.CallTracker;
 import io.osmia.scheduler.PlacementRules.Match;
 import io.osmia.scheduler.internal.cluster.Label;
 import io.osmia.scheduler.internal.cluster.NodeState;
 import io.osmia.scheduler.internal.plugin.ConstraintCompiler;
 import io.osmia.scheduler.internal.plugin.Constraints;
-import io.osmia.scheduler.internal.plugin.Lifeline;
 import io.osmia.wire.swarmkit.Task;
 import java.util.List;
 import java.util.Optional;
@@ -16,13 +16,13 @@ import java.util.Set;
  *
  * @param changing whether one of them looks at the tasks of the node
  */
-record ConstraintFilter(Constraints constraints, boolean changing, Lifeline lifeline) implements Filter {
+record ConstraintFilter(Constraints constraints, boolean changing, CallTracker tracker) implements Filter {
 
-    static Optional<Filter> of(Task task, ConstraintCompiler compiler, Lifeline lifeline) {
-        Constraints constraints = compiler.compile(task.getSpec().getPlacement().getConstraintsList(), lifeline);
+    static Optional<Filter> of(Task task, ConstraintCompiler compiler, CallTracker tracker) {
+        Constraints constraints = compiler.compile(task.getSpec().getPlacement().getConstraintsList(), tracker);
         return constraints.tests().isEmpty()
                 ? Optional.empty()
-                : Optional.of(new ConstraintFilter(constraints, constraints.lookAtTasks(), lifeline));
+                : Optional.of(new ConstraintFilter(constraints, constraints.lookAtTasks(), tracker));
     }
 
     @Override
@@ -32,7 +32,7 @@ record ConstraintFilter(Constraints constraints, boolean changing, Lifeline life
 
     @Override
     public boolean passes(NodeState node) {
-        return constraints.check(node, lifeline) == Match.YES;
+        return constraints.check(node, tracker) == Match.YES;
     }
 
     @Override
@@ -43,7 +43,7 @@ record ConstraintFilter(Constraints constraints, boolean changing, Lifeline life
 
     @Override
     public List<String> reasons(NodeState failing, List<Task> tasks) {
-        return constraints.reasons(failing, lifeline);
+        return constraints.reasons(failing, tracker);
     }
 
     @Override

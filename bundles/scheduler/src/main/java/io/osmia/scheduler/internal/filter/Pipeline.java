@@ -3,6 +3,10 @@ package io.osmia.scheduler.internal.filter;
 import io.osmia.api.scheduling.Candidate;
 import io.osmia.api.scheduling.NodeFilter;
 import io.osmia.api.scheduling.TaskGroup;
+import io.osmia.containment.CallTracker;
+import io.osmia.containment.Containment;
+import io.osmia.containment.InstalledPlugin;
+import io.osmia.containment.PluginFault;
 import io.osmia.scheduler.Objection;
 import io.osmia.scheduler.internal.cluster.Label;
 import io.osmia.scheduler.internal.cluster.NodeState;
@@ -10,10 +14,6 @@ import io.osmia.scheduler.internal.cluster.Shortlist;
 import io.osmia.scheduler.internal.filter.Filter.Scope;
 import io.osmia.scheduler.internal.plugin.ConstraintCompiler;
 import io.osmia.scheduler.internal.plugin.Constraints;
-import io.osmia.scheduler.internal.plugin.Containment;
-import io.osmia.scheduler.internal.plugin.InstalledPlugin;
-import io.osmia.scheduler.internal.plugin.Lifeline;
-import io.osmia.scheduler.internal.plugin.PluginFault;
 import io.osmia.wire.ExecutorNeed;
 import io.osmia.wire.swarmkit.Resources;
 import io.osmia.wire.swarmkit.Task;
@@ -53,7 +53,7 @@ public final class Pipeline {
      * @param compiler holds the plugins, whose own filters come last
      * @param containment says which of them are not to be asked
      * @param candidates a node as filters of plugins see it
-     * @param lifeline of the attempt that this belongs to
+     * @param tracker of the attempt that this belongs to
      */
     public static Pipeline of(
             Task task,
@@ -61,7 +61,7 @@ public final class Pipeline {
             TaskGroup group,
             ConstraintCompiler compiler,
             Containment containment,
-            Function<NodeState, Candidate> candidates, Lifeline lifeline) {
+            Function<NodeState, Candidate> candidates, CallTracker tracker) {
         List<Filter> filters = new ArrayList<>();
         filters.add(new ReadyFilter());
         ResourceFilter.of(task).ifPresent(filters::add);
@@ -69,13 +69,13 @@ public final class Pipeline {
         ExecutorFilter.of(task, need).ifPresent(filters::add);
         NetworkFilter.of(task, need).ifPresent(filters::add);
         FeatureFilter.of(task).ifPresent(filters::add);
-        ConstraintFilter.of(task, compiler, lifeline).ifPresent(filters::add);
+        ConstraintFilter.of(task, compiler, tracker).ifPresent(filters::add);
         PlatformFilter.of(task).ifPresent(filters::add);
         HostPortFilter.of(task).ifPresent(filters::add);
         MaxReplicasFilter.of(task).ifPresent(filters::add);
         for (InstalledPlugin<NodeFilter> filter : compiler.plugins().filters().values()) {
             if (!containment.setAside(filter)) {
-                filters.add(new VetoFilter(filter, group, candidates, lifeline));
+                filters.add(new VetoFilter(filter, group, candidates, tracker));
             }
         }
         return new Pipeline(filters);
@@ -113,13 +113,13 @@ public final class Pipeline {
      * without them.
      */
     public List<Pipeline> relaxed(Constraints constraints, Function<NodeState, Candidate> candidates,
-            Lifeline lifeline) {
+            CallTracker tracker) {
         if (constraints.wishes().isEmpty()) {
             return List.of(this);
         }
         List<Pipeline> relaxed = new ArrayList<>();
         for (int missed = 0; missed < constraints.wishes().size(); missed++) {
-            relaxed.add(and(new PreferenceFilter(constraints, missed, candidates, lifeline)));
+            relaxed.add(and(new PreferenceFilter(constraints, missed, candidates, tracker)));
         }
         relaxed.add(this);
         return relaxed;

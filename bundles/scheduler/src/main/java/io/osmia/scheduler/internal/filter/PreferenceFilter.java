@@ -1,9 +1,9 @@
 package io.osmia.scheduler.internal.filter;
 
 import io.osmia.api.scheduling.Candidate;
+import io.osmia.containment.CallTracker;
 import io.osmia.scheduler.internal.cluster.NodeState;
 import io.osmia.scheduler.internal.plugin.Constraints;
-import io.osmia.scheduler.internal.plugin.Lifeline;
 import java.util.List;
 import java.util.function.Function;
 
@@ -12,7 +12,8 @@ import java.util.function.Function;
  *
  * @param most how many it may miss
  */
-record PreferenceFilter(Constraints constraints, int most, Function<NodeState, Candidate> candidates, Lifeline lifeline)
+record PreferenceFilter(Constraints constraints, int most, Function<NodeState, Candidate> candidates,
+        CallTracker tracker)
         implements Filter {
 
     /** Number of recent failures of a service from which on a node is avoided for it (rule 4.2.3). */
@@ -25,7 +26,7 @@ record PreferenceFilter(Constraints constraints, int most, Function<NodeState, C
 
     @Override
     public boolean passes(NodeState node) {
-        return constraints.missed(node, lifeline) <= most && candidates.apply(node).recentFailures() < DOUBTFUL;
+        return constraints.missed(node, tracker) <= most && candidates.apply(node).recentFailures() < DOUBTFUL;
     }
 
     @Override

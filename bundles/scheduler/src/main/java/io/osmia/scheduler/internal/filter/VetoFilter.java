@@ -4,10 +4,10 @@ import io.osmia.api.scheduling.Candidate;
 import io.osmia.api.scheduling.NodeFilter;
 import io.osmia.api.scheduling.NodeFilter.Veto;
 import io.osmia.api.scheduling.TaskGroup;
+import io.osmia.containment.CallTracker;
+import io.osmia.containment.InstalledPlugin;
+import io.osmia.containment.PluginFault;
 import io.osmia.scheduler.internal.cluster.NodeState;
-import io.osmia.scheduler.internal.plugin.InstalledPlugin;
-import io.osmia.scheduler.internal.plugin.Lifeline;
-import io.osmia.scheduler.internal.plugin.PluginFault;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -18,7 +18,7 @@ record VetoFilter(
         InstalledPlugin<NodeFilter> filter,
         TaskGroup group,
         Function<NodeState, Candidate> candidates,
-        Lifeline lifeline)
+        CallTracker tracker)
         implements Filter {
 
     @Override
@@ -34,7 +34,7 @@ record VetoFilter(
     private Optional<Veto> veto(NodeState node) {
         Candidate candidate = candidates.apply(node);
         @Nullable Optional<Veto> veto;
-        lifeline.enter(filter);
+        tracker.enter(filter);
         try {
             synchronized (filter) {
                 veto = filter.plugin().veto(group, candidate);
@@ -42,7 +42,7 @@ record VetoFilter(
         } catch (RuntimeException | LinkageError | StackOverflowError e) {
             throw PluginFault.thrown(filter, e);
         } finally {
-            lifeline.leave();
+            tracker.leave();
         }
         if (veto == null) {
             throw new PluginFault(filter, "gave no answer", null);

@@ -3,6 +3,8 @@ package io.osmia.scheduler.internal.plugin;
 import io.osmia.api.scheduling.ConstraintEvaluator;
 import io.osmia.api.scheduling.ConstraintExpression;
 import io.osmia.api.scheduling.NodePredicate;
+import io.osmia.containment.CallTracker;
+import io.osmia.containment.InstalledPlugin;
 import io.osmia.scheduler.internal.cluster.Label;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -45,7 +47,7 @@ public final class ConstraintCompiler {
     }
 
     /** The constraints; none when one of the expressions cannot be read. */
-    public Constraints compile(List<String> expressions, Lifeline lifeline) {
+    public Constraints compile(List<String> expressions, CallTracker tracker) {
         if (expressions.isEmpty()) {
             return Constraints.NONE;
         }
@@ -54,7 +56,7 @@ public final class ConstraintCompiler {
         if (known != null) {
             return known;
         }
-        Constraints constraints = compileAll(key, lifeline);
+        Constraints constraints = compileAll(key, tracker);
         if (compiled.size() >= REMEMBERED) {
             compiled.clear();
         }
@@ -62,7 +64,7 @@ public final class ConstraintCompiler {
         return constraints;
     }
 
-    private Constraints compileAll(List<String> expressions, Lifeline lifeline) {
+    private Constraints compileAll(List<String> expressions, CallTracker tracker) {
         List<Constraints.Test> tests = new ArrayList<>();
         List<Constraints.Test> wishes = new ArrayList<>();
         boolean common = true;
@@ -75,10 +77,10 @@ public final class ConstraintCompiler {
                 return Constraints.NONE;
             }
             if (expression.soft()) {
-                wishes.add(compileOne(expression, lifeline));
+                wishes.add(compileOne(expression, tracker));
                 continue;
             }
-            tests.add(compileOne(expression, lifeline));
+            tests.add(compileOne(expression, tracker));
             Optional<Label> label = Label.of(expression.key());
             label.ifPresent(labels::add);
             common &= label.isPresent() || SHARED.contains(expression.key().toLowerCase(Locale.ROOT));
@@ -87,12 +89,12 @@ public final class ConstraintCompiler {
     }
 
     /** What is wrong with a constraint, if it cannot be read or its evaluator refuses it; a failure of the evaluator is no answer. */
-    public Optional<String> objection(String constraint, Lifeline lifeline) {
+    public Optional<String> objection(String constraint, CallTracker tracker) {
         try {
             ConstraintExpression expression = ConstraintExpression.parse(constraint);
             plugins.owner(expression.key())
                     .filter(owner -> blocked.trouble(owner.serviceId()).isEmpty())
-                    .ifPresent(owner -> lifeline.call(owner, () -> compile(owner, expression)));
+                    .ifPresent(owner -> tracker.call(owner, () -> compile(owner, expression)));
             return Optional.empty();
         } catch (IllegalArgumentException refused) {
             return Optional.of(String.valueOf(refused.getMessage()));
@@ -106,7 +108,7 @@ public final class ConstraintCompiler {
         return owner.plugin().compile(expression.key(), expression.operator(), expression.value());
     }
 
-    private Constraints.Test compileOne(ConstraintExpression expression, Lifeline lifeline) {
+    private Constraints.Test compileOne(ConstraintExpression expression, CallTracker tracker) {
         Optional<InstalledPlugin<ConstraintEvaluator>> owner = plugins.owner(expression.key());
         if (owner.isEmpty()) {
             return new Constraints.Unjudged("no evaluator for " + expression.key() + " is installed",
@@ -115,7 +117,7 @@ public final class ConstraintCompiler {
         return blocked
                 .trouble(owner.get().serviceId()).<Constraints.Test>map(
                         trouble -> new Constraints.Unjudged(trouble, Constraints.failure(expression, trouble)))
-                .orElseGet(() -> lifeline.call(owner.get(), () -> test(owner.get(), expression)));
+                .orElseGet(() -> tracker.call(owner.get(), () -> test(owner.get(), expression)));
     }
 
     private Constraints.Test test(InstalledPlugin<ConstraintEvaluator> owner, ConstraintExpression expression) {

@@ -4,6 +4,8 @@ import io.osmia.api.NodeFacts;
 import io.osmia.api.scheduling.AffinityPredicate;
 import io.osmia.api.scheduling.ConstraintExpression;
 import io.osmia.api.scheduling.NodePredicate;
+import io.osmia.containment.CallTracker;
+import io.osmia.containment.InstalledPlugin;
 import io.osmia.scheduler.PlacementRules.Match;
 import io.osmia.scheduler.internal.cluster.Label;
 import io.osmia.scheduler.internal.cluster.NodeState;
@@ -32,20 +34,20 @@ public record Constraints(List<Test> tests, boolean common, Set<Label> labels, L
     }
 
     /** Judges a node by itself, whatever tasks it has. */
-    public Match check(NodeFacts node, Lifeline lifeline) {
-        return check(node, null, lifeline);
+    public Match check(NodeFacts node, CallTracker tracker) {
+        return check(node, null, tracker);
     }
 
     /** Judges a node as a place for another task. */
-    public Match check(NodeState node, Lifeline lifeline) {
-        return check(node.facts(), node, lifeline);
+    public Match check(NodeState node, CallTracker tracker) {
+        return check(node.facts(), node, tracker);
     }
 
     /** A miss that is certain outweighs what nobody can tell. */
-    private Match check(NodeFacts node, @Nullable NodeState place, Lifeline lifeline) {
+    private Match check(NodeFacts node, @Nullable NodeState place, CallTracker tracker) {
         Match match = Match.YES;
         for (Test test : tests) {
-            switch (test.check(node, place, lifeline)) {
+            switch (test.check(node, place, tracker)) {
                 case NO -> {
                     return Match.NO;
                 }
@@ -57,15 +59,15 @@ public record Constraints(List<Test> tests, boolean common, Set<Label> labels, L
     }
 
     /** One reason for each constraint that the node does not meet or that cannot be evaluated. */
-    public List<String> reasons(NodeState node, Lifeline lifeline) {
-        return tests.stream().flatMap(test -> test.reason(node, lifeline).stream()).toList();
+    public List<String> reasons(NodeState node, CallTracker tracker) {
+        return tests.stream().flatMap(test -> test.reason(node, tracker).stream()).toList();
     }
 
     /** How many of the preferences the node does not satisfy. */
-    public int missed(NodeState node, Lifeline lifeline) {
+    public int missed(NodeState node, CallTracker tracker) {
         int missed = 0;
         for (Test wish : wishes) {
-            missed += wish.check(node.facts(), node, lifeline) == Match.YES ? 0 : 1;
+            missed += wish.check(node.facts(), node, tracker) == Match.YES ? 0 : 1;
         }
         return missed;
     }
@@ -85,12 +87,12 @@ public record Constraints(List<Test> tests, boolean common, Set<Label> labels, L
     sealed interface Test {
 
         /** @param place the node with its tasks; null when they do not matter */
-        Match check(NodeFacts node, @Nullable NodeState place, Lifeline lifeline);
+        Match check(NodeFacts node, @Nullable NodeState place, CallTracker tracker);
 
         Optional<String> obstacle();
 
         /** Why the node does not meet the expression; empty when it does. */
-        Optional<String> reason(NodeState node, Lifeline lifeline);
+        Optional<String> reason(NodeState node, CallTracker tracker);
     }
 
     /** An expression that an evaluator gave a meaning. */
@@ -103,25 +105,25 @@ public record Constraints(List<Test> tests, boolean common, Set<Label> labels, L
         }
 
         @Override
-        public Match check(NodeFacts node, @Nullable NodeState place, Lifeline lifeline) {
+        public Match check(NodeFacts node, @Nullable NodeState place, CallTracker tracker) {
             if (obstacle().isPresent()) {
                 return Match.UNKNOWN;
             }
-            lifeline.enter(owner);
+            tracker.enter(owner);
             try {
                 return isMet(node, place) ? Match.YES : Match.NO;
             } catch (RuntimeException | LinkageError | StackOverflowError e) {
                 // an evaluator that fails, perhaps because it is just being replaced, says nothing about the node
                 return Match.UNKNOWN;
             } finally {
-                lifeline.leave();
+                tracker.leave();
             }
         }
 
         @Override
-        public Optional<String> reason(NodeState node, Lifeline lifeline) {
+        public Optional<String> reason(NodeState node, CallTracker tracker) {
             return obstacle().map(trouble -> failure(expression, trouble))
-                    .or(() -> lifeline.call(owner, () -> explain(node)));
+                    .or(() -> tracker.call(owner, () -> explain(node)));
         }
 
         private Optional<String> explain(NodeState node) {
@@ -160,7 +162,7 @@ public record Constraints(List<Test> tests, boolean common, Set<Label> labels, L
     record Unjudged(String summary, String reason) implements Test {
 
         @Override
-        public Optional<String> reason(NodeState node, Lifeline lifeline) {
+        public Optional<String> reason(NodeState node, CallTracker tracker) {
             return Optional.of(reason);
         }
 
@@ -170,7 +172,7 @@ public record Constraints(List<Test> tests, boolean common, Set<Label> labels, L
         }
 
         @Override
-        public Match check(NodeFacts node, @Nullable NodeState place, Lifeline lifeline) {
+        public Match check(NodeFacts node, @Nullable NodeState place, CallTracker tracker) {
             return Match.UNKNOWN;
         }
     }

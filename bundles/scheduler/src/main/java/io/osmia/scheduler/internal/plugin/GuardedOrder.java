@@ -3,6 +3,9 @@ package io.osmia.scheduler.internal.plugin;
 import io.osmia.api.scheduling.Candidate;
 import io.osmia.api.scheduling.SchedulingStrategy;
 import io.osmia.api.scheduling.TaskGroup;
+import io.osmia.containment.CallTracker;
+import io.osmia.containment.InstalledPlugin;
+import io.osmia.containment.PluginFault;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.function.Supplier;
@@ -18,17 +21,17 @@ public final class GuardedOrder implements Comparator<Candidate> {
 
     private final InstalledPlugin<SchedulingStrategy> strategy;
     private final Comparator<Candidate> order;
-    private final Lifeline lifeline;
+    private final CallTracker tracker;
     private final Budget budget;
 
     private GuardedOrder(
             InstalledPlugin<SchedulingStrategy> strategy,
             Comparator<Candidate> order,
-            Lifeline lifeline,
+            CallTracker tracker,
             Budget budget) {
         this.strategy = strategy;
         this.order = order;
-        this.lifeline = lifeline;
+        this.tracker = tracker;
         this.budget = budget;
     }
 
@@ -39,10 +42,11 @@ public final class GuardedOrder implements Comparator<Candidate> {
      * @throws PluginFault when it fails
      */
     public static GuardedOrder of(
-            InstalledPlugin<SchedulingStrategy> strategy, TaskGroup group, Lifeline lifeline, Supplier<Instant> time) {
+            InstalledPlugin<SchedulingStrategy> strategy, TaskGroup group, CallTracker tracker,
+            Supplier<Instant> time) {
         Budget budget = new Budget(strategy, time);
         @Nullable Comparator<Candidate> order;
-        lifeline.enter(strategy);
+        tracker.enter(strategy);
         try {
             synchronized (strategy) {
                 order = strategy.plugin().order(group);
@@ -50,13 +54,13 @@ public final class GuardedOrder implements Comparator<Candidate> {
         } catch (RuntimeException | LinkageError | StackOverflowError e) {
             throw PluginFault.thrown(strategy, e);
         } finally {
-            lifeline.leave();
+            tracker.leave();
         }
         if (order == null) {
             throw new PluginFault(strategy, "gave no order", null);
         }
         budget.check();
-        return new GuardedOrder(strategy, order, lifeline, budget);
+        return new GuardedOrder(strategy, order, tracker, budget);
     }
 
     /**
@@ -89,7 +93,7 @@ public final class GuardedOrder implements Comparator<Candidate> {
     }
 
     private int ask(Candidate one, Candidate other) {
-        lifeline.enter(strategy);
+        tracker.enter(strategy);
         try {
             synchronized (strategy) {
                 return order.compare(one, other);
@@ -97,7 +101,7 @@ public final class GuardedOrder implements Comparator<Candidate> {
         } catch (RuntimeException | LinkageError | StackOverflowError e) {
             throw PluginFault.thrown(strategy, e);
         } finally {
-            lifeline.leave();
+            tracker.leave();
         }
     }
 }

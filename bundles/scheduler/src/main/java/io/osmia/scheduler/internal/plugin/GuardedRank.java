@@ -3,6 +3,9 @@ package io.osmia.scheduler.internal.plugin;
 import io.osmia.api.scheduling.Candidate;
 import io.osmia.api.scheduling.RankingStrategy;
 import io.osmia.api.scheduling.SchedulingStrategy;
+import io.osmia.containment.CallTracker;
+import io.osmia.containment.InstalledPlugin;
+import io.osmia.containment.PluginFault;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -13,14 +16,14 @@ public final class GuardedRank implements ToLongFunction<Candidate> {
 
     private final InstalledPlugin<SchedulingStrategy> strategy;
     private final RankingStrategy ranking;
-    private final Lifeline lifeline;
+    private final CallTracker tracker;
     private final Budget budget;
 
     private GuardedRank(
-            InstalledPlugin<SchedulingStrategy> strategy, RankingStrategy ranking, Lifeline lifeline, Budget budget) {
+            InstalledPlugin<SchedulingStrategy> strategy, RankingStrategy ranking, CallTracker tracker, Budget budget) {
         this.strategy = strategy;
         this.ranking = ranking;
-        this.lifeline = lifeline;
+        this.tracker = tracker;
         this.budget = budget;
     }
 
@@ -30,16 +33,16 @@ public final class GuardedRank implements ToLongFunction<Candidate> {
      * @param time measures how long the strategy takes
      */
     public static Optional<GuardedRank> of(
-            InstalledPlugin<SchedulingStrategy> strategy, Lifeline lifeline, Supplier<Instant> time) {
+            InstalledPlugin<SchedulingStrategy> strategy, CallTracker tracker, Supplier<Instant> time) {
         return strategy.plugin() instanceof RankingStrategy ranking
-                ? Optional.of(new GuardedRank(strategy, ranking, lifeline, new Budget(strategy, time)))
+                ? Optional.of(new GuardedRank(strategy, ranking, tracker, new Budget(strategy, time)))
                 : Optional.empty();
     }
 
     @Override
     public long applyAsLong(Candidate candidate) {
         budget.count();
-        lifeline.enter(strategy);
+        tracker.enter(strategy);
         try {
             synchronized (strategy) {
                 return ranking.rank(candidate);
@@ -47,7 +50,7 @@ public final class GuardedRank implements ToLongFunction<Candidate> {
         } catch (RuntimeException | LinkageError | StackOverflowError e) {
             throw PluginFault.thrown(strategy, e);
         } finally {
-            lifeline.leave();
+            tracker.leave();
         }
     }
 }

@@ -1,4 +1,4 @@
-package io.osmia.scheduler.internal.plugin;
+package io.osmia.containment;
 
 import java.util.function.Function;
 
@@ -8,8 +8,8 @@ public interface Attempts {
     /** On the caller's thread, which a plugin may hold for ever. */
     Attempts DIRECT = new Attempts() {
         @Override
-        public <R> R run(Function<Lifeline, R> attempt) {
-            return attempt.apply(new Lifeline());
+        public <R> R run(Function<CallTracker, R> attempt) {
+            return attempt.apply(new CallTracker());
         }
     };
 
@@ -18,5 +18,5 @@ public interface Attempts {
      *
      * @throws PluginFault when a plugin failed, or did not return in time
      */
-    <R> R run(Function<Lifeline, R> attempt);
+    <R> R run(Function<CallTracker, R> attempt);
 }

@@ -1,4 +1,4 @@
-package io.osmia.scheduler.internal.plugin;
+package io.osmia.containment;
 
 import java.io.Serial;
 import java.util.concurrent.atomic.AtomicLong;
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * while it is inside of one. From then on the attempt changes nothing any more: it ends as soon as the plugin returns, and
  * what it shared with the waiter is the waiter's alone.
  */
-public final class Lifeline {
+public final class CallTracker {
 
     private static final long CUT = -1;
 

@@ -1,4 +1,4 @@
-package io.osmia.scheduler.internal.plugin;
+package io.osmia.containment;
 
 import java.io.Serial;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package io.osmia.scheduler.internal.plugin;
+package io.osmia.containment;
 
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
@@ -32,30 +32,30 @@ public final class WatchedAttempts implements Attempts, AutoCloseable {
     }
 
     @Override
-    public <R> R run(Function<Lifeline, R> attempt) {
-        Lifeline lifeline = new Lifeline();
-        Future<R> result = threads.submit(() -> attempt.apply(lifeline));
+    public <R> R run(Function<CallTracker, R> attempt) {
+        CallTracker tracker = new CallTracker();
+        Future<R> result = threads.submit(() -> attempt.apply(tracker));
         try {
-            return await(result, lifeline);
+            return await(result, tracker);
         } catch (ExecutionException e) {
             throw unchecked(e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while placing tasks", e);
+            throw new IllegalStateException("interrupted while waiting for a plugin", e);
         }
     }
 
-    private <R> R await(Future<R> result, Lifeline lifeline) throws ExecutionException, InterruptedException {
-        long step = lifeline.step();
+    private <R> R await(Future<R> result, CallTracker tracker) throws ExecutionException, InterruptedException {
+        long step = tracker.step();
         int unchanged = 0;
         while (true) {
             try {
                 return result.get(patience.toNanos() / PARTS, TimeUnit.NANOSECONDS);
             } catch (TimeoutException e) {
-                long now = lifeline.step();
+                long now = tracker.step();
                 unchanged = now == step ? unchanged + 1 : 0;
                 step = now;
-                @Nullable InstalledPlugin<?> holder = unchanged < PARTS ? null : lifeline.cut(step);
+                @Nullable InstalledPlugin<?> holder = unchanged < PARTS ? null : tracker.cut(step);
                 if (holder != null) {
                     result.cancel(true);
                     throw PluginFault.blocked(holder, patience);

@@ -1,4 +1,4 @@
-package io.osmia.scheduler.internal.plugin;
+package io.osmia.containment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
