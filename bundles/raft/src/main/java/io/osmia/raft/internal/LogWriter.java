@@ -21,11 +21,11 @@ final class LogWriter {
 
     /** @throws ReflectiveOperationException when this version of Ratis writes the log in another way */
     LogWriter(RaftLog log) throws ReflectiveOperationException {
-        writer = RatisField.read(log, "fileLogWorker");
-        thread = (ExecutorService) RatisField.read(writer, "workerThreadExecutor");
-        Object queue = RatisField.read(writer, "queue");
-        lock = (ReentrantLock) RatisField.read(queue, "lock");
-        work = (Condition) RatisField.read(queue, "notEmpty");
+        writer = RatisField.LOG_WORKER.read(log);
+        thread = (ExecutorService) RatisField.WORKER_THREAD.read(writer);
+        Object queue = RatisField.WORKER_QUEUE.read(writer);
+        lock = (ReentrantLock) RatisField.QUEUE_LOCK.read(queue);
+        work = (Condition) RatisField.QUEUE_NOT_EMPTY.read(queue);
     }
 
     /** Ends the thread as soon as its log is closed. Returns when it has ended, or whoever closes the log. */
@@ -47,7 +47,7 @@ final class LogWriter {
     void endIfIdle() {
         lock.lock();
         try {
-            if (RatisField.read(writer, "running").equals(false) && lock.hasWaiters(work)) {
+            if (RatisField.WORKER_RUNNING.read(writer).equals(false) && lock.hasWaiters(work)) {
                 thread.shutdownNow();
             }
         } catch (ReflectiveOperationException e) {

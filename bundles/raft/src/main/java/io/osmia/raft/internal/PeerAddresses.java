@@ -49,10 +49,10 @@ final class PeerAddresses {
 
     private static <P extends Closeable> void dial(PeerProxyMap<P> connections, RaftPeer peer) {
         try {
-            Map<?, ?> byMember = (Map<?, ?>) RatisField.read(connections, "peers");
+            Map<?, ?> byMember = (Map<?, ?>) RatisField.CONNECTIONS.read(connections);
             Object connection = byMember.get(peer.getId());
             if (connection != null
-                    && RatisField.read(connection, "peer") instanceof RaftPeer before
+                    && RatisField.CONNECTION_PEER.read(connection) instanceof RaftPeer before
                     && !String.valueOf(peer.getAddress()).equals(before.getAddress())) {
                 LOG.info("raft: member {} is now at {}, was at {}", peer.getId(), peer.getAddress(),
                         before.getAddress());
