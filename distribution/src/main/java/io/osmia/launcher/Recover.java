@@ -1,6 +1,7 @@
 package io.osmia.launcher;
 
 import io.osmia.ca.OfflineKeys;
+import io.osmia.raft.OfflineRecovery;
 import io.osmia.raft.OfflineState;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ final class Recover {
     }
 
     void run() {
-        OfflineState state = OfflineState.inspect(
+        OfflineState state = OfflineRecovery.inspect(
                 stateDir, OfflineKeys.read(CertificateFolder.of(stateDir).folder(), unlockKey).orElse(null));
         out.println("node " + state.identity().nodeId() + ", cluster " + state.identity().clusterId());
         state.consequences().forEach(out::println);

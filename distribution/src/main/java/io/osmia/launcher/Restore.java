@@ -2,7 +2,7 @@ package io.osmia.launcher;
 
 import io.osmia.ca.RestoredNode;
 import io.osmia.raft.Backup;
-import io.osmia.raft.OfflineState;
+import io.osmia.raft.OfflineRecovery;
 import io.osmia.wire.ObjectIds;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -42,7 +42,7 @@ final class Restore {
         requireEmpty();
         RestoredNode node = RestoredNode.of(
                 CertificateFolder.of(stateDir).folder(), backup.cluster(), unlockKey, newNodeId(), Instant.now());
-        OfflineState.restore(stateDir, file, node.nodeId());
+        OfflineRecovery.restore(stateDir, file, node.nodeId());
         node.write();
         out.println("cluster " + backup.clusterId() + " is restored at store version " + backup.version() + ",");
         out.println("with node " + node.nodeId() + " as its only manager; start it with");

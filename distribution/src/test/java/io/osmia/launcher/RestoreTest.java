@@ -5,6 +5,7 @@ import com.google.protobuf.ByteString;
 import io.osmia.ca.RootCa;
 import io.osmia.raft.Backup;
 import io.osmia.raft.RaftIdentity;
+import io.osmia.raft.RaftState;
 import io.osmia.raft.StateDirectory;
 import io.osmia.store.StoreMachine;
 import io.osmia.wire.osmia.Transaction;
@@ -84,7 +85,7 @@ class RestoreTest {
     @Test
     void aClusterOfOneComesFromTheBackup() {
         assertThat(restore(backup)).as(said()).isZero();
-        RaftIdentity identity = RaftIdentity.read(state).orElseThrow();
+        RaftIdentity identity = RaftState.identity(state).orElseThrow();
         assertThat(identity.clusterId()).isEqualTo("cluster1");
         assertThat(said()).contains("cluster cluster1 is restored at store version 3,\nwith node " + identity.nodeId());
         assertThat(state.resolve("certificates/swarm-root-ca.crt")).hasBinaryContent(ROOT.certificatePem());

@@ -1,9 +1,5 @@
 package io.osmia.raft;
 
-import io.osmia.raft.internal.IdentityFile;
-import java.nio.file.Path;
-import java.util.Optional;
-
 /**
  * Whose raft state a directory holds.
  *
@@ -20,12 +16,4 @@ public record RaftIdentity(String clusterId, long raftId, String nodeId) {
         }
     }
 
-    /**
-     * What the state directory says, or empty when it holds no raft state yet.
-     *
-     * @throws StateException when the file is there and cannot be understood
-     */
-    public static Optional<RaftIdentity> read(Path stateDir) {
-        return IdentityFile.of(stateDir).read();
-    }
 }

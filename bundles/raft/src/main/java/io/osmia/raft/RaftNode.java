@@ -1,13 +1,13 @@
 package io.osmia.raft;
 
-import io.osmia.raft.internal.Announcing;
-import io.osmia.raft.internal.Barrier;
-import io.osmia.raft.internal.GroupChanges;
-import io.osmia.raft.internal.Keeper;
-import io.osmia.raft.internal.KeptLog;
-import io.osmia.raft.internal.Members;
-import io.osmia.raft.internal.Notifier;
-import io.osmia.raft.internal.RatisServer;
+import io.osmia.raft.internal.lifecycle.ManagedLog;
+import io.osmia.raft.internal.lifecycle.Notifier;
+import io.osmia.raft.internal.lifecycle.RatisLifecycle;
+import io.osmia.raft.internal.lifecycle.ReadIndexBarrier;
+import io.osmia.raft.internal.members.AddressAnnouncer;
+import io.osmia.raft.internal.members.GroupChanges;
+import io.osmia.raft.internal.members.Members;
+import io.osmia.raft.internal.ratis.RatisServer;
 import io.osmia.roles.MemberChanges;
 import io.osmia.roles.Membership;
 import io.osmia.roles.ReadBarrier;
@@ -51,25 +51,25 @@ public final class RaftNode
     private final RaftConfig config;
     private final StoreMachine machine = new StoreMachine();
     private final Notifier notifier = new Notifier();
-    private final Keeper keeper;
-    private final KeptLog log;
+    private final RatisLifecycle keeper;
+    private final ManagedLog log;
     private final Members members;
     private final GroupChanges changes;
-    private final Barrier barrier;
-    private final Announcing announcing;
+    private final ReadIndexBarrier barrier;
+    private final AddressAnnouncer announcing;
     private final CompletableFuture<String> fatal = new CompletableFuture<>();
     private volatile String address;
 
     private RaftNode(RaftConfig config) {
         this.config = config;
         this.address = config.addresses().api();
-        this.keeper = new Keeper(config, machine, notifier);
+        this.keeper = new RatisLifecycle(config, machine, notifier);
         this.log = keeper.log();
         this.members = new Members(log, this::self);
         this.changes = new GroupChanges(log, members::list, this::self);
-        this.barrier = new Barrier(log);
+        this.barrier = new ReadIndexBarrier(log);
         this.announcing =
-                new Announcing(() -> log.leads() && !joined(), () -> changes.add(self()), ANNOUNCE_EVERY);
+                new AddressAnnouncer(() -> log.leads() && !joined(), () -> changes.add(self()), ANNOUNCE_EVERY);
     }
 
     /**

@@ -1,17 +1,14 @@
 package io.osmia.raft;
 
-import io.osmia.raft.internal.RaftFolder;
+import io.osmia.raft.internal.disk.IdentityFile;
+import io.osmia.raft.internal.disk.RaftFolder;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** The folder {@code raft} of a state directory, while no node uses it. */
 public final class RaftState {
-
-    /** What an operator can do when part of the raft state is missing; ends an error message. */
-    public static final String WAYS_BACK =
-            "copy the whole state directory again while its node is stopped, or restore a backup into an empty one ('osmia"
-                    + " cluster restore'), or, if other managers run, leave and join anew ('osmia node leave --force')";
 
     private RaftState() {}
 
@@ -34,9 +31,18 @@ public final class RaftState {
         RaftFolder.finishWipe(stateDir);
     }
 
+    /**
+     * The member that the folder belongs to; empty when there is no raft state yet.
+     *
+     * @throws StateException when the identity file is damaged
+     */
+    public static Optional<RaftIdentity> identity(Path stateDir) {
+        return IdentityFile.of(stateDir).read();
+    }
+
     /** The raft id that the folder belongs to; empty when there is none. */
     public static OptionalLong raftId(Path stateDir) {
-        return RaftIdentity.read(stateDir)
+        return identity(stateDir)
                 .map(identity -> OptionalLong.of(identity.raftId()))
                 .orElse(OptionalLong.empty());
     }

@@ -1,7 +1,7 @@
 package io.osmia.raft;
 
-import io.osmia.raft.internal.Access;
-import io.osmia.raft.internal.FormatFile;
+import io.osmia.raft.internal.disk.AccessCheck;
+import io.osmia.raft.internal.disk.FormatFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -50,7 +50,7 @@ public final class StateDirectory implements AutoCloseable {
         StateDirectory held = new StateDirectory(directory, lock(directory.resolve(LOCK)));
         try {
             // Only with the lock held: the files of a running node come and go.
-            new Access(directory).checkContent();
+            new AccessCheck(directory).checkContent();
             closeToOthers(directory);
             if (fresh) {
                 format.write();
@@ -72,7 +72,7 @@ public final class StateDirectory implements AutoCloseable {
         } catch (IOException e) {
             throw new StateException(directory, "cannot be made: " + reason(e), e);
         }
-        Access.folder(directory);
+        AccessCheck.folder(directory);
     }
 
     private static void closeToOthers(Path directory) {

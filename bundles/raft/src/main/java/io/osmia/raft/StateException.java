@@ -6,6 +6,11 @@ import java.nio.file.Path;
 /** The node cannot start from what is on disk: says which file and why. Nothing was changed. */
 public class StateException extends RuntimeException {
 
+    /** The end of a message about missing raft state: the remedies that an operator has. */
+    public static final String WAYS_BACK =
+            "copy the whole state directory again while its node is stopped, or restore a backup into an empty one ('osmia"
+                    + " cluster restore'), or, if other managers run, leave and join anew ('osmia node leave --force')";
+
     @Serial
     private static final long serialVersionUID = 1L;
 

@@ -296,7 +296,7 @@ class DamageTest {
     @Test
     void aRemovalThatWasInterruptedIsFinished() throws IOException {
         RaftState.finishWipe(stateDir);
-        assertThat(RaftIdentity.read(stateDir)).as("none was begun").isPresent();
+        assertThat(RaftState.identity(stateDir)).as("none was begun").isPresent();
 
         Files.createFile(stateDir.resolve("raft/leaving"));
         RaftState.finishWipe(stateDir);
@@ -305,7 +305,7 @@ class DamageTest {
 
     @Test
     void whoseStateItIsCanBeAsked(@TempDir Path empty) {
-        assertThat(RaftIdentity.read(stateDir)).contains(Fixture.IDENTITY);
-        assertThat(RaftIdentity.read(empty)).isEmpty();
+        assertThat(RaftState.identity(stateDir)).contains(Fixture.IDENTITY);
+        assertThat(RaftState.identity(empty)).isEmpty();
     }
 }

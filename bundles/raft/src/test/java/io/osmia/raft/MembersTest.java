@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.osmia.raft.RaftConfig.Start;
 import io.osmia.raft.TestCluster.Node;
-import io.osmia.raft.internal.HalfWay;
+import io.osmia.raft.internal.members.HalfWay;
 import io.osmia.roles.MemberChanges.QuorumLoss;
 import io.osmia.roles.Membership.Member;
 import io.osmia.roles.MembershipException;

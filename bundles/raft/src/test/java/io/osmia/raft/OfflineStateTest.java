@@ -46,7 +46,7 @@ class OfflineStateTest {
         try (Fixture node = Fixture.open(config())) {
             node.createMany("a", 40);
         }
-        OfflineState state = OfflineState.inspect(stateDir, keys);
+        OfflineState state = OfflineRecovery.inspect(stateDir, keys);
         assertThat(state.identity()).isEqualTo(Fixture.IDENTITY);
         assertThat(state.members()).containsExactly("5eed.node1");
         assertThat(state.storeVersion()).isEqualTo(40);
@@ -74,7 +74,7 @@ class OfflineStateTest {
         }
         try (StateDirectory held = StateDirectory.open(stateDir)) {
             assertThat(held.path()).exists();
-            assertThatThrownBy(() -> OfflineState.inspect(stateDir, keys))
+            assertThatThrownBy(() -> OfflineRecovery.inspect(stateDir, keys))
                     .hasMessageContaining("in use by another node");
         }
     }
@@ -84,7 +84,7 @@ class OfflineStateTest {
         try (Fixture node = Fixture.open(config())) {
             node.create("a");
         }
-        assertThatThrownBy(() -> OfflineState.inspect(stateDir, new MemoryKeys()))
+        assertThatThrownBy(() -> OfflineRecovery.inspect(stateDir, new MemoryKeys()))
                 .hasMessageContaining("key version 1");
     }
 
@@ -96,11 +96,11 @@ class OfflineStateTest {
             file = backup(node.raft.view());
         }
         Path fresh = elsewhere.resolve("fresh");
-        Backup restored = OfflineState.restore(fresh, file, "node9");
+        Backup restored = OfflineRecovery.restore(fresh, file, "node9");
         assertThat(restored.version()).isEqualTo(40);
         RaftConfig again = new RaftConfig(
                 fresh,
-                RaftIdentity.read(fresh).orElseThrow(),
+                RaftState.identity(fresh).orElseThrow(),
                 "127.0.0.1:4242",
                 false,
                 () -> Instant.EPOCH,
@@ -113,7 +113,7 @@ class OfflineStateTest {
         try (Fixture node = Fixture.open(again)) {
             assertThat(node.raft.view().count(Table.NODES)).isEqualTo(43);
         }
-        assertThatThrownBy(() -> OfflineState.restore(fresh, file, "node9")).hasMessageContaining("already");
+        assertThatThrownBy(() -> OfflineRecovery.restore(fresh, file, "node9")).hasMessageContaining("already");
     }
 
     @Test

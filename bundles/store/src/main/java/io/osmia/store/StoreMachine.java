@@ -1,12 +1,12 @@
 package io.osmia.store;
 
 import io.osmia.store.StoreException.Reason;
-import io.osmia.store.internal.Actions;
 import io.osmia.store.internal.Draft;
 import io.osmia.store.internal.Publisher;
 import io.osmia.store.internal.Sharing;
 import io.osmia.store.internal.Snapshots;
 import io.osmia.store.internal.State;
+import io.osmia.store.internal.StoreActions;
 import io.osmia.wire.osmia.Transaction;
 import java.io.IOException;
 import java.io.InputStream;
@@ -119,7 +119,7 @@ public final class StoreMachine implements AutoCloseable {
             return new Proposal<>(0, Transaction.getDefaultInstance(), result);
         }
         State after = draft.state();
-        Pending proposal = new Pending(Actions.of(after.version(), draft.changes()), draft.changes(), after);
+        Pending proposal = new Pending(StoreActions.of(after.version(), draft.changes()), draft.changes(), after);
         if (proposal.transaction.getSerializedSize() > MAX_TRANSACTION_BYTES) {
             throw new StoreException(Reason.TOO_LARGE);
         }
@@ -166,7 +166,7 @@ public final class StoreMachine implements AutoCloseable {
     }
 
     private Commit applyForeign(State before, Transaction transaction) {
-        Actions.Applied foreign = Actions.apply(before, transaction, sharing);
+        StoreActions.Applied foreign = StoreActions.apply(before, transaction, sharing);
         replaceHead(foreign.after());
         return publish(before, foreign.after(), foreign.changes());
     }

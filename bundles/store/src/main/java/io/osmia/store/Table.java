@@ -1,7 +1,7 @@
 package io.osmia.store;
 
 import com.google.protobuf.Message;
-import io.osmia.store.internal.Lookup;
+import io.osmia.store.internal.IndexLookup;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Config;
 import io.osmia.wire.swarmkit.Extension;
@@ -104,7 +104,7 @@ public final class Table<T extends Message> {
      * @throws IllegalArgumentException {@code invalid find argument type} when the table has no such index
      */
     public Predicate<T> where(By by) {
-        return Lookup.test(this, by);
+        return IndexLookup.test(this, by);
     }
 
     @Override

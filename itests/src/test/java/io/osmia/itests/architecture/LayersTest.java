@@ -2,6 +2,7 @@ package io.osmia.itests.architecture;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static io.osmia.itests.architecture.OsmiaClasses.moduleOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
@@ -135,6 +136,12 @@ class LayersTest {
                 .map(Dependency::getDescription)
                 .toList();
         assertThat(intruders).isEmpty();
+    }
+
+    @Test
+    void thePackagesOfRaftAndPluginsHaveNoCycle() {
+        slices().matching("io.osmia.raft.internal.(*)..").should().beFreeOfCycles().check(OsmiaClasses.ALL);
+        slices().matching("io.osmia.plugins.internal.(*)..").should().beFreeOfCycles().check(OsmiaClasses.ALL);
     }
 
     @Test

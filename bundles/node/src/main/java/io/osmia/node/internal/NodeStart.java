@@ -112,7 +112,7 @@ final class NodeStart {
      */
     NodeCertificates certificates(Remotes remotes) {
         RaftState.finishWipe(stateDir);
-        Optional<RaftIdentity> raft = RaftIdentity.read(stateDir);
+        Optional<RaftIdentity> raft = RaftState.identity(stateDir);
         Path folder = stateDir.resolve("certificates");
         if (raft.isPresent() && !Files.exists(folder.resolve("swarm-node.crt"))) {
             throw new StateException(
@@ -151,7 +151,7 @@ final class NodeStart {
     }
 
     private static StateException lost(Path what) {
-        return new StateException(what, "is missing, but this node was a manager before; " + RaftState.WAYS_BACK);
+        return new StateException(what, "is missing, but this node was a manager before; " + StateException.WAYS_BACK);
     }
 
     private boolean hasLog() {
@@ -189,7 +189,7 @@ final class NodeStart {
      * @param excluded decides which nodes may not use the raft port although their certificate is valid
      */
     RaftNode raft(NodeCertificates certificates, Remotes remotes, Exclusion excluded) {
-        Optional<RaftIdentity> known = RaftIdentity.read(stateDir);
+        Optional<RaftIdentity> known = RaftState.identity(stateDir);
         RaftIdentity identity = known.orElseGet(
                 () -> new RaftIdentity(certificates.clusterId(), RaftState.newRaftId(), certificates.nodeId()));
         RaftConfig.Start how = known.isPresent() ? recovery() : birth(certificates, remotes);

@@ -8,6 +8,7 @@ import io.osmia.ca.NodeCertificates;
 import io.osmia.raft.Exclusion;
 import io.osmia.raft.RaftIdentity;
 import io.osmia.raft.RaftNode;
+import io.osmia.raft.RaftState;
 import io.osmia.raft.StateException;
 import io.osmia.roles.LogTimings;
 import io.osmia.roles.Membership.Member;
@@ -121,13 +122,13 @@ class NodeStartTest {
 
     @Test
     void aNodeComesBackAsItself() throws IOException {
-        RaftIdentity before = RaftIdentity.read(state).orElseThrow();
+        RaftIdentity before = RaftState.identity(state).orElseThrow();
         NodeCertificates certificates = certificates();
         try (RaftNode raft = start.raft(certificates, start.remotes(), Exclusion.NOBODY)) {
             assertThat(raft.members()).extracting(Member::nodeId).containsExactly(certificates.nodeId());
         }
         awaitClosed();
-        assertThat(RaftIdentity.read(state)).contains(before);
+        assertThat(RaftState.identity(state)).contains(before);
         assertThat(before.nodeId()).isEqualTo(certificates.nodeId());
         assertThat(before.clusterId()).isEqualTo(certificates.clusterId());
     }
@@ -176,7 +177,7 @@ class NodeStartTest {
     @Test
     void withoutCertificatesTheRaftStateIsNotTouched() throws IOException {
         remove(state.resolve("certificates"));
-        String cluster = RaftIdentity.read(state).orElseThrow().clusterId();
+        String cluster = RaftState.identity(state).orElseThrow().clusterId();
 
         refuses("certificates/swarm-node.crt: is missing", "cluster " + cluster);
         assertThat(state.resolve("certificates")).doesNotExist();
@@ -250,8 +251,8 @@ class NodeStartTest {
     void theRaftStateOfAnotherClusterIsRefused() throws IOException {
         Path other = folder.resolve("other");
         ran(other);
-        String own = RaftIdentity.read(state).orElseThrow().clusterId();
-        String foreign = RaftIdentity.read(other).orElseThrow().clusterId();
+        String own = RaftState.identity(state).orElseThrow().clusterId();
+        String foreign = RaftState.identity(other).orElseThrow().clusterId();
         takeFrom(other, "raft");
 
         refuses("raft: is the state of cluster " + foreign, "is of cluster " + own, "do not belong together");
@@ -259,7 +260,7 @@ class NodeStartTest {
 
     @Test
     void theRaftStateOfAnotherNodeIsRefused() throws IOException {
-        RaftIdentity own = RaftIdentity.read(state).orElseThrow();
+        RaftIdentity own = RaftState.identity(state).orElseThrow();
         Path member = state.resolve("raft").resolve("member");
         Files.writeString(member, Files.readString(member).replace(own.nodeId(), "anothernode"));
 

@@ -3,7 +3,15 @@ package io.osmia.plugins.internal;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
-import io.osmia.plugins.internal.FolderChanges.Change;
+import io.osmia.plugins.internal.follower.ClusterJars;
+import io.osmia.plugins.internal.framework.BundleInstaller;
+import io.osmia.plugins.internal.install.ChangeRefused;
+import io.osmia.plugins.internal.install.FolderChanges;
+import io.osmia.plugins.internal.install.FolderChanges.Change;
+import io.osmia.plugins.internal.install.PluginInstaller;
+import io.osmia.plugins.internal.install.PluginStatus;
+import io.osmia.plugins.internal.jar.JarReader;
+import io.osmia.plugins.internal.jar.PluginJar;
 import io.osmia.wire.osmia.InstallPluginRequest;
 import io.osmia.wire.osmia.ListPluginsRequest;
 import io.osmia.wire.osmia.ListPluginsResponse;
@@ -33,7 +41,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Serves {@code osmia.v1.Plugins} for this node. Changes are made on threads of their own, one at a time. */
-final class PluginService extends PluginsGrpc.PluginsImplBase {
+public final class PluginService extends PluginsGrpc.PluginsImplBase {
 
     private static final Logger LOG = LoggerFactory.getLogger(PluginService.class);
     private static final int PIECE = 1 << 20;
@@ -50,7 +58,7 @@ final class PluginService extends PluginsGrpc.PluginsImplBase {
      * @param shown the path that people know
      * @param differences between the cluster and this node
      */
-    PluginService(
+    public PluginService(
             PluginInstaller plugins,
             FolderChanges changes,
             LongFunction<Optional<String>> trouble,
@@ -93,7 +101,7 @@ final class PluginService extends PluginsGrpc.PluginsImplBase {
 
     /** An active one may have stopped doing its work. */
     private String message(PluginStatus status) {
-        return status.bundle() == PluginStatus.NO_BUNDLE
+        return status.bundle() == BundleInstaller.NO_BUNDLE
                 ? status.message()
                 : trouble.apply(status.bundle()).orElse(status.message());
     }
@@ -223,7 +231,7 @@ final class PluginService extends PluginsGrpc.PluginsImplBase {
 
     @FunctionalInterface
     private interface Action {
-        Change make() throws PluginRefusal, IOException;
+        Change make() throws ChangeRefused, IOException;
     }
 
     private static void perform(StreamObserver<PluginChange> response, boolean dryRun, Action action) {
@@ -239,7 +247,7 @@ final class PluginService extends PluginsGrpc.PluginsImplBase {
                         .setDryRun(dryRun)
                         .build());
                 response.onCompleted();
-            } catch (PluginRefusal e) {
+            } catch (ChangeRefused e) {
                 Status status = e.isUnknown() ? Status.NOT_FOUND : Status.FAILED_PRECONDITION;
                 response.onError(status.withDescription(e.getMessage()).asException());
             } catch (IOException e) {

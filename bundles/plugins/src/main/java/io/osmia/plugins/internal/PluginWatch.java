@@ -2,6 +2,21 @@ package io.osmia.plugins.internal;
 
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
+import io.osmia.plugins.internal.follower.ClusterFollower;
+import io.osmia.plugins.internal.follower.ClusterJars;
+import io.osmia.plugins.internal.follower.LeaderJars;
+import io.osmia.plugins.internal.follower.PluginOrders;
+import io.osmia.plugins.internal.framework.BundleInstaller;
+import io.osmia.plugins.internal.framework.SpiVersions;
+import io.osmia.plugins.internal.install.FolderChanges;
+import io.osmia.plugins.internal.install.InstallGate;
+import io.osmia.plugins.internal.install.JarFolders;
+import io.osmia.plugins.internal.install.JarOrigins;
+import io.osmia.plugins.internal.install.PluginInstaller;
+import io.osmia.plugins.internal.install.RollbackCopies;
+import io.osmia.plugins.internal.trust.SignatureCheck;
+import io.osmia.plugins.internal.trust.SignaturePolicy;
+import io.osmia.plugins.internal.trust.Signer;
 import io.osmia.roles.ExecutorExchange;
 import io.osmia.roles.NodeSettings;
 import io.osmia.roles.PluginFaults;
@@ -47,9 +62,6 @@ public final class PluginWatch implements BindableService {
     /** A look without being told: a file system that reports nothing must not mean that nothing happens. */
     private static final Duration ANYWAY = Duration.ofSeconds(2);
 
-    /** Certificates of those who may sign plugins, under the state directory and under the distribution. */
-    private static final String TRUST = "conf/plugin-trust";
-
     /** Copies of jars, hidden in the node's own folder. */
     private static final String KEPT = ".kept";
 
@@ -90,15 +102,16 @@ public final class PluginWatch implements BindableService {
         SignaturePolicy policy = new SignaturePolicy(
                 settings.pluginsSigned(), () -> Optional.ofNullable(cluster.get()),
                 SignaturePolicy.memory(settings.stateDir()));
-        Trust trust = new Trust(List.of(
-                settings.stateDir().resolve(TRUST), Path.of(property(context, "osmia.home")).resolve(TRUST)));
+        SignatureCheck trust = new SignatureCheck(List.of(
+                settings.stateDir().resolve(Signer.TRUST_FOLDER),
+                Path.of(property(context, "osmia.home")).resolve(Signer.TRUST_FOLDER)));
         this.plugins = new PluginInstaller(
-                new PluginFolders(shipped, own),
-                new Gate(new Spi(context)::version, this::worker,
+                new JarFolders(shipped, own),
+                new InstallGate(new SpiVersions(context)::version, this::worker,
                         jar -> policy.signed() ? trust.objection(jar) : Optional.empty()),
-                new Installer(context, PATIENCE, this::worker),
+                new BundleInstaller(context, PATIENCE, this::worker),
                 new JarOrigins(context.getDataFile("own-plugins").toPath()),
-                new Kept(own.resolve(KEPT)));
+                new RollbackCopies(own.resolve(KEPT)));
         FolderChanges changes = new FolderChanges(plugins, own, this::worker);
         changes.forgetHalves();
         ClusterJars jars = new ClusterJars(own.resolve(KEPT));

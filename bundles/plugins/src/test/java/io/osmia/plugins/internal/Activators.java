@@ -30,7 +30,7 @@ public final class Activators {
     /** Comes back from starting when the latch that it finds in the system properties is open, and not before. */
     public static final class Slow implements BundleActivator {
 
-        static final String GATE = "osmia.test.gate";
+        public static final String GATE = "osmia.test.gate";
 
         @Override
         public void start(BundleContext context) {

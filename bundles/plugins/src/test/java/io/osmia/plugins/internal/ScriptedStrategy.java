@@ -10,7 +10,7 @@ import org.osgi.framework.BundleContext;
 /** A strategy in a bundle, with the behaviour that a header of its manifest names. */
 public final class ScriptedStrategy implements BundleActivator, SchedulingStrategy {
 
-    static final String BEHAVIOUR = "Test-Behaviour";
+    public static final String BEHAVIOUR = "Test-Behaviour";
 
     private String behaviour = "";
     private int calls;

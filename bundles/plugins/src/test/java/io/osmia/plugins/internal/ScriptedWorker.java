@@ -12,12 +12,12 @@ import java.util.Queue;
 import java.util.Set;
 
 /** A worker that notes what it is asked for, with letters in place of bundle ids, and refuses as it is told. */
-final class ScriptedWorker implements ExecutorExchange {
+public final class ScriptedWorker implements ExecutorExchange {
 
-    final List<String> events = new ArrayList<>();
-    final Queue<String> refusals = new ArrayDeque<>();
-    String objection = "";
-    int workloads;
+    public final List<String> events = new ArrayList<>();
+    public final Queue<String> refusals = new ArrayDeque<>();
+    public String objection = "";
+    public int workloads;
     private final Map<Long, String> names = new HashMap<>();
 
     private String name(long bundle) {

@@ -48,7 +48,7 @@ sealed interface Decision {
     private static boolean waits(Task task, Task decided) {
         boolean pending = task.getStatus().getState() == TaskState.PENDING;
         boolean samePlace = task.getNodeId().isEmpty() || task.getNodeId().equals(decided.getNodeId());
-        return pending && samePlace && Statuses.wanted(task) == Statuses.wanted(decided);
+        return pending && samePlace && TaskStatuses.wanted(task) == TaskStatuses.wanted(decided);
     }
 
     /** The decision in a few words, with the ids that it concerns, for a line in the log. */

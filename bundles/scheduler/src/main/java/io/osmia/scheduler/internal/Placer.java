@@ -11,7 +11,7 @@ import io.osmia.scheduler.internal.cluster.Ranking;
 import io.osmia.scheduler.internal.cluster.Shortlist;
 import io.osmia.scheduler.internal.cluster.Trial;
 import io.osmia.scheduler.internal.filter.Pipeline;
-import io.osmia.scheduler.internal.filter.Refusals;
+import io.osmia.scheduler.internal.filter.RefusalCache;
 import io.osmia.scheduler.internal.filter.VolumeFilter;
 import io.osmia.scheduler.internal.filter.VolumeUse;
 import io.osmia.scheduler.internal.placement.GroupPlacement;
@@ -58,7 +58,7 @@ final class Placer {
     private final Supplier<Instant> time;
     /** While a decision is made: with what its tasks have got. */
     private @Nullable VolumeUse volumes;
-    private final Refusals refusals = new Refusals();
+    private final RefusalCache refusals = new RefusalCache();
 
     /** @param time measures plugins */
     Placer(FailureMemory failures, PluginCalls plugins, Supplier<Instant> time) {
@@ -101,11 +101,11 @@ final class Placer {
         if (allWanted(tasks)) {
             return placeWanted(trial, Group.of(view, tasks), tracker, now);
         }
-        List<Task> wanted = tasks.stream().filter(Statuses::wanted).toList();
+        List<Task> wanted = tasks.stream().filter(TaskStatuses::wanted).toList();
         List<Decision> all = new ArrayList<>();
         tasks.stream()
-                .filter(task -> !Statuses.wanted(task))
-                .forEach(task -> all.add(new Decision.Retire(Statuses.retired(task))));
+                .filter(task -> !TaskStatuses.wanted(task))
+                .forEach(task -> all.add(new Decision.Retire(TaskStatuses.retired(task))));
         if (wanted.isEmpty()) {
             return new GroupOutcome("", "", null, all, List.of(), false);
         }
@@ -122,7 +122,7 @@ final class Placer {
 
     private static boolean allWanted(List<Task> tasks) {
         for (Task task : tasks) {
-            if (!Statuses.wanted(task)) {
+            if (!TaskStatuses.wanted(task)) {
                 return false;
             }
         }
@@ -288,7 +288,7 @@ final class Placer {
             CallTracker tracker,
             BiFunction<Task, NodeState, Task> more) {
         BiFunction<Task, NodeState, Task> assigned =
-                (task, node) -> more.apply(Statuses.assigned(task, node, Statuses.ASSIGNED), node);
+                (task, node) -> more.apply(TaskStatuses.assigned(task, node, TaskStatuses.ASSIGNED), node);
         boolean chosen = nodes.size() == 1 && trial.nodes().size() > 1; // by its rank: nothing is left to compare
         if (strategy == null || chosen) {
             return new GroupPlacement(trial, nodes, pipeline, PLAIN, candidates, assigned).place(group.tasks());
@@ -338,7 +338,7 @@ final class Placer {
         String error = explanation.isEmpty() ? NO_NODE : NO_NODE + " (" + explanation + ")";
         return tasks.stream()
                 .filter(task -> !task.getStatus().getErr().equals(error))
-                .<Decision>map(task -> new Decision.Refuse(Statuses.refused(task, error)))
+                .<Decision>map(task -> new Decision.Refuse(TaskStatuses.refused(task, error)))
                 .toList();
     }
 
@@ -365,8 +365,8 @@ final class Placer {
     }
 
     private Optional<Decision> confirm(View view, Trial trial, Task task, CallTracker tracker, Instant now) {
-        if (!Statuses.wanted(task)) {
-            return Optional.of(new Decision.Retire(Statuses.retired(task)));
+        if (!TaskStatuses.wanted(task)) {
+            return Optional.of(new Decision.Retire(TaskStatuses.retired(task)));
         }
         @Nullable NodeState node = trial.node(task.getNodeId());
         if (node == null) {
@@ -387,12 +387,12 @@ final class Placer {
 
     private Optional<Decision> confirm(Trial trial, Task task, NodeState node, String explanation) {
         if (explanation.isEmpty()) {
-            Placed placed = Placed.of(Statuses.assigned(task, node, Statuses.CONFIRMED), node);
+            Placed placed = Placed.of(TaskStatuses.assigned(task, node, TaskStatuses.CONFIRMED), node);
             trial.place(placed.task());
             return Optional.of(new Decision.Assign(placed.task(), placed.nodeVersion()));
         }
         return task.getStatus().getErr().equals(explanation)
                 ? Optional.empty()
-                : Optional.of(new Decision.Refuse(Statuses.refused(task, explanation)));
+                : Optional.of(new Decision.Refuse(TaskStatuses.refused(task, explanation)));
     }
 }

@@ -102,7 +102,7 @@ public final class Scheduler implements Reconciler {
         view.find(Table.NODES, By.ALL).forEach(accounting::put);
         for (Task task : view.find(Table.TASKS, By.ALL)) {
             // rule 4.1.1
-            boolean stale = task.getStatus().getState() == TaskState.PENDING && !Statuses.wanted(task);
+            boolean stale = task.getStatus().getState() == TaskState.PENDING && !TaskStatuses.wanted(task);
             if (!stale && !Rejections.isOver(task)) {
                 fold(task, now);
             }
@@ -241,7 +241,7 @@ public final class Scheduler implements Reconciler {
             decisions.addAll(outcomes.get(i).decisions());
             settle(outcomes.get(i), groups.get(i));
         }
-        return Result.of(Look.edits(decisions));
+        return Result.of(DecisionBatch.edits(decisions));
     }
 
     /** Tasks that have their node already come first (rule 4.1.3). */

@@ -64,7 +64,7 @@ public final class Draft implements Tx, AutoCloseable {
 
     @Override
     public <T extends Message> List<T> find(Table<T> table, By by) {
-        return Query.find(state(table), by);
+        return IndexQuery.find(state(table), by);
     }
 
     @Override
@@ -81,7 +81,7 @@ public final class Draft implements Tx, AutoCloseable {
         if (state.objects().get(table.id(object)) != null) {
             throw new StoreException(Reason.EXISTS);
         }
-        Rules.beforeCreate(this, object);
+        ExtensionRules.beforeCreate(this, object);
         Meta meta = Meta.newBuilder()
                 .setVersion(version)
                 .setCreatedAt(now)
@@ -101,7 +101,7 @@ public final class Draft implements Tx, AutoCloseable {
         if (!table.meta(object).getVersion().equals(formerMeta.getVersion())) {
             throw new StoreException(Reason.OUT_OF_SEQUENCE);
         }
-        Rules.beforeUpdate(this, object);
+        ExtensionRules.beforeUpdate(this, object);
         Meta meta = formerMeta.toBuilder().setVersion(version).setUpdatedAt(now).build();
         return put(state, Change.Kind.UPDATE, table.withMeta(object, meta), former);
     }
@@ -128,7 +128,7 @@ public final class Draft implements Tx, AutoCloseable {
         if (last == null) {
             throw new StoreException(Reason.NOT_EXIST);
         }
-        Rules.beforeDelete(this, last);
+        ExtensionRules.beforeDelete(this, last);
         tables[table.number() - 1] = state.without(id);
         record(new Change<>(table, Change.Kind.REMOVE, last, null), id.length());
     }

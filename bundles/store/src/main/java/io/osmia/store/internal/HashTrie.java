@@ -60,7 +60,7 @@ final class HashTrie<T> {
     private Node with(Node node, Object object, String key, int hash, int depth) {
         if (node.isBucket()) {
             int at = find(node, key);
-            return at >= 0 ? node.replaced(at, object) : Node.bucket(Copies.inserted(node.slots, 0, object));
+            return at >= 0 ? node.replaced(at, object) : Node.bucket(ArrayCopies.inserted(node.slots, 0, object));
         }
         int bit = 1 << (hash & MASK);
         int place = node.place(bit);
@@ -98,7 +98,7 @@ final class HashTrie<T> {
     /** Removes the key from a node that contains it. */
     private Node without(Node node, String key, int hash) {
         if (node.isBucket()) {
-            return Node.bucket(Copies.removed(node.slots, find(node, key)));
+            return Node.bucket(ArrayCopies.removed(node.slots, find(node, key)));
         }
         int bit = 1 << (hash & MASK);
         int place = node.place(bit);
@@ -165,15 +165,15 @@ final class HashTrie<T> {
         }
 
         Node replaced(int place, Object slot) {
-            return new Node(bitmap, Copies.replaced(slots, place, slot));
+            return new Node(bitmap, ArrayCopies.replaced(slots, place, slot));
         }
 
         Node inserted(int bit, int place, Object slot) {
-            return new Node(bitmap | bit, Copies.inserted(slots, place, slot));
+            return new Node(bitmap | bit, ArrayCopies.inserted(slots, place, slot));
         }
 
         Node removed(int bit, int place) {
-            return new Node(bitmap & ~bit, Copies.removed(slots, place));
+            return new Node(bitmap & ~bit, ArrayCopies.removed(slots, place));
         }
     }
 }

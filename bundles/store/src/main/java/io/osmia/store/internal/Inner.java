@@ -36,7 +36,7 @@ final class Inner implements Tree.Node {
 
     /** The only child that can contain the key. */
     int childFor(Object key) {
-        int at = Copies.search(firsts, key);
+        int at = ArrayCopies.search(firsts, key);
         return at >= 0 ? at : Math.max(0, -at - 2);
     }
 
@@ -56,18 +56,19 @@ final class Inner implements Tree.Node {
         Tree.Node child = children[at].put(key, value);
         int grown = size - children[at].size() + child.size();
         if (!(child instanceof Tree.Split(Tree.Node left, Tree.Node right))) {
-            return new Inner(withFirst(at, child), Copies.replaced(children, at, child), grown);
+            return new Inner(withFirst(at, child), ArrayCopies.replaced(children, at, child), grown);
         }
-        Object[] widerFirsts = Copies.inserted(withFirst(at, left), at + 1, right.first());
-        Tree.Node[] wider = Copies.inserted(children, at + 1, right);
+        Object[] widerFirsts = ArrayCopies.inserted(withFirst(at, left), at + 1, right.first());
+        Tree.Node[] wider = ArrayCopies.inserted(children, at + 1, right);
         wider[at] = left;
         if (wider.length <= WIDTH) {
             return new Inner(widerFirsts, wider, grown);
         }
         int half = at + 2 == wider.length ? wider.length - 1 : wider.length / 2;
         return new Tree.Split(
-                new Inner(Copies.slice(widerFirsts, 0, half), Copies.slice(wider, 0, half)),
-                new Inner(Copies.slice(widerFirsts, half, wider.length), Copies.slice(wider, half, wider.length)));
+                new Inner(ArrayCopies.slice(widerFirsts, 0, half), ArrayCopies.slice(wider, 0, half)),
+                new Inner(ArrayCopies.slice(widerFirsts, half, wider.length),
+                        ArrayCopies.slice(wider, half, wider.length)));
     }
 
     /**
@@ -75,7 +76,7 @@ final class Inner implements Tree.Node {
      * first child.
      */
     private Object[] withFirst(int at, Tree.Node child) {
-        return at == 0 && child.first() != firsts[0] ? Copies.replaced(firsts, 0, child.first()) : firsts;
+        return at == 0 && child.first() != firsts[0] ? ArrayCopies.replaced(firsts, 0, child.first()) : firsts;
     }
 
     @Override
@@ -86,17 +87,17 @@ final class Inner implements Tree.Node {
             return this;
         }
         if (child.size() == 0) {
-            return new Inner(Copies.removed(firsts, at), Copies.removed(children, at), size - 1);
+            return new Inner(ArrayCopies.removed(firsts, at), ArrayCopies.removed(children, at), size - 1);
         }
-        Tree.Node[] changed = Copies.replaced(children, at, child);
+        Tree.Node[] changed = ArrayCopies.replaced(children, at, child);
         int left = at + 1 < changed.length ? at : at - 1;
         Tree.Node joined = left < 0 ? null : joined(changed[left], changed[left + 1]);
         if (joined == null) {
             return new Inner(firsts, changed, size - 1);
         }
-        Tree.Node[] fewer = Copies.removed(changed, left + 1);
+        Tree.Node[] fewer = ArrayCopies.removed(changed, left + 1);
         fewer[left] = joined;
-        return new Inner(Copies.removed(firsts, left + 1), fewer, size - 1);
+        return new Inner(ArrayCopies.removed(firsts, left + 1), fewer, size - 1);
     }
 
     /** Merges two neighbours; null when they should stay separate. */
@@ -109,6 +110,7 @@ final class Inner implements Tree.Node {
         if (l.children.length + r.children.length > JOINABLE) {
             return null;
         }
-        return new Inner(Copies.joined(l.firsts, r.firsts), Copies.joined(l.children, r.children), l.size + r.size);
+        return new Inner(ArrayCopies.joined(l.firsts, r.firsts), ArrayCopies.joined(l.children, r.children),
+                l.size + r.size);
     }
 }

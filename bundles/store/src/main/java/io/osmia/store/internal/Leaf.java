@@ -33,14 +33,14 @@ final class Leaf implements Tree.Node {
     @Override
     public Tree.Node put(Object key, Object value) {
         boolean set = isSet() && key == value;
-        int at = Copies.search(keys, key);
+        int at = ArrayCopies.search(keys, key);
         if (at >= 0) {
-            Object[] replaced = Copies.replaced(values, at, value);
+            Object[] replaced = ArrayCopies.replaced(values, at, value);
             return new Leaf(set ? replaced : keys, replaced);
         }
         int place = -at - 1;
-        Object[] widerKeys = Copies.inserted(keys, place, key);
-        Object[] widerValues = set ? widerKeys : Copies.inserted(values, place, value);
+        Object[] widerKeys = ArrayCopies.inserted(keys, place, key);
+        Object[] widerValues = set ? widerKeys : ArrayCopies.inserted(values, place, value);
         if (widerKeys.length <= WIDTH) {
             return new Leaf(widerKeys, widerValues);
         }
@@ -58,22 +58,22 @@ final class Leaf implements Tree.Node {
     }
 
     private static Leaf slice(Object[] keys, Object[] values, int from, int to) {
-        Object[] some = Copies.slice(keys, from, to);
-        return new Leaf(some, keys == values ? some : Copies.slice(values, from, to));
+        Object[] some = ArrayCopies.slice(keys, from, to);
+        return new Leaf(some, keys == values ? some : ArrayCopies.slice(values, from, to));
     }
 
     @Override
     public Tree.Node remove(Object key) {
-        int at = Copies.search(keys, key);
+        int at = ArrayCopies.search(keys, key);
         if (at < 0) {
             return this;
         }
-        Object[] fewer = Copies.removed(keys, at);
-        return new Leaf(fewer, isSet() ? fewer : Copies.removed(values, at));
+        Object[] fewer = ArrayCopies.removed(keys, at);
+        return new Leaf(fewer, isSet() ? fewer : ArrayCopies.removed(values, at));
     }
 
     Leaf joined(Leaf right) {
-        Object[] all = Copies.joined(keys, right.keys);
-        return new Leaf(all, isSet() && right.isSet() ? all : Copies.joined(values, right.values));
+        Object[] all = ArrayCopies.joined(keys, right.keys);
+        return new Leaf(all, isSet() && right.isSet() ? all : ArrayCopies.joined(values, right.values));
     }
 }

@@ -11,7 +11,7 @@ public final class Publisher implements AutoCloseable {
 
     private final Object lock = new Object();
     // guarded by lock
-    private final List<Feed> feeds = new ArrayList<>();
+    private final List<SubscriberQueue> feeds = new ArrayList<>();
     private boolean closed;
     // written under lock
     private volatile State committed = State.EMPTY;
@@ -24,7 +24,7 @@ public final class Publisher implements AutoCloseable {
     public void publish(Commit commit, State after) {
         synchronized (lock) {
             committed = after;
-            for (Feed feed : feeds) {
+            for (SubscriberQueue feed : feeds) {
                 feed.offer(commit);
             }
         }
@@ -34,7 +34,7 @@ public final class Publisher implements AutoCloseable {
     public void replace(State state) {
         synchronized (lock) {
             committed = state;
-            for (Feed feed : feeds) {
+            for (SubscriberQueue feed : feeds) {
                 feed.offerResync(state);
             }
         }
@@ -43,7 +43,7 @@ public final class Publisher implements AutoCloseable {
     public Subscription subscribe(String name, int capacity) {
         synchronized (lock) {
             View start = committed;
-            Feed feed = new Feed(name, start, capacity, this);
+            SubscriberQueue feed = new SubscriberQueue(name, start, capacity, this);
             if (closed) {
                 feed.close();
             } else {
@@ -53,7 +53,7 @@ public final class Publisher implements AutoCloseable {
         }
     }
 
-    void remove(Feed feed) {
+    void remove(SubscriberQueue feed) {
         synchronized (lock) {
             feeds.remove(feed);
         }
@@ -62,11 +62,11 @@ public final class Publisher implements AutoCloseable {
     /** Closes all subscriptions; later ones are closed from the start. */
     @Override
     public void close() {
-        List<Feed> all;
+        List<SubscriberQueue> all;
         synchronized (lock) {
             closed = true;
             all = List.copyOf(feeds);
         }
-        all.forEach(Feed::close);
+        all.forEach(SubscriberQueue::close);
     }
 }

@@ -22,19 +22,21 @@ final class Schema<T extends Message> {
 
     /** Indexed by {@link Table#number()} - 1. */
     static final List<Schema<?>> ALL = List.of(
-            new Schema<>(Table.NODES, Node.parser(), Keys.NODE),
-            new Schema<>(Table.SERVICES, Service.parser(), Keys.SERVICE),
-            new Schema<>(Table.NETWORKS, Network.parser(), Keys.named((Network o) -> o.getSpec().getAnnotations())),
-            new Schema<>(Table.TASKS, Task.parser(), Keys.TASK),
-            new Schema<>(Table.CLUSTERS, Cluster.parser(), Keys.named((Cluster o) -> o.getSpec().getAnnotations())),
-            new Schema<>(Table.SECRETS, Secret.parser(), Keys.named((Secret o) -> o.getSpec().getAnnotations())),
+            new Schema<>(Table.NODES, Node.parser(), IndexKeys.NODE),
+            new Schema<>(Table.SERVICES, Service.parser(), IndexKeys.SERVICE),
+            new Schema<>(Table.NETWORKS, Network.parser(),
+                    IndexKeys.named((Network o) -> o.getSpec().getAnnotations())),
+            new Schema<>(Table.TASKS, Task.parser(), IndexKeys.TASK),
+            new Schema<>(Table.CLUSTERS, Cluster.parser(),
+                    IndexKeys.named((Cluster o) -> o.getSpec().getAnnotations())),
+            new Schema<>(Table.SECRETS, Secret.parser(), IndexKeys.named((Secret o) -> o.getSpec().getAnnotations())),
             new Schema<>(
                     Table.RESOURCES,
                     Resource.parser(),
-                    Keys.named(Resource::getAnnotations, Index.one(IndexName.KIND, Resource::getKind))),
-            new Schema<>(Table.EXTENSIONS, Extension.parser(), Keys.named(Extension::getAnnotations)),
-            new Schema<>(Table.CONFIGS, Config.parser(), Keys.named((Config o) -> o.getSpec().getAnnotations())),
-            new Schema<>(Table.VOLUMES, Volume.parser(), Keys.VOLUME));
+                    IndexKeys.named(Resource::getAnnotations, Index.one(IndexName.KIND, Resource::getKind))),
+            new Schema<>(Table.EXTENSIONS, Extension.parser(), IndexKeys.named(Extension::getAnnotations)),
+            new Schema<>(Table.CONFIGS, Config.parser(), IndexKeys.named((Config o) -> o.getSpec().getAnnotations())),
+            new Schema<>(Table.VOLUMES, Volume.parser(), IndexKeys.VOLUME));
 
     private final Table<T> table;
     private final Parser<T> parser;

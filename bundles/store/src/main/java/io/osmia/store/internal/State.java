@@ -38,7 +38,7 @@ public final class State implements View {
 
     @Override
     public <T extends Message> List<T> find(Table<T> table, By by) {
-        return Query.find(table(table), by);
+        return IndexQuery.find(table(table), by);
     }
 
     @Override

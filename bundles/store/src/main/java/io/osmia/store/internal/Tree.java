@@ -41,7 +41,7 @@ public final class Tree<K, V> {
             node = inner.children[inner.childFor(key)];
         }
         Leaf leaf = (Leaf) node;
-        int at = Copies.search(leaf.keys, key);
+        int at = ArrayCopies.search(leaf.keys, key);
         return at < 0 ? null : (V) leaf.values[at];
     }
 
@@ -74,7 +74,7 @@ public final class Tree<K, V> {
             }
             node = inner.children[child];
         }
-        int at = Copies.search(((Leaf) node).keys, key);
+        int at = ArrayCopies.search(((Leaf) node).keys, key);
         return before + (at < 0 ? -at - 1 : at);
     }
 

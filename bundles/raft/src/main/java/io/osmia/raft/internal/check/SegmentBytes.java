@@ -53,7 +53,7 @@ public final class SegmentBytes {
         return HEADER.length;
     }
 
-    int length() {
+    public int length() {
         return bytes.length;
     }
 

@@ -1,7 +1,7 @@
 package io.osmia.raft.internal.check;
 
 import io.osmia.raft.StateException;
-import io.osmia.raft.internal.RecordFormat;
+import io.osmia.raft.internal.disk.RecordFormat;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,7 @@
 package io.osmia.raft.internal.seal;
 
-import io.osmia.raft.internal.RecordFormat;
 import io.osmia.raft.internal.check.GroupFiles;
+import io.osmia.raft.internal.disk.RecordFormat;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

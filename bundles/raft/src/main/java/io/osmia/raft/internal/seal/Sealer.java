@@ -1,7 +1,7 @@
 package io.osmia.raft.internal.seal;
 
 import io.osmia.raft.MissingKey;
-import io.osmia.raft.internal.RecordFormat;
+import io.osmia.raft.internal.disk.RecordFormat;
 import io.osmia.roles.LogKeys;
 import io.osmia.wire.osmia.LogEntry;
 import java.io.DataInputStream;
@@ -75,7 +75,7 @@ public final class Sealer implements AutoCloseable {
     }
 
     /** Seals a payload that was in clear text. */
-    byte[] seal(int version, byte[] payload) {
+    public byte[] seal(int version, byte[] payload) {
         byte[] record = new byte[RecordFormat.HEADER_BYTES + payload.length + Gcm.OVERHEAD];
         ByteBuffer.wrap(record).putInt(version);
         Gcm.seal(held(version), bound(version), payload, payload.length, record, RecordFormat.HEADER_BYTES);

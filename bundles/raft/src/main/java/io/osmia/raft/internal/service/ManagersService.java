@@ -131,7 +131,7 @@ public final class ManagersService implements BindableService {
         changes.transferLeadership(OptionalLong.of(to.raftId()));
     }
 
-    static StatusRuntimeException refused(Status.Code code, String message) {
+    private static StatusRuntimeException refused(Status.Code code, String message) {
         return code.toStatus().withDescription(message).asRuntimeException();
     }
 

@@ -51,7 +51,7 @@ final class Newcomer {
     }
 
     private static RuntimeException invalid(String address) {
-        return ManagersService.refused(
-                Status.Code.INVALID_ARGUMENT, "invalid address " + address + " in raft join request");
+        return Status.INVALID_ARGUMENT.withDescription("invalid address " + address + " in raft join request")
+                .asRuntimeException();
     }
 }

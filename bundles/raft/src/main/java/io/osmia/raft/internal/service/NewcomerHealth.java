@@ -40,16 +40,16 @@ final class NewcomerHealth implements Newcomer.Check {
                     .getStatus();
         } catch (StatusRuntimeException e) {
             String why = e.getStatus().getDescription();
-            throw ManagersService.refused(
-                    Status.Code.UNKNOWN,
+            throw Status.UNKNOWN.withDescription(
                     "could not connect to prospective new cluster member using its advertised address: "
-                            + e.getStatus().getCode() + " at " + address + (why == null ? "" : ": " + why));
+                            + e.getStatus().getCode() + " at " + address + (why == null ? "" : ": " + why))
+                    .asRuntimeException();
         }
     }
 
     private static void require(ServingStatus status) {
         if (status != ServingStatus.SERVING) {
-            throw ManagersService.refused(Status.Code.UNKNOWN, "health check returned status " + status);
+            throw Status.UNKNOWN.withDescription("health check returned status " + status).asRuntimeException();
         }
     }
 }

@@ -103,10 +103,11 @@ public final class StateComparison {
             digest(other, compared.own().getVersion(), compared.equal() ? FEW_ATTEMPTS : ATTEMPTS)
                     .ifPresent(digests::add);
         }
-        conclude(compared, Verdict.of(compared.own().getDigest(), digests, others.size() + 1), others.size() + 1);
+        conclude(compared, ComparisonResult.of(compared.own().getDigest(), digests, others.size() + 1),
+                others.size() + 1);
     }
 
-    private void conclude(Compared compared, Verdict verdict, int members) {
+    private void conclude(Compared compared, ComparisonResult verdict, int members) {
         long version = compared.own().getVersion();
         switch (verdict) {
             case EQUAL -> {

@@ -21,7 +21,7 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
  */
 final class MembersOnly implements ServerInterceptor {
 
-    private static final Set<String> SERVED = Set.of(RaftServerProtocolServiceGrpc.SERVICE_NAME, LeaderCalls.SERVICE);
+    private static final Set<String> SERVED = Set.of(RaftServerProtocolServiceGrpc.SERVICE_NAME, MemberCalls.SERVICE);
 
     private final ManagerGate gate;
 

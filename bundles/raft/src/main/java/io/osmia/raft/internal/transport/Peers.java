@@ -26,7 +26,7 @@ import org.apache.ratis.thirdparty.io.netty.channel.ChannelOption;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 
 /**
- * Puts the questions of {@link LeaderCalls} to other members, each over one connection that is made when it is first needed.
+ * Puts the questions of {@link MemberCalls} to other members, each over one connection that is made when it is first needed.
  * Thread-safe.
  */
 public final class Peers implements AutoCloseable {
@@ -49,19 +49,19 @@ public final class Peers implements AutoCloseable {
     public CompletableFuture<Long> term(RaftPeer peer) {
         return ask(
                 peer.getAddress(),
-                LeaderCalls.TERM,
+                MemberCalls.TERM,
                 StringValue.of(peer.getId().toString()),
                 patienceMillis);
     }
 
     /** The read index of the leader. Completes on a thread of its own. */
     public CompletableFuture<Long> readIndex(RaftPeer leader) {
-        return ask(leader.getAddress(), LeaderCalls.READ_INDEX, Empty.getDefaultInstance(), 2 * patienceMillis);
+        return ask(leader.getAddress(), MemberCalls.READ_INDEX, Empty.getDefaultInstance(), 2 * patienceMillis);
     }
 
     /** The commit index of the leader, which also tells it to its followers. Completes on a thread of its own. */
     public CompletableFuture<Long> commitIndex(RaftPeer leader) {
-        return ask(leader.getAddress(), LeaderCalls.COMMIT, Empty.getDefaultInstance(), patienceMillis);
+        return ask(leader.getAddress(), MemberCalls.COMMIT, Empty.getDefaultInstance(), patienceMillis);
     }
 
     private <Q> CompletableFuture<Long> ask(

@@ -84,7 +84,7 @@ public final class TlsTransport implements RpcType {
             return GrpcServicesImpl.newBuilder()
                     .setServer(server)
                     .setCustomizer((builder, types) -> hardened(builder, gate, accepting)
-                            .addService(LeaderCalls.service(server, access.readIndex(), appenders)))
+                            .addService(MemberCalls.service(server, access.readIndex(), appenders)))
                     .setServerSslContextForServer(accepting)
                     .setServerSslContextForClient(UnresumedTls.client(access.credentials(), gate))
                     .setAdminSslContext(accepting)

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import io.osmia.raft.StateException;
-import io.osmia.raft.internal.RecordFormat;
+import io.osmia.raft.internal.disk.RecordFormat;
 import io.osmia.wire.osmia.LogEntry;
 import io.osmia.wire.osmia.Transaction;
 import io.osmia.wire.swarmkit.Secret;

@@ -22,8 +22,8 @@ public final class Accounting {
     private final SortedMap<String, NodeState> known = new TreeMap<>();
     private final Collection<NodeState> all = Collections.unmodifiableCollection(known.values());
     private final Map<String, Task> placed = new HashMap<>();
-    private final Neighbours neighbours = new Neighbours(placed.values());
-    private final Hosts hosts = new Hosts();
+    private final TaskNamesByNode neighbours = new TaskNamesByNode(placed.values());
+    private final ServiceHosts hosts = new ServiceHosts();
     private final Rankings rankings = new Rankings();
     private final Map<NodeExecutors, NodeExecutors> executors = new HashMap<>();
     private long changes;

@@ -35,9 +35,9 @@ public final class NodeState {
     private long idStart;
 
     private final Tally<TakenPort> ports = new Tally<>();
-    private final GenericLedger generics = new GenericLedger();
-    private final Hosts hosts;
-    private final Neighbours neighbours;
+    private final GenericAccounting generics = new GenericAccounting();
+    private final ServiceHosts hosts;
+    private final TaskNamesByNode neighbours;
     private int tasks;
     private int activeTasks;
     private long reservedCpus;
@@ -48,7 +48,7 @@ public final class NodeState {
      * @param hosts count the tasks of each service on all nodes
      * @param neighbours know the names of the tasks of all nodes
      */
-    NodeState(Hosts hosts, Neighbours neighbours) {
+    NodeState(ServiceHosts hosts, TaskNamesByNode neighbours) {
         this.hosts = hosts;
         this.neighbours = neighbours;
         node = Node.getDefaultInstance();

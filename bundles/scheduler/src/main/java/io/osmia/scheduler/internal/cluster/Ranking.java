@@ -23,10 +23,10 @@ public final class Ranking {
 
     private final List<Label> labels;
     private final boolean byRoom;
-    private final Function<NodeState, Place> newPlace;
-    private final Map<NodeState, Place> places = new HashMap<>();
-    private final Map<NodeKind, Shelf> shelves = new LinkedHashMap<>();
-    private final ArrayDeque<Place> stale = new ArrayDeque<>();
+    private final Function<NodeState, TreapEntry> newPlace;
+    private final Map<NodeState, TreapEntry> places = new HashMap<>();
+    private final Map<NodeKind, NodeTreap> shelves = new LinkedHashMap<>();
+    private final ArrayDeque<TreapEntry> stale = new ArrayDeque<>();
     private int asked;
 
     /**
@@ -43,7 +43,7 @@ public final class Ranking {
     Ranking(Key key) {
         this.labels = List.copyOf(key.labels());
         this.byRoom = key.byRoom();
-        this.newPlace = node -> new Place(node, byRoom);
+        this.newPlace = node -> new TreapEntry(node, byRoom);
     }
 
     boolean isByRoom() {
@@ -62,7 +62,7 @@ public final class Ranking {
         if (asked < WORTH_SORTING) {
             return;
         }
-        Place place = places.computeIfAbsent(node, newPlace);
+        TreapEntry place = places.computeIfAbsent(node, newPlace);
         if (!place.stale) {
             place.stale = true;
             stale.add(place);
@@ -76,12 +76,12 @@ public final class Ranking {
      */
     void refresh(ToLongFunction<NodeState> rank) {
         while (!stale.isEmpty()) {
-            Place place = stale.element();
+            TreapEntry place = stale.element();
             boolean known = place.node.known();
             long now = known ? rank.applyAsLong(place.node) : 0;
             stale.remove();
             place.stale = false;
-            @Nullable Shelf former = place.shelf;
+            @Nullable NodeTreap former = place.shelf;
             if (former != null) {
                 former.remove(place);
             }
@@ -100,11 +100,11 @@ public final class Ranking {
     }
 
     /** Where the node belongs: mostly where it was, as only its load has changed. */
-    private Shelf shelf(Place place) {
+    private NodeTreap shelf(TreapEntry place) {
         Node described = place.node.node();
-        @Nullable Shelf shelf = place.shelf;
+        @Nullable NodeTreap shelf = place.shelf;
         if (shelf == null || place.described != described) {
-            shelf = shelves.computeIfAbsent(NodeKind.of(place.node, labels), Shelf::new);
+            shelf = shelves.computeIfAbsent(NodeKind.of(place.node, labels), NodeTreap::new);
             place.shelf = shelf;
             place.described = described;
         }
@@ -112,7 +112,7 @@ public final class Ranking {
     }
 
     /** One for each kind of nodes. */
-    Collection<Shelf> shelves() {
+    Collection<NodeTreap> shelves() {
         return shelves.values();
     }
 }

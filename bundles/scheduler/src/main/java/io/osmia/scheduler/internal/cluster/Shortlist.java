@@ -58,7 +58,7 @@ public record Shortlist(
             }
         }
         Set<NodeState> found = new LinkedHashSet<>();
-        for (List<Shelf> branch : preferences.isEmpty() ? List.of(suitable(ranking)) : branches(ranking, found)) {
+        for (List<NodeTreap> branch : preferences.isEmpty() ? List.of(suitable(ranking)) : branches(ranking, found)) {
             if (!best(branch, others, found, bearable)) {
                 return trial.nodes();
             }
@@ -73,9 +73,9 @@ public record Shortlist(
 
     /** The best node, if the first one of each shelf may get the task: most services have a single task, anywhere. */
     private @Nullable NodeState best(Ranking ranking) {
-        @Nullable Place best = null;
-        for (Shelf shelf : ranking.shelves()) {
-            @Nullable Place first = kind.test(shelf.sample()) ? shelf.next(null, cpus, memory) : null;
+        @Nullable TreapEntry best = null;
+        for (NodeTreap shelf : ranking.shelves()) {
+            @Nullable TreapEntry first = kind.test(shelf.sample()) ? shelf.next(null, cpus, memory) : null;
             if (first != null && !node.test(first.node)) {
                 return null;
             }
@@ -84,9 +84,9 @@ public record Shortlist(
         return best == null ? null : best.node;
     }
 
-    private List<Shelf> suitable(Ranking ranking) {
-        List<Shelf> suitable = new ArrayList<>();
-        for (Shelf shelf : ranking.shelves()) {
+    private List<NodeTreap> suitable(Ranking ranking) {
+        List<NodeTreap> suitable = new ArrayList<>();
+        for (NodeTreap shelf : ranking.shelves()) {
             if (kind.test(shelf.sample())) {
                 suitable.add(shelf);
             }
@@ -95,9 +95,9 @@ public record Shortlist(
     }
 
     /** The shelves with suitable kinds, by the values of the preferences. */
-    private Collection<List<Shelf>> branches(Ranking ranking, Set<NodeState> found) {
-        Map<List<String>, List<Shelf>> branches = new LinkedHashMap<>();
-        for (Shelf shelf : ranking.shelves()) {
+    private Collection<List<NodeTreap>> branches(Ranking ranking, Set<NodeState> found) {
+        Map<List<String>, List<NodeTreap>> branches = new LinkedHashMap<>();
+        for (NodeTreap shelf : ranking.shelves()) {
             NodeState sample = shelf.sample();
             // a branch counts even if none of its nodes may get a task
             found.add(sample);
@@ -113,20 +113,20 @@ public record Shortlist(
      * Adds the best nodes of a branch; false when that takes too long. If the strategy chooses among equal ranks by room, any
      * room of the last rank may be its choice: so each of them gets as many nodes as there are tasks.
      */
-    private boolean best(List<Shelf> shelves, Set<NodeState> others, Set<NodeState> found, int bearable) {
-        PriorityQueue<Place> first = new PriorityQueue<>(Math.max(1, shelves.size()));
-        for (Shelf shelf : shelves) {
+    private boolean best(List<NodeTreap> shelves, Set<NodeState> others, Set<NodeState> found, int bearable) {
+        PriorityQueue<TreapEntry> first = new PriorityQueue<>(Math.max(1, shelves.size()));
+        for (NodeTreap shelf : shelves) {
             add(first, shelf.next(null, cpus, memory));
         }
         int left = most;
         int looked = 0;
-        @Nullable Place last = null;
+        @Nullable TreapEntry last = null;
         int likeLast = 0;
         while (!first.isEmpty() && (left > 0 || (last != null && last.byRoom && first.element().rank == last.rank))) {
             if (looked++ > bearable || found.size() > bearable) {
                 return false;
             }
-            Place best = first.remove();
+            TreapEntry best = first.remove();
             int taken = last != null && last.isLike(best) ? likeLast : 0;
             if (taken < most && !others.contains(best.node) && node.test(best.node)) {
                 found.add(best.node);
@@ -135,14 +135,14 @@ public record Shortlist(
                 likeLast = ++taken;
             }
             if (left > 0 || best.byRoom) {
-                Shelf shelf = Objects.requireNonNull(best.shelf);
+                NodeTreap shelf = Objects.requireNonNull(best.shelf);
                 add(first, taken < most ? shelf.next(best, cpus, memory) : shelf.nextUnlike(best, cpus, memory));
             }
         }
         return true;
     }
 
-    private static void add(PriorityQueue<Place> first, @Nullable Place next) {
+    private static void add(PriorityQueue<TreapEntry> first, @Nullable TreapEntry next) {
         if (next != null) {
             first.add(next);
         }

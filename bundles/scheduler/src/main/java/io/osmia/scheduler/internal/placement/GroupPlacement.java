@@ -115,7 +115,7 @@ public final class GroupPlacement {
 
     /** Rule 4.4.5: each task goes to the node that is the best one after the task before. */
     private long placeOnNodes(List<NodeState> nodes, Iterator<Task> tasks, long most) {
-        Contenders open = new Contenders(Comparator.comparing(BestNodes.Ranked::candidate, order));
+        NodeQueue open = new NodeQueue(Comparator.comparing(BestNodes.Ranked::candidate, order));
         nodes.forEach(node -> open.add(ranked(node)));
         long done = 0;
         while (done < most) {

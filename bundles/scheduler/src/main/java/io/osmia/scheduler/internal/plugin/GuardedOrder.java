@@ -22,13 +22,13 @@ public final class GuardedOrder implements Comparator<Candidate> {
     private final InstalledPlugin<SchedulingStrategy> strategy;
     private final Comparator<Candidate> order;
     private final CallTracker tracker;
-    private final Budget budget;
+    private final StrategyBudget budget;
 
     private GuardedOrder(
             InstalledPlugin<SchedulingStrategy> strategy,
             Comparator<Candidate> order,
             CallTracker tracker,
-            Budget budget) {
+            StrategyBudget budget) {
         this.strategy = strategy;
         this.order = order;
         this.tracker = tracker;
@@ -44,7 +44,7 @@ public final class GuardedOrder implements Comparator<Candidate> {
     public static GuardedOrder of(
             InstalledPlugin<SchedulingStrategy> strategy, TaskGroup group, CallTracker tracker,
             Supplier<Instant> time) {
-        Budget budget = new Budget(strategy, time);
+        StrategyBudget budget = new StrategyBudget(strategy, time);
         @Nullable Comparator<Candidate> order;
         tracker.enter(strategy);
         try {

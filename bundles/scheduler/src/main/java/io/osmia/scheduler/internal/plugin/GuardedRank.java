@@ -17,10 +17,11 @@ public final class GuardedRank implements ToLongFunction<Candidate> {
     private final InstalledPlugin<SchedulingStrategy> strategy;
     private final RankingStrategy ranking;
     private final CallTracker tracker;
-    private final Budget budget;
+    private final StrategyBudget budget;
 
     private GuardedRank(
-            InstalledPlugin<SchedulingStrategy> strategy, RankingStrategy ranking, CallTracker tracker, Budget budget) {
+            InstalledPlugin<SchedulingStrategy> strategy, RankingStrategy ranking, CallTracker tracker,
+            StrategyBudget budget) {
         this.strategy = strategy;
         this.ranking = ranking;
         this.tracker = tracker;
@@ -35,7 +36,7 @@ public final class GuardedRank implements ToLongFunction<Candidate> {
     public static Optional<GuardedRank> of(
             InstalledPlugin<SchedulingStrategy> strategy, CallTracker tracker, Supplier<Instant> time) {
         return strategy.plugin() instanceof RankingStrategy ranking
-                ? Optional.of(new GuardedRank(strategy, ranking, tracker, new Budget(strategy, time)))
+                ? Optional.of(new GuardedRank(strategy, ranking, tracker, new StrategyBudget(strategy, time)))
                 : Optional.empty();
     }
 

@@ -1,0 +1,184 @@
+package io.osmia.plugins.internal.follower;
+
+import io.grpc.Channel;
+import io.grpc.Status;
+import io.grpc.stub.ClientCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import io.osmia.transport.StandingCall;
+import io.osmia.transport.StandingCall.Pauses;
+import io.osmia.wire.osmia.InstallPluginRequest;
+import io.osmia.wire.osmia.ListPluginsResponse;
+import io.osmia.wire.osmia.NodePluginsGrpc;
+import io.osmia.wire.osmia.PluginChange;
+import io.osmia.wire.osmia.PluginOrder;
+import io.osmia.wire.osmia.PluginOrder.OrderCase;
+import io.osmia.wire.osmia.PluginRefusal;
+import io.osmia.wire.osmia.PluginReport;
+import io.osmia.wire.osmia.PluginRules;
+import io.osmia.wire.osmia.PluginsGrpc;
+import io.osmia.wire.osmia.ReadPluginResponse;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A call over which the leader orders changes of this node's plugins. */
+final class OrderStream extends StandingCall.Call<PluginReport, PluginOrder> {
+
+    private static final Logger LOG = LoggerFactory.getLogger(OrderStream.class);
+    private static final Pauses PAUSES = Pauses.doubling(Duration.ofSeconds(1), Duration.ofMinutes(1));
+
+    private final PluginsGrpc.PluginsImplBase plugins;
+    private final Consumer<PluginRules> rules;
+    /** What is still being said, and not refused yet. */
+    private final Map<Long, Taken> orders = new ConcurrentHashMap<>();
+
+    private OrderStream(PluginsGrpc.PluginsImplBase plugins, Consumer<PluginRules> rules) {
+        this.plugins = plugins;
+        this.rules = rules;
+    }
+
+    static StandingCall begin(Channel manager, PluginsGrpc.PluginsImplBase plugins, Consumer<PluginRules> rules) {
+        NodePluginsGrpc.NodePluginsStub leader = NodePluginsGrpc.newStub(manager);
+        return StandingCall.begin("plugin-orders", PAUSES, () -> {
+            OrderStream call = new OrderStream(plugins, rules);
+            leader.attend(call);
+            return call;
+        });
+    }
+
+    @Override
+    protected void take(PluginOrder part) {
+        if (part.getOrderCase() == OrderCase.RULES) {
+            rules.accept(part.getRules());
+            return;
+        }
+        if (begins(part)) {
+            orders.put(part.getId(), new Taken(part.getId()));
+        }
+        Taken order = part.getLast() || part.getDropped()
+                ? orders.remove(part.getId())
+                : orders.get(part.getId());
+        if (order == null) {
+            return; // it was refused before all of it was here
+        }
+        if (part.getDropped()) {
+            order.drop();
+        } else {
+            order.take(part);
+        }
+    }
+
+    private static boolean begins(PluginOrder part) {
+        return part.getOrderCase() == OrderCase.INSTALL
+                ? part.getInstall().hasInstall()
+                : !part.getLast() && !part.getDropped();
+    }
+
+    @Override
+    protected void ended(Status why) {
+        LOG.debug("plugins: no orders of the leader for now: {}", why);
+        orders.values().forEach(Taken::drop);
+        orders.clear();
+    }
+
+    private synchronized void report(PluginReport report) {
+        orders.remove(report.getId());
+        ClientCallStreamObserver<PluginReport> call = requests();
+        try {
+            if (call != null) {
+                call.onNext(report);
+            }
+        } catch (IllegalStateException e) {
+            LOG.info("plugins: the leader does not hear any more what became of its order {}", report.getId());
+        }
+    }
+
+    /** One order as it comes in. */
+    private final class Taken {
+
+        private final long id;
+        private PluginOrder said = PluginOrder.getDefaultInstance();
+        private @Nullable StreamObserver<InstallPluginRequest> jar;
+
+        Taken(long id) {
+            this.id = id;
+        }
+
+        void take(PluginOrder part) {
+            if (part.getOrderCase() == OrderCase.INSTALL) {
+                StreamObserver<InstallPluginRequest> open = jar;
+                if (open == null) {
+                    open = plugins.installPlugin(answer(PluginReport.Builder::setChange));
+                    jar = open;
+                }
+                open.onNext(part.getInstall());
+            } else if (part.getOrderCase() != OrderCase.ORDER_NOT_SET) {
+                said = part;
+            }
+            if (part.getLast()) {
+                act();
+            }
+        }
+
+        private void act() {
+            StreamObserver<InstallPluginRequest> open = jar;
+            if (open != null) {
+                open.onCompleted();
+                return;
+            }
+            switch (said.getOrderCase()) {
+                case LIST -> plugins.listPlugins(
+                        said.getList(), this.<ListPluginsResponse>answer(PluginReport.Builder::setList));
+                case ROLLBACK -> plugins.rollbackPlugin(
+                        said.getRollback(), this.<PluginChange>answer(PluginReport.Builder::setChange));
+                case REMOVE -> plugins.removePlugin(
+                        said.getRemove(), this.<PluginChange>answer(PluginReport.Builder::setChange));
+                case READ -> plugins.readPlugin(
+                        said.getRead(), this.<ReadPluginResponse>answer(PluginReport.Builder::setPiece));
+                default -> this.<PluginChange>answer(PluginReport.Builder::setChange)
+                        .onError(Status.UNIMPLEMENTED
+                                .withDescription("this node does not know such an order: its Osmia is an older one")
+                                .asException());
+            }
+        }
+
+        void drop() {
+            StreamObserver<InstallPluginRequest> open = jar;
+            if (open != null) {
+                open.onError(Status.CANCELLED.withDescription("the order was dropped").asException());
+            }
+        }
+
+        private <A> StreamObserver<A> answer(BiConsumer<PluginReport.Builder, A> put) {
+            return new StreamObserver<>() {
+                @Override
+                public void onNext(A answer) {
+                    PluginReport.Builder report = PluginReport.newBuilder().setId(id);
+                    put.accept(report, answer);
+                    report(report.build());
+                }
+
+                @Override
+                public void onError(Throwable refused) {
+                    Status status = Status.fromThrowable(refused);
+                    report(PluginReport.newBuilder()
+                            .setId(id)
+                            .setRefusal(PluginRefusal.newBuilder()
+                                    .setCode(status.getCode().value())
+                                    .setReason(String.valueOf(status.getDescription())))
+                            .build());
+                }
+
+                @Override
+                public void onCompleted() {
+                    // the one answer was given
+                }
+            };
+        }
+    }
+}

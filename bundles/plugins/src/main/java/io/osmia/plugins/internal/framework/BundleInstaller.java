@@ -1,0 +1,308 @@
+package io.osmia.plugins.internal.framework;
+
+import io.osmia.plugins.internal.framework.TimeLimit.Failure;
+import io.osmia.plugins.internal.jar.JarReader;
+import io.osmia.plugins.internal.jar.NotAPlugin;
+import io.osmia.plugins.internal.jar.PluginJar;
+import io.osmia.plugins.internal.jar.PluginKind;
+import io.osmia.roles.ExecutorExchange;
+import java.io.ByteArrayInputStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.osgi.framework.Bundle;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.BundleException;
+import org.osgi.framework.Constants;
+import org.osgi.framework.wiring.FrameworkWiring;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Puts plugin bundles into the framework. A newcomer is installed and resolved beside the former one; only then the former
+ * one goes. Strategies and evaluators are started before the former one stops, so there is no moment without; an executor
+ * only after, because two must not hold the same workloads: the worker hands them over, and takes the former one back when
+ * the newcomer does not find them.
+ */
+public final class BundleInstaller {
+
+    /** Stands for the id of a bundle that is not installed. */
+    public static final long NO_BUNDLE = -1;
+
+    private static final Logger LOG = LoggerFactory.getLogger(BundleInstaller.class);
+
+    /** How long an executor may take to come and find its workloads. */
+    private static final Duration TAKE_OVER = Duration.ofSeconds(5);
+
+    private final BundleContext context;
+    private final TimeLimit bounded;
+    private final Supplier<Optional<ExecutorExchange>> worker;
+
+    /** Those that have not come back from a call. The framework holds a lock for each, so they are left alone until they do. */
+    private final Set<Bundle> stuck = ConcurrentHashMap.newKeySet();
+
+    /**
+     * @param bound how long a plugin may take to start or to stop
+     * @param worker the worker of this node, while it has one
+     */
+    public BundleInstaller(BundleContext context, Duration bound, Supplier<Optional<ExecutorExchange>> worker) {
+        this.context = context;
+        this.worker = worker;
+        this.bounded = new TimeLimit(bound);
+    }
+
+    /** Plugin bundles that the framework holds, active or not. */
+    public List<Bundle> installed() {
+        List<Bundle> plugins = new ArrayList<>();
+        for (Bundle bundle : context.getBundles()) {
+            if (bundle.getLocation().startsWith(PluginJar.PREFIX) && !stuck.contains(bundle)) {
+                plugins.add(bundle);
+            }
+        }
+        return plugins;
+    }
+
+    /** Whether the framework is being stopped: then nothing can be started, which says nothing about the plugins. */
+    public boolean isEnding() {
+        return context.getBundle(Constants.SYSTEM_BUNDLE_LOCATION).getState() == Bundle.STOPPING;
+    }
+
+    public boolean isActive(PluginJar jar) {
+        @Nullable Bundle bundle = context.getBundle(jar.location());
+        return bundle != null && isActive(bundle);
+    }
+
+    private boolean isActive(Bundle bundle) {
+        return bundle.getState() == Bundle.ACTIVE && !stuck.contains(bundle);
+    }
+
+    /** The id of the jar's bundle. */
+    public long bundle(PluginJar jar) {
+        @Nullable Bundle bundle = context.getBundle(jar.location());
+        return bundle == null ? NO_BUNDLE : bundle.getBundleId();
+    }
+
+    /** Whether the framework's cache still holds the jar's bundle and it runs. */
+    public boolean resume(PluginJar jar) {
+        @Nullable Bundle bundle = context.getBundle(jar.location());
+        return bundle != null && (isActive(bundle) || start(bundle).isEmpty());
+    }
+
+    /**
+     * Makes the jar's bundle the only active one of its name.
+     *
+     * @param check whether its strategies and evaluators have to pass the checks of the test kit first
+     * @return why it was refused; the former bundle then is as it was
+     */
+    public Optional<Failure> install(PluginJar jar, boolean check) {
+        List<Bundle> former = sameName(jar);
+        @Nullable Bundle present = context.getBundle(jar.location());
+        if (present != null && stuck.contains(present)) {
+            return Optional.of(busy()); // one that runs after all is about to be stopped
+        }
+        if (present != null && present.getState() == Bundle.ACTIVE) {
+            remove(former);
+            return Optional.empty();
+        }
+        Bundle candidate;
+        try {
+            candidate = present != null
+                    ? present
+                    : context.installBundle(jar.location(), new ByteArrayInputStream(JarReader.again(jar)));
+        } catch (NotAPlugin e) {
+            return definite(String.valueOf(e.getMessage()));
+        } catch (BundleException e) {
+            return definite("the framework does not take it: " + TimeLimit.oneLine(e));
+        }
+        Optional<Failure> refusal = resolve(candidate)
+                .or(() -> check ? audition(candidate) : Optional.empty())
+                .or(() -> exchange(jar, former, candidate));
+        if (refusal.isPresent()) {
+            uninstall(candidate);
+            return refusal;
+        }
+        remove(former);
+        return Optional.empty();
+    }
+
+    private static Optional<Failure> definite(String why) {
+        return Optional.of(new Failure(why, false));
+    }
+
+    private static Failure busy() {
+        return new Failure("it still has not done what it was told before", true);
+    }
+
+    private List<Bundle> sameName(PluginJar jar) {
+        return installed().stream()
+                .filter(b -> jar.symbolicName().equals(b.getSymbolicName()) && !b.getLocation().equals(jar.location()))
+                .toList();
+    }
+
+    private Optional<Failure> resolve(Bundle candidate) {
+        if (candidate.getState() != Bundle.INSTALLED) {
+            return Optional.empty();
+        }
+        AtomicBoolean resolved = new AtomicBoolean();
+        Optional<Failure> failure =
+                perform("resolve", candidate, () -> resolved.set(wiring().resolveBundles(Set.of(candidate))));
+        if (failure.isPresent() || resolved.get()) {
+            return failure;
+        }
+        return named("it does not resolve: ", start(candidate)); // fails, and says why
+    }
+
+    /** Starts the bundle only for its checks: the instance that places tasks has never seen their samples. */
+    private Optional<Failure> audition(Bundle candidate) {
+        try (InstallChecks audition = new InstallChecks(context, candidate)) {
+            Optional<Failure> failure = named("it does not start: ", startOnce(candidate))
+                    .or(() -> named("it fails the checks of osmia-tck: ", audition.failure(bounded)));
+            Optional<Failure> running = named("it does not stop: ", perform("stop", candidate, candidate::stop));
+            return failure.or(() -> running);
+        }
+    }
+
+    private Optional<Failure> exchange(PluginJar jar, List<Bundle> former, Bundle candidate) {
+        if (jar.kind() != PluginKind.EXECUTOR) {
+            return starting(candidate);
+        }
+        List<Bundle> running = former.stream().filter(b -> b.getState() == Bundle.ACTIVE).toList();
+        Optional<ExecutorExchange> here = worker.get();
+        if (here.isEmpty()) {
+            // No task is in the hands of the former one.
+            running.forEach(this::stop);
+            Optional<Failure> refusal = starting(candidate);
+            if (refusal.isPresent()) {
+                running.forEach(this::startAgain);
+            }
+            return refusal;
+        }
+        Set<Long> leaving = running.stream().map(Bundle::getBundleId).collect(Collectors.toSet());
+        try (ExecutorExchange.Exchange exchange =
+                here.get().begin(jar.declared().executor(), leaving, candidate.getBundleId())) {
+            return exchange(exchange, running, candidate);
+        }
+    }
+
+    /** The former ones are out of use already: one that does not stop is left behind, and harms nobody. */
+    private Optional<Failure> exchange(ExecutorExchange.Exchange exchange, List<Bundle> running, Bundle candidate) {
+        running.forEach(this::stop);
+        Optional<Failure> refusal = starting(candidate).or(() -> takenOver(exchange, candidate));
+        if (refusal.isPresent()) {
+            stop(candidate);
+            for (Bundle back : running) {
+                startAgain(back);
+                exchange.takenOver(back.getBundleId(), TAKE_OVER)
+                        .ifPresent(why -> LOG.error("plugin bundle {} was to come back: {}", back, why));
+            }
+        }
+        return refusal;
+    }
+
+    /** One that refuses at once knows why; one that needed the time that it has may do with the next attempt. */
+    private static Optional<Failure> takenOver(ExecutorExchange.Exchange exchange, Bundle candidate) {
+        long begun = System.nanoTime();
+        return exchange.takenOver(candidate.getBundleId(), TAKE_OVER)
+                .map(why -> new Failure(why, (System.nanoTime() - begun) * 2 > TAKE_OVER.toNanos()));
+    }
+
+    private Optional<Failure> starting(Bundle candidate) {
+        return named("it does not start: ", start(candidate));
+    }
+
+    private static Optional<Failure> named(String what, Optional<Failure> failure) {
+        return failure.map(why -> new Failure(what + why.failure(), why.late()));
+    }
+
+    /** Starts it now, and at every start of the framework once it has shown that it can. */
+    private Optional<Failure> start(Bundle bundle) {
+        return start(bundle, bundle::start);
+    }
+
+    private Optional<Failure> startOnce(Bundle bundle) {
+        return start(bundle, () -> {});
+    }
+
+    private Optional<Failure> start(Bundle bundle, TimeLimit.Action afterwards) {
+        return perform("start", bundle, () -> {
+            bundle.start(Bundle.START_TRANSIENT);
+            if (stuck.contains(bundle)) {
+                bundle.stop(); // it was given up meanwhile
+            } else if (bundle.getState() == Bundle.ACTIVE) {
+                afterwards.run();
+            } else {
+                throw new BundleException("it was told to start and did not"); // below the framework's start level
+            }
+        });
+    }
+
+    private Optional<Failure> perform(String what, Bundle bundle, TimeLimit.Action action) {
+        if (stuck.contains(bundle)) {
+            return Optional.of(busy());
+        }
+        AtomicBoolean over = new AtomicBoolean();
+        Optional<Failure> failure = bounded.run(what, () -> {
+            try {
+                action.run();
+            } finally {
+                over.set(true);
+                stuck.remove(bundle);
+            }
+        });
+        if (failure.isPresent() && failure.get().late()) {
+            stuck.add(bundle);
+            if (over.get()) {
+                stuck.remove(bundle); // it came back while its time ran out
+            }
+        }
+        return failure;
+    }
+
+    public void remove(List<Bundle> bundles) {
+        bundles.forEach(this::stop);
+        bundles.forEach(this::uninstall);
+        refresh(bundles);
+    }
+
+    /**
+     * Lets the framework drop the old classes. It stops what uses them, without a bound, and holds up everything else
+     * meanwhile: so nothing that would make it wait for one that is stuck.
+     */
+    private void refresh(List<Bundle> bundles) {
+        List<Bundle> free = bundles.stream()
+                .filter(bundle -> Collections.disjoint(wiring().getDependencyClosure(Set.of(bundle)), stuck))
+                .toList();
+        if (!free.isEmpty()) {
+            wiring().refreshBundles(free);
+        }
+    }
+
+    private FrameworkWiring wiring() {
+        return context.getBundle(Constants.SYSTEM_BUNDLE_LOCATION).adapt(FrameworkWiring.class);
+    }
+
+    private void stop(Bundle bundle) {
+        perform("stop", bundle, bundle::stop)
+                .ifPresent(why -> LOG.warn("plugin bundle {}: stop failed: {}", bundle, why.failure()));
+    }
+
+    private void startAgain(Bundle bundle) {
+        start(bundle)
+                .ifPresent(why -> LOG.error("plugin bundle {}: cannot be started again: {}", bundle, why.failure()));
+    }
+
+    private void uninstall(Bundle bundle) {
+        if (!stuck.contains(bundle)) {
+            perform("uninstall", bundle, bundle::uninstall)
+                    .ifPresent(why -> LOG.warn("plugin bundle {}: uninstall failed: {}", bundle, why.failure()));
+        }
+    }
+}

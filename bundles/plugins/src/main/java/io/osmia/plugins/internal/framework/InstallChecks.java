@@ -1,0 +1,136 @@
+package io.osmia.plugins.internal.framework;
+
+import io.osmia.checks.Flaw;
+import io.osmia.plugins.internal.framework.TimeLimit.Failure;
+import io.osmia.plugins.internal.jar.PluginKind;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.osgi.framework.Bundle;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.BundleEvent;
+import org.osgi.framework.Constants;
+import org.osgi.framework.ServiceEvent;
+import org.osgi.framework.ServiceReference;
+import org.osgi.framework.ServiceRegistration;
+import org.osgi.framework.SynchronousBundleListener;
+import org.osgi.framework.hooks.service.EventListenerHook;
+import org.osgi.framework.hooks.service.FindHook;
+import org.osgi.framework.hooks.service.ListenerHook.ListenerInfo;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the checks of the test kit on the strategies and evaluators of a new bundle. Other bundles do not see these services, so
+ * the scheduler goes on with the former version.
+ */
+final class InstallChecks implements AutoCloseable, EventListenerHook, FindHook, SynchronousBundleListener {
+
+    private static final Logger LOG = LoggerFactory.getLogger(InstallChecks.class);
+
+    private static final String LEFT_BEHIND = "; if it never returns, its thread stays until the node is restarted";
+
+    private static final Set<String> CHECKED =
+            Arrays.stream(PluginKind.values())
+                    .filter(PluginKind::hasChecks)
+                    .map(kind -> kind.serviceType().getName())
+                    .collect(Collectors.toUnmodifiableSet());
+
+    private final BundleContext context;
+    private final Bundle candidate;
+    private final ServiceRegistration<?> hooks;
+    private final AtomicBoolean over = new AtomicBoolean();
+
+    /** @param candidate must not be started yet */
+    InstallChecks(BundleContext context, Bundle candidate) {
+        this.context = context;
+        this.candidate = candidate;
+        this.hooks = context.registerService(
+                new String[] {EventListenerHook.class.getName(), FindHook.class.getName()}, this, null);
+    }
+
+    /** Why a service of the started bundle must not be used. */
+    Optional<Failure> failure(TimeLimit bounded) {
+        AtomicReference<@Nullable Flaw> flaw = new AtomicReference<>();
+        Optional<String> why = bounded.run("finish", () -> flaw().ifPresent(flaw::set))
+                .map(failure -> failure.failure() + (failure.late() ? LEFT_BEHIND : ""))
+                .or(() -> Optional.ofNullable(flaw.get()).map(Flaw::summary));
+        if (why.isEmpty()) {
+            LOG.info("plugin bundle {} {} has passed its checks (services: {})", candidate.getSymbolicName(),
+                    candidate.getVersion(), services().count());
+        }
+        // Never late: each further attempt could leave another thread behind.
+        return why.map(text -> new Failure(text, false));
+    }
+
+    private Stream<ServiceReference<?>> services() {
+        return Stream.ofNullable(candidate.getRegisteredServices()).flatMap(Arrays::stream).filter(this::isHidden);
+    }
+
+    private Optional<Flaw> flaw() {
+        return services().flatMap(service -> flaw(service).stream()).findFirst();
+    }
+
+    private Optional<Flaw> flaw(ServiceReference<?> service) {
+        try {
+            @Nullable Object plugin = context.getService(service);
+            if (plugin == null) {
+                return Optional.of(new Flaw("its service cannot be created; the node's log has the cause", ""));
+            }
+            return Arrays.stream(PluginKind.values()).flatMap(kind -> kind.check(plugin).stream()).findFirst();
+        } catch (RuntimeException | LinkageError | StackOverflowError e) {
+            LOG.warn("plugin bundle {} throws in its checks", candidate, e);
+            return Optional.of(new Flaw("it throws " + e, ""));
+        }
+    }
+
+    private boolean isHidden(ServiceReference<?> service) {
+        return candidate.equals(service.getBundle())
+                && Arrays.stream((String[]) service.getProperty(Constants.OBJECTCLASS)).anyMatch(CHECKED::contains);
+    }
+
+    @Override
+    public void event(ServiceEvent event, Map<BundleContext, Collection<ListenerInfo>> listeners) {
+        if (isHidden(event.getServiceReference())) {
+            listeners.keySet().removeIf(listener -> !listener.equals(candidate.getBundleContext()));
+        }
+    }
+
+    @Override
+    public void find(BundleContext seeker, String name, String filter, boolean all,
+            Collection<ServiceReference<?>> found) {
+        if (!seeker.equals(candidate.getBundleContext())) {
+            found.removeIf(this::isHidden);
+        }
+    }
+
+    /** A bundle that is late with its start or its stop stays hidden until it has stopped. */
+    @Override
+    public void close() {
+        context.addBundleListener(this);
+        if ((candidate.getState() & (Bundle.STARTING | Bundle.ACTIVE | Bundle.STOPPING)) == 0) {
+            end();
+        }
+    }
+
+    @Override
+    public void bundleChanged(BundleEvent event) {
+        if (event.getType() == BundleEvent.STOPPED && event.getBundle().equals(candidate)) {
+            end();
+        }
+    }
+
+    private void end() {
+        context.removeBundleListener(this);
+        if (over.compareAndSet(false, true)) {
+            hooks.unregister();
+        }
+    }
+}

@@ -1,0 +1,248 @@
+package io.osmia.plugins.internal.install;
+
+import io.osmia.plugins.internal.jar.AtomicFile;
+import io.osmia.plugins.internal.jar.JarReader;
+import io.osmia.plugins.internal.jar.NotAPlugin;
+import io.osmia.plugins.internal.jar.PluginJar;
+import io.osmia.roles.ExecutorExchange;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What commands do with plugins: they write or delete a jar in the node's own folder and look at it, as the watch does when
+ * somebody else has. What is refused leaves the folder as it was.
+ */
+public final class FolderChanges {
+
+    /** Hidden, so that it is not looked at. */
+    private static final String INCOMING = ".incoming-";
+
+    /** Of a jar that was just put there, and not looked at. */
+    private static final InstallOutcome STOPPING = new InstallOutcome.PassedOver("this node is being stopped");
+
+    private final PluginInstaller plugins;
+    private final Path own;
+    private final Supplier<Optional<ExecutorExchange>> worker;
+
+    /** @param own the node's folder of plugins */
+    public FolderChanges(PluginInstaller plugins, Path own, Supplier<Optional<ExecutorExchange>> worker) {
+        this.plugins = plugins;
+        this.own = own;
+        this.worker = worker;
+    }
+
+    /** Takes away what was coming in when the node was killed. */
+    public void forgetHalves() throws IOException {
+        try (DirectoryStream<Path> halves = Files.newDirectoryStream(own, INCOMING + "*")) {
+            for (Path half : halves) {
+                Files.deleteIfExists(half);
+            }
+        }
+    }
+
+    /**
+     * What was done, or would be.
+     *
+     * @param formerVersion the version that was active before; empty when there was none, or the same jar
+     * @param version the active version now; empty when there is none
+     */
+    public record Change(String name, String kind, String formerVersion, String version, int workloads) {}
+
+    /** An empty file for a jar to come. */
+    public Path incoming() throws IOException {
+        return Files.createTempFile(own, INCOMING, ".jar");
+    }
+
+    /** Takes a jar in and the file away. With {@code update} there must be one of its name, without there must be none. */
+    public Change install(Path incoming, boolean update, boolean dryRun) throws ChangeRefused, IOException {
+        try {
+            PluginJar read = JarReader.read(incoming, false);
+            plugins.lock();
+            try {
+                Optional<PluginJar> former = plugins.active(read.symbolicName());
+                checkPresence(read, former, update);
+                return replace(read, former, incoming, dryRun);
+            } finally {
+                plugins.unlock();
+            }
+        } catch (NotAPlugin e) {
+            throw ChangeRefused.because("the jar is refused: " + e.getMessage());
+        } finally {
+            Files.deleteIfExists(incoming);
+        }
+    }
+
+    private static void checkPresence(PluginJar jar, Optional<PluginJar> former, boolean update) throws ChangeRefused {
+        if (former.isPresent() && !update) {
+            throw ChangeRefused.because("plugin " + jar.name() + " " + former.get().version()
+                    + " is installed already; use 'osmia plugin update'");
+        }
+        if (former.isEmpty() && update) {
+            throw ChangeRefused.because("no plugin with the bundle name " + jar.symbolicName()
+                    + " is installed; use 'osmia plugin install'");
+        }
+    }
+
+    private Change replace(PluginJar jar, Optional<PluginJar> former, Path incoming, boolean dryRun)
+            throws ChangeRefused, IOException {
+        Optional<String> objection = plugins.objection(jar);
+        if (objection.isPresent()) {
+            throw refused(jar, objection.get());
+        }
+        if (!dryRun) {
+            Path target = former.filter(active -> !active.shipped()).map(PluginJar::file)
+                    .orElseGet(() -> own.resolve(jar.symbolicName() + ".jar"));
+            byte @Nullable [] before = content(target);
+            Files.move(incoming, target, StandardCopyOption.ATOMIC_MOVE);
+            Optional<String> obstacle = plugins.look().getOrDefault(target, STOPPING).obstacle();
+            if (obstacle.isPresent()) {
+                restore(target, before);
+                plugins.look();
+                throw refused(jar, obstacle.get());
+            }
+        }
+        return change(jar, former.filter(active -> !active.sameAs(jar)), jar.version().toString());
+    }
+
+    private static ChangeRefused refused(PluginJar jar, String why) {
+        return ChangeRefused.because("plugin " + jar.name() + " " + jar.version() + " is refused: " + why);
+    }
+
+    private static byte @Nullable [] content(Path file) throws IOException {
+        return Files.exists(file) ? Files.readAllBytes(file) : null;
+    }
+
+    private static void restore(Path target, byte @Nullable [] before) throws IOException {
+        if (before == null) {
+            Files.delete(target);
+        } else {
+            AtomicFile.write(target, before);
+        }
+    }
+
+    /** Goes back to the version before. */
+    public Change rollback(String name, boolean dryRun) throws ChangeRefused, IOException {
+        plugins.lock();
+        try {
+            String symbolicName = plugins.symbolicName(name).orElseThrow(() -> ChangeRefused.unknown(name));
+            Optional<PluginJar> active = plugins.active(symbolicName);
+            Optional<PluginJar> former = plugins.former(symbolicName);
+            if (former.isPresent()) {
+                Path incoming = incoming();
+                try {
+                    Files.copy(former.get().file(), incoming, StandardCopyOption.REPLACE_EXISTING);
+                    return replace(JarReader.read(incoming, false), active, incoming, dryRun);
+                } finally {
+                    Files.deleteIfExists(incoming);
+                }
+            }
+            if (active.filter(jar -> !jar.shipped()).isPresent() && plugins.shipped(symbolicName).isPresent()) {
+                return drop(active.get(), dryRun);
+            }
+            throw ChangeRefused.because("there is no former version of plugin " + name + " on this node to go back to");
+        } catch (NotAPlugin e) {
+            throw ChangeRefused.because("the former jar of plugin " + name + " cannot be used: " + e.getMessage());
+        } finally {
+            plugins.unlock();
+        }
+    }
+
+    /** Takes the node's own jar away, a refused one too; one that came with the distribution comes back in its place. */
+    public Change remove(String name, boolean dryRun, boolean force) throws ChangeRefused, IOException {
+        plugins.lock();
+        try {
+            Optional<PluginJar> known = plugins.symbolicName(name).flatMap(plugins::active);
+            if (known.isEmpty()) {
+                return removeRefused(name, dryRun);
+            }
+            PluginJar active = known.get();
+            if (active.shipped()) {
+                throw ChangeRefused
+                        .because("plugin " + name + " came with the distribution and cannot be removed; put another"
+                                + " version in front of it with 'osmia plugin update'");
+            }
+            int workloads = workloads(active);
+            if (workloads > 0 && !force && plugins.shipped(active.symbolicName()).isEmpty()) {
+                throw ChangeRefused
+                        .because("plugin " + name + " looks after " + workloads + " workloads of this node; end them,"
+                                + " or use --force: they run on, and wait for an executor that finds them");
+            }
+            return drop(active, dryRun);
+        } finally {
+            plugins.unlock();
+        }
+    }
+
+    private Change removeRefused(String name, boolean dryRun) throws ChangeRefused, IOException {
+        PluginStatus refused = plugins.table().stream()
+                .filter(line -> line.state() == PluginStatus.State.REFUSED)
+                .filter(line -> line.name().equals(name) && line.file().startsWith(own))
+                .findFirst()
+                .orElseThrow(() -> ChangeRefused.unknown(name));
+        if (!dryRun) {
+            Files.deleteIfExists(refused.file());
+            plugins.look();
+        }
+        return new Change(name, refused.kind(), refused.version(), "", 0);
+    }
+
+    private Change drop(PluginJar active, boolean dryRun) throws ChangeRefused, IOException {
+        Optional<PluginJar> behind = plugins.shipped(active.symbolicName());
+        if (behind.isPresent()) {
+            Optional<String> objection = plugins.objection(behind.get());
+            if (objection.isPresent()) {
+                throw ChangeRefused
+                        .because("version " + behind.get().version() + ", which would come back, does not fit: "
+                                + objection.get());
+            }
+        }
+        if (!dryRun) {
+            takeAway(active, behind);
+        }
+        Optional<PluginJar> former = Optional.of(active).filter(jar -> !jar.sameAs(behind.orElse(null)));
+        return change(active, former, behind.map(jar -> jar.version().toString()).orElse(""));
+    }
+
+    private void takeAway(PluginJar active, Optional<PluginJar> behind) throws ChangeRefused, IOException {
+        byte @Nullable [] before = content(active.file());
+        Files.deleteIfExists(active.file());
+        Map<Path, InstallOutcome> verdicts = lookAnew(behind);
+        boolean stays = plugins.active(active.symbolicName())
+                .filter(now -> now.file().equals(active.file())).isPresent();
+        if (stays) {
+            String why = behind
+                    .map(jar -> "version " + jar.version() + ", which would come back, is refused: "
+                            + verdicts.getOrDefault(jar.file(), STOPPING).obstacle()
+                                    .orElse("another jar stands in front of it"))
+                    .orElse("another jar of its name, which would come in its place, is refused");
+            if (before != null) {
+                AtomicFile.write(active.file(), before);
+                lookAnew(behind);
+            }
+            throw ChangeRefused.because(why);
+        }
+    }
+
+    /** Looks at the folders, and at that jar as if nothing had been found against it. */
+    private Map<Path, InstallOutcome> lookAnew(Optional<PluginJar> jar) throws IOException {
+        jar.map(PluginJar::file).ifPresent(plugins::forget);
+        return plugins.look();
+    }
+
+    private Change change(PluginJar jar, Optional<PluginJar> former, String version) {
+        String before = former.map(active -> active.version().toString()).orElse("");
+        return new Change(jar.name(), jar.kind().label(), before, version, former.map(this::workloads).orElse(0));
+    }
+
+    private int workloads(PluginJar jar) {
+        String kind = jar.declared().executor();
+        return kind.isEmpty() ? 0 : worker.get().map(here -> here.workloads(kind)).orElse(0);
+    }
+}

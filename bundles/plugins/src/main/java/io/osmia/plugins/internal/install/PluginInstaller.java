@@ -1,0 +1,291 @@
+package io.osmia.plugins.internal.install;
+
+import io.osmia.plugins.internal.framework.BundleInstaller;
+import io.osmia.plugins.internal.framework.TimeLimit.Failure;
+import io.osmia.plugins.internal.install.InstallOutcome.Installed;
+import io.osmia.plugins.internal.install.InstallOutcome.PassedOver;
+import io.osmia.plugins.internal.install.InstallOutcome.Refused;
+import io.osmia.plugins.internal.install.InstallOutcome.Unchanged;
+import io.osmia.plugins.internal.jar.PluginJar;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.osgi.framework.Bundle;
+import org.osgi.framework.Version;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the installed plugins as the folders say. Whoever changes something, or asks twice, holds the lock; the table may be
+ * read from any thread.
+ *
+ * <p>A jar that is not whole, is no plugin or does not resolve is refused and named; what was installed before stays.
+ */
+public final class PluginInstaller {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PluginInstaller.class);
+
+    /** This version of the SPI did not demand a repeatable order, and plugins for it have to keep working. */
+    private static final Version UNCHECKED_SPI = new Version(1, 0, 0);
+
+    private final FoundJars found;
+    private final BundleInstaller installer;
+    private final InstallGate gate;
+    private final JarOrigins origins;
+    private final RollbackCopies kept;
+    private final InstallRetries retries;
+    private final ReentrantLock changing = new ReentrantLock();
+    private boolean remembered;
+
+    /** The jar that is active, by symbolic name. */
+    private final SortedMap<String, PluginJar> active = new TreeMap<>();
+
+    /** Names whose active jar has no file any more, and stays because what was to come in its place was refused. */
+    private final Set<String> orphaned = new HashSet<>();
+
+    private volatile List<PluginStatus> table = List.of();
+
+    /**
+     * @param origins what was active of the node's own jars before the framework was restarted
+     * @param kept copies for the way back
+     */
+    public PluginInstaller(JarFolders folders, InstallGate gate, BundleInstaller installer, JarOrigins origins,
+            RollbackCopies kept) {
+        this(folders, gate, installer, origins, kept, new InstallRetries(System::nanoTime));
+    }
+
+    /** @param retries when to try again what came too late */
+    public PluginInstaller(
+            JarFolders folders, InstallGate gate, BundleInstaller installer, JarOrigins origins, RollbackCopies kept,
+            InstallRetries retries) {
+        this.kept = kept;
+        this.found = new FoundJars(folders);
+        this.gate = gate;
+        this.installer = installer;
+        this.origins = origins;
+        this.retries = retries;
+    }
+
+    /** All plugins, as of the last look. */
+    public List<PluginStatus> table() {
+        return table;
+    }
+
+    public void lock() {
+        changing.lock();
+    }
+
+    public void unlock() {
+        changing.unlock();
+    }
+
+    /** The active jar of that bundle name. */
+    public Optional<PluginJar> active(String symbolicName) {
+        return Optional.ofNullable(active.get(symbolicName));
+    }
+
+    /** The jar of that bundle name that was active before and is kept. */
+    public Optional<PluginJar> former(String symbolicName) {
+        return kept.formerOf(symbolicName);
+    }
+
+    /** The jar of that bundle name that came with the distribution; it may have been refused. */
+    public Optional<PluginJar> shipped(String symbolicName) {
+        return found.shipped(symbolicName);
+    }
+
+    /** The bundle name of the plugin that is called so, by its own name or its bundle's. */
+    public Optional<String> symbolicName(String name) {
+        return active.values().stream()
+                .filter(jar -> jar.name().equals(name) || jar.symbolicName().equals(name))
+                .map(PluginJar::symbolicName)
+                .findFirst()
+                .or(() -> name.matches("[A-Za-z0-9._-]+") ? former(name).map(PluginJar::symbolicName)
+                        : Optional.empty());
+    }
+
+    /** Why the jar does not fit this node. */
+    public Optional<String> objection(PluginJar jar) {
+        return gate.objection(jar);
+    }
+
+    /** At the next look the file is new. */
+    public void forget(Path file) {
+        found.forget(file);
+    }
+
+    /**
+     * Looks at the folders once and does what has changed.
+     *
+     * @return what came of each jar, by file; empty when nothing had changed, or the node is being stopped
+     */
+    public Map<Path, InstallOutcome> look() throws IOException {
+        lock();
+        try {
+            return lookNow();
+        } finally {
+            unlock();
+        }
+    }
+
+    private Map<Path, InstallOutcome> lookNow() throws IOException {
+        if (!remembered) {
+            remembered = true;
+            origins.read().stream().filter(installer::resume).forEach(jar -> active.put(jar.symbolicName(), jar));
+        }
+        boolean changed = found.look();
+        List<Path> again = retries.takeDue();
+        again.forEach(found::admit);
+        boolean due = changed || !again.isEmpty() || !stopped().isEmpty() || !stray().isEmpty();
+        return due && !installer.isEnding() ? apply() : Map.of();
+    }
+
+    /** Bundles that no active jar stands for. One that took too long to stop is among them as soon as it has stopped. */
+    private List<Bundle> stray() {
+        Set<String> locations = active.values().stream().map(PluginJar::location).collect(Collectors.toSet());
+        return installer.installed().stream()
+                .filter(bundle -> !locations.contains(bundle.getLocation()))
+                .toList();
+    }
+
+    /** Plugins that should run and do not: the framework may fail to start one while it is busy with others. */
+    private List<PluginJar> stopped() {
+        return active.values().stream().filter(jar -> !installer.isActive(jar)).toList();
+    }
+
+    private Map<Path, InstallOutcome> apply() {
+        stopped().forEach(jar -> active.remove(jar.symbolicName()));
+        Map<Path, InstallOutcome> verdicts = new HashMap<>();
+        Set<String> refused = new HashSet<>();
+        boolean again;
+        do {
+            again = false;
+            for (PluginJar jar : found.overlay().chosen().values()) {
+                InstallOutcome verdict = install(jar);
+                verdicts.putIfAbsent(jar.file(), verdict); // one that is installed is unchanged in the next round
+                if (verdict instanceof Refused) {
+                    refused.add(jar.symbolicName());
+                    again = true; // now it is the turn of what it stood in front of
+                }
+            }
+        } while (again);
+        if (!installer.isEnding()) { // what could not be started is not absent
+            dropAbsent(refused);
+            origins.write(active.values());
+            table = new PluginTable(found.examined(), active, found.overlay(), installer::bundle, kept).lines();
+        }
+        found.examined().forEach((file, look) -> verdicts.computeIfAbsent(file, any -> notTried(look)));
+        return verdicts;
+    }
+
+    private InstallOutcome notTried(ExaminedJar look) {
+        @Nullable String refusal = look.refusal();
+        if (refusal != null) {
+            return new Refused(refusal);
+        }
+        return active.values().stream().anyMatch(jar -> jar.sameAs(look.jar()))
+                ? new Unchanged()
+                : new PassedOver("another jar of the folder stands in front of it");
+    }
+
+    /** Makes a jar of the folders the active one of its name, if it fits. Whoever put it there, this is its way in. */
+    private InstallOutcome install(PluginJar jar) {
+        @Nullable PluginJar former = active.get(jar.symbolicName());
+        if (former != null && former.sameAs(jar)) {
+            active.put(jar.symbolicName(), jar); // one that is remembered knows less of itself
+            return new Unchanged();
+        }
+        if (former != null && found.isRefused(former.file())) {
+            return new PassedOver("the former content of " + former.file() + " stays");
+        }
+        Optional<Failure> refusal = gate.objection(jar)
+                .map(why -> new Failure(why, false))
+                .or(() -> installer.install(jar, needsChecks(jar)));
+        if (refusal.isEmpty()) {
+            activated(jar, former);
+            return new Installed();
+        }
+        if (installer.isEnding()) {
+            return new PassedOver("this node is being stopped");
+        }
+        String why = refusal.get().failure() + again(jar, refusal.get(), former != null);
+        LOG.warn("plugin {} is refused: {}; what is installed stays", jar, why);
+        found.refuse(jar, why);
+        return new Refused(why);
+    }
+
+    /** A jar that was active before has to come back after an upgrade and with a rollback, whatever the checks are by then. */
+    private boolean needsChecks(PluginJar jar) {
+        return jar.kind().hasChecks() && !jar.shipped() && !jar.declared().spi().includes(UNCHECKED_SPI)
+                && !kept.has(jar);
+    }
+
+    private void activated(PluginJar jar, @Nullable PluginJar former) {
+        retries.forget(jar.file());
+        active.put(jar.symbolicName(), jar);
+        orphaned.remove(jar.symbolicName());
+        keep(jar, former);
+        if (former == null) {
+            LOG.info("plugin {} is active", jar);
+        } else {
+            LOG.info("plugin {} is active in place of {}", jar,
+                    jar.version().equals(former.version()) ? "another build of the same version" : former);
+        }
+    }
+
+    /** Has it tried again if its time ran out, and says so. */
+    private String again(PluginJar jar, Failure refusal, boolean replaces) {
+        @Nullable Duration pause = refusal.late() ? retries.late(jar.file(), replaces) : null;
+        if (pause == null) {
+            retries.forget(jar.file());
+            return "";
+        }
+        return "; it is tried again in " + pause.toSeconds() + " s";
+    }
+
+    private void keep(PluginJar jar, @Nullable PluginJar former) {
+        if (!jar.shipped()) {
+            if (former != null && former.shipped()) {
+                kept.forgetFormer(jar.symbolicName());
+            }
+            kept.activated(jar);
+        } else if (former != null && !former.shipped()) {
+            kept.removed(jar.symbolicName());
+        }
+    }
+
+    /**
+     * Removes the bundles that no jar stands for any more. While its file is there but refused, its former content stays:
+     * somebody is replacing it. It also stays when its file is gone and what was to come in its place was refused.
+     *
+     * @param refused names of those that were refused just now
+     */
+    private void dropAbsent(Set<String> refused) {
+        Set<String> wanted = found.overlay().chosen().keySet();
+        orphaned.retainAll(found.names());
+        for (PluginJar jar : List.copyOf(active.values())) {
+            if (wanted.contains(jar.symbolicName()) || found.isRefused(jar.file())) {
+                continue;
+            }
+            if (refused.contains(jar.symbolicName()) || orphaned.contains(jar.symbolicName())) {
+                orphaned.add(jar.symbolicName());
+            } else {
+                active.remove(jar.symbolicName());
+                kept.removed(jar.symbolicName());
+                LOG.info("plugin {} is removed", jar);
+            }
+        }
+        installer.remove(stray());
+    }
+}

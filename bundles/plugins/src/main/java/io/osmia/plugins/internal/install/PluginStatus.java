@@ -1,0 +1,54 @@
+package io.osmia.plugins.internal.install;
+
+import io.osmia.plugins.internal.framework.BundleInstaller;
+import io.osmia.plugins.internal.jar.PluginJar;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * One line of {@code osmia plugin ls}.
+ *
+ * @param name plugin name; the file name when the jar could not be read
+ * @param kind kind; empty when unknown
+ * @param version version; empty when unknown
+ * @param state active, overlaid, refused or failed
+ * @param file where it came from
+ * @param message why it is not active; empty when it is
+ * @param bundle id of its bundle; {@link BundleInstaller#NO_BUNDLE} when it has none
+ * @param jar the jar; empty when it could not be read
+ * @param former version that was active before; empty when there was none
+ */
+public record PluginStatus(
+        String name,
+        String kind,
+        String version,
+        State state,
+        Path file,
+        String message,
+        long bundle,
+        Optional<PluginJar> jar,
+        String former) {
+
+    /** One that is not known to be a plugin. */
+    public PluginStatus(String name, String kind, String version, State state, Path file, String message) {
+        this(name, kind, version, state, file, message, BundleInstaller.NO_BUNDLE, Optional.empty(), "");
+    }
+
+    public enum State {
+        ACTIVE,
+        OVERLAID,
+        REFUSED
+    }
+
+    public static PluginStatus of(PluginJar jar, State state, String message) {
+        return new PluginStatus(jar.name(), jar.kind().label(), jar.version().toString(), state, jar.file(), message,
+                BundleInstaller.NO_BUNDLE, Optional.of(jar), "");
+    }
+
+    /** The active one of its name. */
+    public static PluginStatus active(PluginJar jar, long bundle, String former) {
+        return new PluginStatus(
+                jar.name(), jar.kind().label(), jar.version().toString(), State.ACTIVE, jar.file(), "", bundle,
+                Optional.of(jar), former);
+    }
+}

@@ -1,0 +1,18 @@
+package io.osmia.plugins.internal.jar;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+
+/** Writes files so that whoever reads one finds the former content or the new one, and never a half. */
+public final class AtomicFile {
+
+    private AtomicFile() {}
+
+    public static void write(Path file, byte[] content) throws IOException {
+        Path part = file.resolveSibling("." + file.getFileName() + ".part");
+        Files.write(part, content);
+        Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+    }
+}

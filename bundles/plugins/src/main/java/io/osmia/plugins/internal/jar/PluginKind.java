@@ -1,0 +1,69 @@
+package io.osmia.plugins.internal.jar;
+
+import io.osmia.api.executor.Executor;
+import io.osmia.api.scheduling.ConstraintEvaluator;
+import io.osmia.api.scheduling.NodeFilter;
+import io.osmia.api.scheduling.SchedulingStrategy;
+import io.osmia.checks.EvaluatorChecks;
+import io.osmia.checks.Flaw;
+import io.osmia.checks.StrategyChecks;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The kinds of plugins, with everything that installing one depends on. A new kind is one more constant. */
+public enum PluginKind {
+    EXECUTOR("executor", Executor.class, null),
+    STRATEGY("strategy", SchedulingStrategy.class, StrategyChecks::all),
+    CONSTRAINT("constraint", ConstraintEvaluator.class, EvaluatorChecks::all),
+    FILTER("filter", NodeFilter.class, null);
+
+    private final String label;
+    private final Class<?> serviceType;
+    @SuppressWarnings("ImmutableEnumChecker") // the checks have no state
+    private final @Nullable Function<Object, Optional<Flaw>> checks;
+
+    /** @param checks finds the first flaw of a service; null for a kind without checks */
+    <T> PluginKind(String label, Class<T> serviceType, @Nullable Function<T, Optional<Flaw>> checks) {
+        this.label = label;
+        this.serviceType = serviceType;
+        this.checks = checks == null ? null : checks.compose(serviceType::cast);
+    }
+
+    public static Optional<PluginKind> labelled(String label) {
+        return Arrays.stream(values()).filter(kind -> kind.label.equals(label)).findFirst();
+    }
+
+    /** All labels for a message: {@code a, b or c}. */
+    static String labels() {
+        List<String> all = Arrays.stream(values()).map(PluginKind::label).toList();
+        return String.join(", ", all.subList(0, all.size() - 1)) + " or " + all.getLast();
+    }
+
+    /** The kind's name in manifests, in stored state and for users. */
+    public String label() {
+        return label;
+    }
+
+    /** The interface under which a plugin of this kind registers its service. */
+    public Class<?> serviceType() {
+        return serviceType;
+    }
+
+    /** The package of the SPI whose version a plugin of this kind must accept. */
+    public String spiPackage() {
+        return serviceType.getPackageName();
+    }
+
+    /** Whether a new plugin has to pass checks before other bundles see its services. */
+    public boolean hasChecks() {
+        return checks != null;
+    }
+
+    /** The first flaw of a service; empty too when the service is of another kind. Passes on the plugin's exceptions. */
+    public Optional<Flaw> check(Object service) {
+        return checks != null && serviceType.isInstance(service) ? checks.apply(service) : Optional.empty();
+    }
+}

@@ -1,0 +1,5 @@
+/** Reads and validates the jar of a plugin. */
+@NullMarked
+package io.osmia.plugins.internal.jar;
+
+import org.jspecify.annotations.NullMarked;

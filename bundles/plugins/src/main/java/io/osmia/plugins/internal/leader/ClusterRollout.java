@@ -1,0 +1,225 @@
+package io.osmia.plugins.internal.leader;
+
+import io.grpc.Status;
+import io.grpc.StatusException;
+import io.osmia.wire.osmia.InstallPluginRequest;
+import io.osmia.wire.osmia.ListPluginsRequest;
+import io.osmia.wire.osmia.Plugin;
+import io.osmia.wire.osmia.PluginOrder;
+import io.osmia.wire.osmia.PluginRefusal;
+import io.osmia.wire.osmia.PluginReport;
+import io.osmia.wire.osmia.PluginRollout;
+import io.osmia.wire.osmia.RollOutProgress;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A change of plugins on its way over the nodes. Each node looks for itself whether it fits. */
+final class ClusterRollout {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterRollout.class);
+
+    /** With time for a plugin that does not start. */
+    private static final Duration BOUND = Duration.ofMinutes(2);
+
+    /** Answered from memory. */
+    private static final Duration LIST_BOUND = Duration.ofSeconds(10);
+
+    private final PluginRollout wanted;
+    private final String plugin;
+    private final Path jar;
+    private final ConnectedNodes nodes;
+    private final Consumer<RollOutProgress> watcher;
+    // the following are guarded by this
+    private final Queue<String> left;
+    private final List<String> done = new ArrayList<>();
+    private final Set<String> jars = new HashSet<>();
+    private String stopped = "";
+
+    /**
+     * @param plugin name of its bundle
+     * @param jar what is to be installed, or an empty path
+     * @param watcher told what came of each node, on several threads
+     */
+    ClusterRollout(
+            PluginRollout wanted,
+            String plugin,
+            Path jar,
+            ConnectedNodes nodes,
+            Consumer<RollOutProgress> watcher) {
+        this.wanted = wanted;
+        this.plugin = plugin;
+        this.jar = jar;
+        this.nodes = nodes;
+        this.watcher = watcher;
+        this.left = new ArrayDeque<>(wanted.getNodeIdsList());
+    }
+
+    /** Whether the two would change the same plugin of the same node, or what the cluster remembers of it. */
+    boolean meets(ClusterRollout other) {
+        return plugin.equals(other.plugin)
+                && !isDryRun()
+                && !other.isDryRun()
+                && ((wanted.getWholeCluster() && other.wanted.getWholeCluster())
+                        || !Collections.disjoint(wanted.getNodeIdsList(), other.wanted.getNodeIdsList()));
+    }
+
+    private boolean isDryRun() {
+        return wanted.getInstall().getDryRun() || wanted.getRollback().getDryRun() || wanted.getRemove().getDryRun();
+    }
+
+    /** Comes to no further node. */
+    synchronized void stop(String why) {
+        if (stopped.isEmpty()) {
+            stopped = why;
+        }
+    }
+
+    /**
+     * Digests of the jars that a rollback has made active, with an empty one for a node that did not say it; none for other
+     * changes. Absent when it was stopped or changes nothing.
+     */
+    synchronized Optional<Set<String>> result() {
+        return stopped.isEmpty() && !isDryRun() ? Optional.of(Set.copyOf(jars)) : Optional.empty();
+    }
+
+    /** Goes over the nodes; returns when no node is being changed any more. */
+    void run() throws InterruptedException {
+        List<Thread> hands = new ArrayList<>();
+        for (int hand =
+                Math.clamp(wanted.getParallelism(), 1, Math.max(wanted.getNodeIdsCount(), 1)); hand > 0; hand--) {
+            hands.add(Thread.ofVirtual().name("rollout-" + hand).start(this::goOver));
+        }
+        for (Thread hand : hands) {
+            hand.join();
+        }
+        if (!isDryRun()) {
+            LOG.info("plugins: {}", ending());
+        }
+    }
+
+    private void goOver() {
+        try {
+            for (@Nullable String node = next(); node != null; node = next()) {
+                RollOutProgress progress = change(node);
+                came(progress);
+                watcher.accept(progress);
+                if (progress.hasChange() && wanted.hasRollback() && wanted.getWholeCluster()) {
+                    returnedTo(active(node));
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            stop("it was interrupted");
+        }
+    }
+
+    private RollOutProgress change(String node) throws InterruptedException {
+        RollOutProgress.Builder progress = RollOutProgress.newBuilder().setNodeId(node);
+        try {
+            PluginReport report = order(node);
+            return report.hasRefusal()
+                    ? progress.setRefusal(report.getRefusal()).build()
+                    : progress.setChange(report.getChange()).build();
+        } catch (StatusException e) {
+            return progress.setRefusal(refusal(e.getStatus())).build();
+        } catch (IOException e) {
+            Status unreadable = Status.UNAVAILABLE.withDescription("the leader cannot read its copy of the jar: " + e);
+            return progress.setRefusal(refusal(unreadable)).build();
+        }
+    }
+
+    private synchronized @Nullable String next() {
+        return stopped.isEmpty() ? left.poll() : null;
+    }
+
+    private PluginReport order(String id) throws StatusException, IOException, InterruptedException {
+        ConnectedNode node = nodes.find(id);
+        PluginOrder.Builder order = PluginOrder.newBuilder();
+        switch (wanted.getChangeCase()) {
+            case INSTALL -> order.setInstall(InstallPluginRequest.newBuilder().setInstall(wanted.getInstall()));
+            case ROLLBACK -> order.setRollback(wanted.getRollback());
+            case REMOVE -> order.setRemove(wanted.getRemove());
+            case CHANGE_NOT_SET -> throw Status.INVALID_ARGUMENT.withDescription("no change").asException();
+        }
+        return LeaderOrder.give(node, order.build(), jar, BOUND);
+    }
+
+    /**
+     * Digest of the jar that the node has now; empty when it does not say it. The report of a rollback only has the version,
+     * which a vendor may have built twice.
+     */
+    private String active(String node) throws InterruptedException {
+        PluginOrder list = PluginOrder.newBuilder().setList(ListPluginsRequest.getDefaultInstance()).build();
+        try {
+            return LeaderOrder.give(nodes.find(node), list, Path.of(""), LIST_BOUND).getList().getPluginsList().stream()
+                    .filter(one -> one.getState().equals("active"))
+                    .filter(one -> one.getSymbolicName().equals(plugin) || one.getName().equals(plugin))
+                    .map(Plugin::getDigest)
+                    .findFirst()
+                    .orElse("");
+        } catch (StatusException | IOException e) {
+            LOG.warn("plugins: rollout of {}, node {} does not say which jar it has now: {}", plugin, node,
+                    e.toString());
+            return "";
+        }
+    }
+
+    private synchronized void returnedTo(String digest) {
+        jars.add(digest);
+    }
+
+    private static PluginRefusal refusal(Status why) {
+        return PluginRefusal.newBuilder()
+                .setCode(why.getCode().value())
+                .setReason(String.valueOf(why.getDescription()))
+                .build();
+    }
+
+    private synchronized void came(RollOutProgress progress) {
+        if (progress.hasChange()) {
+            done.add(progress.getNodeId());
+            return;
+        }
+        if (!isDryRun()) {
+            LOG.warn("plugins: rollout of {}, node {}: {}", plugin, progress.getNodeId(),
+                    progress.getRefusal().getReason());
+        }
+        if (!wanted.getCarryOn()) {
+            stop("a node refused it");
+        }
+    }
+
+    /** How far it is. */
+    @Override
+    public synchronized String toString() {
+        return "rollout of " + plugin + ", done on " + done.size() + " of " + wanted.getNodeIdsCount() + " nodes"
+                + (stopped.isEmpty() ? "" : " and ending, as " + stopped);
+    }
+
+    /** How it ended, and how to go on; nobody but the log may be there to hear it. */
+    private synchronized String ending() {
+        String text = "the rollout of " + plugin + " has ended; done: " + named(done);
+        return left.isEmpty()
+                ? text
+                : text + "; not touched, as " + stopped + ": " + named(left)
+                        + "; the same command again goes on with these";
+    }
+
+    private static String named(Collection<String> nodes) {
+        return nodes.isEmpty() ? "none" : String.join(", ", nodes);
+    }
+}

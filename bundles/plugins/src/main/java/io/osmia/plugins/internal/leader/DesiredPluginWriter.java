@@ -1,0 +1,74 @@
+package io.osmia.plugins.internal.leader;
+
+import io.osmia.plugins.internal.jar.PluginJar;
+import io.osmia.roles.DesiredPlugins;
+import io.osmia.wire.osmia.DesiredPlugin;
+import io.osmia.wire.osmia.DesiredPlugin.Wish;
+import io.osmia.wire.osmia.PluginRollout;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Stores what a change of all nodes means for those that were away or come later.
+ *
+ * @param ids for changes
+ */
+record DesiredPluginWriter(long term, DesiredPlugins stored, Supplier<String> ids) {
+
+    /** The jar was installed on all nodes. Returns why that is not stored; empty when it is. */
+    Optional<String> installed(PluginJar jar) {
+        DesiredPlugin.Builder wanted = DesiredPlugin.newBuilder()
+                .setSymbolicName(jar.symbolicName())
+                .setName(jar.name())
+                .setKind(jar.kind().label())
+                .setVersion(jar.version().toString())
+                .setDigest(jar.digest())
+                .setWish(Wish.INSTALLED);
+        Optional<DesiredPlugin> before =
+                find(jar.symbolicName()).filter(entry -> entry.getWish() == Wish.INSTALLED);
+        if (before.filter(entry -> entry.getDigest().equals(jar.digest())).isPresent()) {
+            return Optional.empty();
+        }
+        before.ifPresent(entry -> wanted.setFormer(entry.toBuilder().clearFormer()));
+        return put(wanted);
+    }
+
+    /**
+     * All nodes were changed without a jar.
+     *
+     * @param digests of the jars that a rollback has made active
+     */
+    Optional<String> changed(PluginRollout rollout, Set<String> digests) {
+        if (rollout.hasRollback() && digests.isEmpty()) {
+            return Optional.empty();
+        }
+        String plugin = rollout.hasRemove() ? rollout.getRemove().getName() : rollout.getRollback().getName();
+        return find(rollout.getSymbolicName())
+                .or(() -> find(plugin))
+                .flatMap(entry -> put(rollout.hasRemove()
+                        ? entry.toBuilder().setWish(Wish.REMOVED).clearFormer()
+                        : rolledBack(entry, digests)));
+    }
+
+    /** A rollback of another rollback, of a removal or of a rollout that was stopped leads to the jar of the entry. */
+    private static DesiredPlugin.Builder rolledBack(DesiredPlugin entry, Set<String> digests) {
+        if (digests.equals(Set.of(entry.getDigest()))) {
+            return entry.toBuilder().setWish(Wish.INSTALLED);
+        }
+        // A node that came later knows no former jar; it then gets that of the others.
+        return entry.hasFormer() && digests.contains(entry.getFormer().getDigest())
+                ? entry.getFormer().toBuilder().setFormer(entry.toBuilder().clearFormer())
+                : entry.toBuilder().setWish(Wish.NONE).clearFormer();
+    }
+
+    private Optional<DesiredPlugin> find(String name) {
+        return stored.list().stream()
+                .filter(entry -> entry.getSymbolicName().equals(name) || entry.getName().equals(name))
+                .findFirst();
+    }
+
+    private Optional<String> put(DesiredPlugin.Builder wanted) {
+        return stored.put(term, wanted.setChange(ids.get()).build());
+    }
+}

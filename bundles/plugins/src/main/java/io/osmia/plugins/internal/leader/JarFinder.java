@@ -1,0 +1,56 @@
+package io.osmia.plugins.internal.leader;
+
+import io.grpc.StatusException;
+import io.osmia.wire.osmia.PluginOrder;
+import io.osmia.wire.osmia.PluginReport;
+import io.osmia.wire.osmia.ReadPluginRequest;
+import io.osmia.wire.osmia.ReadPluginResponse;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The jars of the cluster, as the leader finds them: any node may have one. */
+final class JarFinder {
+
+    private static final Logger LOG = LoggerFactory.getLogger(JarFinder.class);
+
+    /** Read from a disk; the next node may answer sooner. */
+    private static final Duration BOUND = Duration.ofSeconds(10);
+
+    private final Supplier<List<ConnectedNode>> nodes;
+    /** The node that had the last one. */
+    private volatile String holder = "";
+
+    JarFinder(Supplier<List<ConnectedNode>> nodes) {
+        this.nodes = nodes;
+    }
+
+    boolean has(String digest) throws InterruptedException {
+        return read(ReadPluginRequest.newBuilder().setDigest(digest).build()).isPresent();
+    }
+
+    /** A piece of a jar; empty when no node has it. */
+    Optional<ReadPluginResponse> read(ReadPluginRequest request) throws InterruptedException {
+        List<ConnectedNode> asked = new ArrayList<>(nodes.get());
+        asked.sort((one, other) -> Boolean.compare(other.id().equals(holder), one.id().equals(holder)));
+        for (ConnectedNode node : asked) {
+            try {
+                PluginReport report = LeaderOrder.give(
+                        node, PluginOrder.newBuilder().setRead(request).build(), Path.of(""), BOUND);
+                if (report.hasPiece()) {
+                    holder = node.id();
+                    return Optional.of(report.getPiece());
+                }
+            } catch (StatusException | IOException e) {
+                LOG.debug("plugins: node {} cannot be asked for a jar: {}", node.id(), e.toString());
+            }
+        }
+        return Optional.empty();
+    }
+}

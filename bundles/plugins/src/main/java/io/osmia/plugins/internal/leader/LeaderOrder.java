@@ -1,0 +1,98 @@
+package io.osmia.plugins.internal.leader;
+
+import com.google.protobuf.ByteString;
+import io.grpc.Status;
+import io.grpc.StatusException;
+import io.osmia.wire.osmia.InstallPluginRequest;
+import io.osmia.wire.osmia.PluginOrder;
+import io.osmia.wire.osmia.PluginReport;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** An order that the leader gives by itself. Whoever gives it waits for the answer. */
+final class LeaderOrder implements ConnectedNode.Waiting {
+
+    private static final int CHUNK = 1 << 20;
+    private static final long LOOK_EVERY_MILLIS = 100;
+
+    private final ConnectedNode node;
+    private final CompletableFuture<PluginReport> answer = new CompletableFuture<>();
+    private final Semaphore ready = new Semaphore(0);
+    private final long id;
+
+    private LeaderOrder(ConnectedNode node) throws StatusException {
+        this.node = node;
+        this.id = node.begin(this);
+    }
+
+    /**
+     * Has the node do it.
+     *
+     * @param jar the jar that the order is about, or an empty path
+     * @param bound how long the node may take to answer
+     * @throws StatusException when there is no answer
+     */
+    static PluginReport give(ConnectedNode node, PluginOrder order, Path jar, Duration bound)
+            throws StatusException, IOException, InterruptedException {
+        LeaderOrder own = new LeaderOrder(node);
+        try {
+            own.send(order);
+            if (!jar.toString().isEmpty()) {
+                own.send(jar);
+            }
+            own.send(PluginOrder.newBuilder().setLast(true).build());
+            return own.answer.get(bound.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (ExecutionException e) {
+            throw Status.fromThrowable(e.getCause()).asException();
+        } catch (TimeoutException e) {
+            throw Status.DEADLINE_EXCEEDED
+                    .withDescription("node " + node.id() + " did not answer within " + bound.toSeconds() + " s")
+                    .asException();
+        } finally {
+            node.drop(own.id); // means nothing when it has answered
+        }
+    }
+
+    private void send(Path jar) throws IOException, InterruptedException {
+        try (InputStream in = Files.newInputStream(jar)) {
+            for (byte[] chunk = in.readNBytes(CHUNK); chunk.length > 0; chunk = in.readNBytes(CHUNK)) {
+                send(PluginOrder.newBuilder()
+                        .setInstall(InstallPluginRequest.newBuilder().setChunk(ByteString.copyFrom(chunk)))
+                        .build());
+            }
+        }
+    }
+
+    /** Waits until the node takes it, unless it has answered already. */
+    private void send(PluginOrder part) throws InterruptedException {
+        while (!node.isReady() && !answer.isDone()) {
+            ready.tryAcquire(LOOK_EVERY_MILLIS, TimeUnit.MILLISECONDS);
+        }
+        if (!answer.isDone()) {
+            node.send(part.toBuilder().setId(id).build());
+        }
+    }
+
+    @Override
+    public void answered(PluginReport report) {
+        answer.complete(report);
+    }
+
+    @Override
+    public void ready() {
+        ready.release();
+    }
+
+    @Override
+    public void failed(Status why) {
+        answer.completeExceptionally(why.asException());
+    }
+}

@@ -1,0 +1,241 @@
+package io.osmia.plugins.internal.leader;
+
+import io.grpc.Status;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import io.osmia.plugins.internal.jar.JarReader;
+import io.osmia.plugins.internal.jar.NotAPlugin;
+import io.osmia.plugins.internal.jar.PluginJar;
+import io.osmia.wire.osmia.PluginRollout;
+import io.osmia.wire.osmia.PluginRollout.ChangeCase;
+import io.osmia.wire.osmia.RollOutProgress;
+import io.osmia.wire.osmia.RollOutRequest;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The rollouts that are under way. They end with the leadership, and not with the calls that they came by. */
+final class Rollouts implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Rollouts.class);
+    private static final Path NONE = Path.of("");
+
+    private final ConnectedNodes nodes;
+    private final DesiredPluginWriter wishes;
+    private final JarFinder jars;
+    // guarded by this
+    private final List<ClusterRollout> underWay = new ArrayList<>();
+    private boolean closed;
+
+    Rollouts(ConnectedNodes nodes, DesiredPluginWriter wishes, JarFinder jars) {
+        this.nodes = nodes;
+        this.wishes = wishes;
+        this.jars = jars;
+    }
+
+    StreamObserver<RollOutRequest> begin(StreamObserver<RollOutProgress> observer) {
+        return new Coming((ServerCallStreamObserver<RollOutProgress>) observer);
+    }
+
+    /** Why it may not begin; empty when it has. */
+    private synchronized Optional<Status> enter(ClusterRollout rollout) {
+        if (closed) {
+            return Optional.of(ConnectedNodes.leadershipLost());
+        }
+        Optional<ClusterRollout> other = underWay.stream().filter(rollout::meets).findFirst();
+        if (other.isEmpty()) {
+            underWay.add(rollout);
+        }
+        return other.map(before -> Status.FAILED_PRECONDITION.withDescription(
+                "there is another " + before
+                        + "; 'osmia plugin ls --all' shows how far it is; try again after its end"));
+    }
+
+    private synchronized void leave(ClusterRollout rollout) {
+        underWay.remove(rollout);
+    }
+
+    private synchronized boolean isClosed() {
+        return closed;
+    }
+
+    /** Comes to no further node. */
+    @Override
+    public synchronized void close() {
+        closed = true;
+        underWay.forEach(rollout -> rollout.stop("this manager does not lead any more"));
+    }
+
+    /** A rollout as it is being said. Its jar lies on this disk until the end. */
+    private final class Coming implements StreamObserver<RollOutRequest> {
+
+        private final ServerCallStreamObserver<RollOutProgress> caller;
+        private PluginRollout wanted = PluginRollout.getDefaultInstance();
+        private Path jar = NONE;
+        private long size;
+        private boolean refused;
+        private @Nullable ClusterRollout rollout;
+
+        Coming(ServerCallStreamObserver<RollOutProgress> caller) {
+            this.caller = caller;
+            // without a handler gRPC throws when there is nobody to tell any more
+            caller.setOnCancelHandler(() -> {});
+        }
+
+        @Override
+        public void onNext(RollOutRequest part) {
+            if (part.hasRollout()) {
+                wanted = part.getRollout();
+            }
+            if (part.getStop()) {
+                stop();
+            }
+            size += part.getChunk().size();
+            if (!refused && !part.getChunk().isEmpty()) {
+                keep(part);
+            }
+            if (part.getBegin()) {
+                begin();
+            }
+        }
+
+        private void stop() {
+            ClusterRollout running = rollout;
+            if (running != null) {
+                running.stop("its caller stopped it");
+            }
+        }
+
+        private void keep(RollOutRequest part) {
+            if (size > JarReader.GREATEST) {
+                refuse(Status.INVALID_ARGUMENT
+                        .withDescription("the jar is larger than " + (JarReader.GREATEST >> 20) + " MiB"));
+                return;
+            }
+            try {
+                if (jar.equals(NONE)) {
+                    jar = Files.createTempFile("osmia-rollout-", ".jar");
+                }
+                try (OutputStream out = Files.newOutputStream(jar, StandardOpenOption.APPEND)) {
+                    part.getChunk().writeTo(out);
+                }
+            } catch (IOException e) {
+                refuse(Status.UNAVAILABLE.withDescription("the leader cannot keep the jar: " + e));
+            }
+        }
+
+        private void refuse(Status why) {
+            refused = true;
+            forget();
+            caller.onError(why.asException());
+        }
+
+        private void forget() {
+            try {
+                if (!jar.equals(NONE)) {
+                    Files.deleteIfExists(jar);
+                }
+            } catch (IOException e) {
+                LOG.warn("plugins: cannot delete {}: {}", jar, e.toString());
+            }
+        }
+
+        /** Nothing begins when the request is incomplete; a rollout that has begun goes on. */
+        @Override
+        public void onError(Throwable gone) {
+            if (rollout == null) {
+                forget();
+            }
+        }
+
+        @Override
+        public void onCompleted() {
+            begin();
+        }
+
+        private void begin() {
+            if (refused || rollout != null) {
+                return;
+            }
+            if ((wanted.getNodeIdsCount() == 0 && !wanted.getWholeCluster())
+                    || wanted.getChangeCase() == ChangeCase.CHANGE_NOT_SET) {
+                refuse(Status.INVALID_ARGUMENT.withDescription("a rollout without nodes or without a change"));
+                return;
+            }
+            ClusterRollout coming = new ClusterRollout(wanted, plugin(), jar, nodes, this::tell);
+            Optional<Status> refusal = enter(coming);
+            if (refusal.isPresent()) {
+                refuse(refusal.get());
+                return;
+            }
+            rollout = coming;
+            Thread.ofVirtual().name("rollout").start(() -> run(coming));
+        }
+
+        /** A jar that cannot be read is nobody's: each node says what is wrong with it. */
+        private String plugin() {
+            try {
+                return jar.equals(NONE) ? wanted.getSymbolicName() : JarReader.read(jar, false).symbolicName();
+            } catch (NotAPlugin e) {
+                return jar.toString();
+            }
+        }
+
+        private synchronized void tell(RollOutProgress progress) {
+            if (!caller.isCancelled()) {
+                caller.onNext(progress);
+            }
+        }
+
+        private void run(ClusterRollout running) {
+            Optional<String> notStored = Optional.empty();
+            try {
+                running.run();
+                notStored = wanted.getWholeCluster() ? store(running) : Optional.empty();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            } finally {
+                leave(running);
+                forget();
+            }
+            if (caller.isCancelled()) {
+                return;
+            }
+            if (isClosed()) {
+                caller.onError(ConnectedNodes.leadershipLost().asException());
+            } else if (notStored.isPresent()) {
+                caller.onError(Status.UNAVAILABLE
+                        .withDescription("the cluster does not remember it for other nodes: " + notStored.get())
+                        .asException());
+            } else {
+                caller.onCompleted();
+            }
+        }
+
+        /** What is to be changed on nodes that are away or come later. Returns why that is not stored. */
+        private Optional<String> store(ClusterRollout ended) throws InterruptedException {
+            Optional<Set<String>> digests = ended.result();
+            if (digests.isEmpty()) {
+                return Optional.empty();
+            }
+            if (!wanted.hasInstall()) {
+                return wishes.changed(wanted, digests.get());
+            }
+            try {
+                PluginJar installed = JarReader.read(jar, false);
+                return jars.has(installed.digest()) ? wishes.installed(installed) : Optional.empty();
+            } catch (NotAPlugin e) {
+                return Optional.empty(); // every node has refused it
+            }
+        }
+    }
+}

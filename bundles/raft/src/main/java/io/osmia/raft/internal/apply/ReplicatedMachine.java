@@ -1,0 +1,286 @@
+package io.osmia.raft.internal.apply;
+
+import io.osmia.raft.internal.write.PendingEntry;
+import io.osmia.store.StoreMachine;
+import io.osmia.wire.osmia.LogEntry;
+import io.osmia.wire.osmia.Transaction;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftGroupMemberId;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.exceptions.StateMachineException;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.statemachine.StateMachineStorage;
+import org.apache.ratis.statemachine.TransactionContext;
+import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
+import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.util.LifeCycle;
+import org.jspecify.annotations.Nullable;
+
+/** The store as the state machine of Ratis. Each opening of Ratis gets a new machine; the store behind it stays. */
+public final class ReplicatedMachine extends BaseStateMachine {
+
+    private final StoreMachine machine;
+    private final SnapshotTaker snapshots;
+    private final Consumer<PendingEntry> applied;
+    private final RaftEvents events;
+    private final AppliedProgress progress;
+    private final StateChecks checks;
+    private final SimpleStateMachineStorage storage = new CachedSnapshotStorage();
+
+    /* Guarded by this. */
+    private boolean detached;
+
+    /**
+     * @param progress told how much of the log is applied
+     * @param checks compares the store with digests in the log
+     * @param applied told of entries that this manager has proposed, on the thread that applies the log
+     * @param events told of everything else; must only note it, since Ratis holds locks
+     */
+    public ReplicatedMachine(
+            StoreMachine machine,
+            SnapshotTaker snapshots,
+            AppliedProgress progress,
+            StateChecks checks,
+            Consumer<PendingEntry> applied,
+            RaftEvents events) {
+        this.machine = machine;
+        this.progress = progress;
+        this.checks = checks;
+        this.snapshots = snapshots;
+        this.applied = applied;
+        this.events = events;
+    }
+
+    @Override
+    public void initialize(RaftServer raftServer, RaftGroupId groupId, RaftStorage raftStorage) throws IOException {
+        super.initialize(raftServer, groupId, raftStorage);
+        storage.init(raftStorage);
+        getLifeCycle().startAndTransition(this::load, IOException.class);
+    }
+
+    @Override
+    public void pause() {
+        getLifeCycle().transition(LifeCycle.State.PAUSING);
+        getLifeCycle().transition(LifeCycle.State.PAUSED);
+    }
+
+    @Override
+    public void reinitialize() throws IOException {
+        try {
+            getLifeCycle().transition(LifeCycle.State.STARTING);
+            load();
+            getLifeCycle().transition(LifeCycle.State.RUNNING);
+        } catch (IOException | RuntimeException | Error e) {
+            // Ratis ends the division after this, and says so only in its log.
+            events.logFailed(e);
+            throw e;
+        }
+    }
+
+    @Override
+    public void close() {
+        getLifeCycle().checkStateAndClose();
+    }
+
+    private void load() throws IOException {
+        @Nullable SingleFileSnapshotInfo snapshot = storage.loadLatestSnapshot();
+        snapshots.open(storage, snapshot == null ? RaftLog.INVALID_LOG_INDEX : snapshot.getIndex());
+        if (snapshot == null) {
+            return;
+        }
+        Path file = snapshot.getFile().getPath();
+        // The store has lived on while Ratis was closed, and is as new as any snapshot of this manager; but one that the
+        // leader sent may be newer.
+        if (progress.index() < snapshot.getIndex()) {
+            try (InputStream in = new BufferedInputStream(Files.newInputStream(file), 1 << 16)) {
+                machine.restore(snapshots.sealer().snapshotFrom(in));
+            }
+        }
+        snapshots.size(Files.size(file));
+        setLastAppliedTermIndex(snapshot.getTermIndex());
+        progress.reached(snapshot.getIndex());
+    }
+
+    @Override
+    public TransactionContext startTransaction(RaftClientRequest request) throws IOException {
+        if (!(request.getMessage() instanceof OwnEntry(var pending, var content))) {
+            throw new StateMachineException("only the manager's own proposer writes", false);
+        }
+        return TransactionContext.newBuilder()
+                .setStateMachine(this)
+                .setClientRequest(request)
+                .setLogData(content)
+                .setStateMachineContext(pending)
+                .build();
+    }
+
+    /** Called under Ratis's lock: the term cannot change between this and the append. */
+    @Override
+    public TransactionContext preAppendTransaction(TransactionContext context) throws IOException {
+        long term = division().getInfo().getCurrentTerm();
+        if (context.getStateMachineContext() instanceof PendingEntry pending && pending.term() != term) {
+            throw new StateMachineException(
+                    "the entry is of term " + pending.term() + ", in force is term " + term, false);
+        }
+        return context;
+    }
+
+    @Override
+    public CompletableFuture<Message> applyTransaction(TransactionContext context) {
+        LogEntryProto raftEntry = context.getLogEntry();
+        try {
+            PendingEntry own = context.getStateMachineContext() instanceof PendingEntry p ? p : null;
+            LogEntry entry = own == null ? decode(raftEntry) : own.entry();
+            boolean fresh = apply(entry);
+            if (own != null && !fresh) {
+                throw new IllegalStateException("own entry " + raftEntry.getIndex() + " has versions of others");
+            }
+            updateLastAppliedTermIndex(raftEntry.getTerm(), raftEntry.getIndex());
+            progress.reached(raftEntry.getIndex());
+            if (own != null) {
+                applied.accept(own);
+            }
+            checks.entry(entry);
+            snapshots.applied(getLastAppliedTermIndex());
+            return CompletableFuture.completedFuture(Message.EMPTY);
+        } catch (IOException | RuntimeException | Error e) {
+            // Ratis ends the division after this; the cause would be lost in its log.
+            events.logFailed(e);
+            throw new IllegalStateException("cannot apply log entry " + raftEntry.getIndex(), e);
+        }
+    }
+
+    /** Applies the transactions of an entry. Returns false when some were in the store already. */
+    private synchronized boolean apply(LogEntry entry) {
+        if (detached) {
+            throw new IllegalStateException("this opening of the log is over");
+        }
+        boolean fresh = true;
+        for (Transaction transaction : entry.getTransactionsList()) {
+            if (machine.apply(transaction) == null) {
+                fresh = false;
+            } else {
+                checks.transaction(machine.committed());
+            }
+        }
+        return fresh;
+    }
+
+    /**
+     * From now on this machine applies nothing: the store has one writer, which the machine of the next opening is going to
+     * be.
+     */
+    public synchronized void detach() {
+        detached = true;
+    }
+
+    private LogEntry decode(LogEntryProto entry) throws IOException {
+        return snapshots.sealer().open(entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer());
+    }
+
+    /** Takes no snapshot, as {@link SnapshotTaker} does that; only says up to where there is one. */
+    @Override
+    public long takeSnapshot() {
+        @Nullable SnapshotInfo latest = getLatestSnapshot();
+        return latest == null ? RaftLog.INVALID_LOG_INDEX : latest.getIndex();
+    }
+
+    @Override
+    public StateMachineStorage getStateMachineStorage() {
+        return storage;
+    }
+
+    @Override
+    public void notifyTermIndexUpdated(long term, long index) {
+        super.notifyTermIndexUpdated(term, index);
+        progress.reached(index);
+        snapshots.applied(TermIndex.valueOf(term, index));
+    }
+
+    @Override
+    public void notifyLeaderReady() {
+        events.leaderReady();
+    }
+
+    /**
+     * Called when Ratis has told the thread that leads to end. That thread may still write to the log, and the keeper, once
+     * it knows, may close the log under it. But it holds the member's lock while it writes, and looks whether it is to end
+     * whenever it takes the lock. So this waits for the lock first.
+     */
+    @Override
+    public void notifyNotLeader(Collection<TransactionContext> pending) {
+        synchronized (division()) {
+            events.leaderLost();
+        }
+    }
+
+    /**
+     * Called under the member's lock. When an election is won while the member closes, Ratis would begin to lead after the
+     * close has ended all leading; the exception prevents that.
+     */
+    @Override
+    public void notifyLeaderChanged(RaftGroupMemberId member, @Nullable RaftPeerId leader) {
+        if (member.getPeerId().equals(leader) && !division().getInfo().isAlive()) {
+            throw new IllegalStateException("this member closes, and does not lead any more");
+        }
+        events.leaderChanged();
+    }
+
+    private RaftServer.Division division() {
+        try {
+            return getServer().join().getDivision(getGroupId());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto changed) {
+        ByteString self = getId().toByteString();
+        boolean member = Stream.concat(changed.getPeersList().stream(), changed.getOldPeersList().stream())
+                .anyMatch(peer -> peer.getId().equals(self));
+        events.membersChanged(member);
+    }
+
+    @Override
+    public void notifyServerShutdown(RoleInfoProto role, boolean all) {
+        if (!all) {
+            events.ended();
+        }
+    }
+
+    @Override
+    public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto failed) {
+        events.logFailed(cause);
+    }
+
+    /** What the proposer hands to Ratis: the bytes for the log, and the entry that waits for their commit. */
+    public record OwnEntry(PendingEntry pending, ByteString content) implements Message {
+
+        @Override
+        public ByteString getContent() {
+            return content;
+        }
+    }
+}

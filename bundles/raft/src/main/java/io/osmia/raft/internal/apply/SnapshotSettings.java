@@ -1,0 +1,40 @@
+package io.osmia.raft.internal.apply;
+
+import io.osmia.raft.RaftLimits;
+import io.osmia.store.By;
+import io.osmia.store.Table;
+import io.osmia.store.View;
+import io.osmia.wire.swarmkit.Cluster;
+import io.osmia.wire.swarmkit.RaftConfig;
+import java.util.List;
+
+/**
+ * How often snapshots are taken and what stays behind them. The cluster's {@code spec.raft} says so (rule 8.1); the limits of
+ * this manager apply while it does not.
+ *
+ * @param interval applied entries between two snapshots; {@link #NEVER} when only a change of the log key takes one
+ * @param keptEntries entries that stay in the log behind a snapshot for slow followers
+ * @param oldSnapshots snapshots that stay besides the newest
+ */
+record SnapshotSettings(long interval, long keptEntries, long oldSnapshots) {
+
+    static final long NEVER = Long.MAX_VALUE;
+
+    static SnapshotSettings of(View view, RaftLimits limits) {
+        List<Cluster> clusters = view.find(Table.CLUSTERS, By.ALL);
+        if (clusters.isEmpty() || !clusters.getFirst().getSpec().hasRaft()) {
+            return new SnapshotSettings(limits.snapshotInterval(), limits.keptEntries(), 0);
+        }
+        RaftConfig spec = clusters.getFirst().getSpec().getRaft();
+        long interval = bounded(spec.getSnapshotInterval());
+        return new SnapshotSettings(
+                interval == 0 ? NEVER : interval,
+                bounded(spec.getLogEntriesForSlowFollowers()),
+                bounded(spec.getKeepOldSnapshots()));
+    }
+
+    /** The numbers of the protocol are unsigned: a negative one is greater than any that Java can express. */
+    private static long bounded(long number) {
+        return number < 0 ? Long.MAX_VALUE : number;
+    }
+}

@@ -1,0 +1,59 @@
+package io.osmia.raft.internal.members;
+
+import io.osmia.roles.MembershipException;
+import java.time.Duration;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes this member's addresses into the raft configuration when they differ from what is there, and tries again until that
+ * has worked. Only a leader can do so; other members ask it to. Runs on one thread of its own.
+ */
+public final class AddressAnnouncer implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(AddressAnnouncer.class);
+
+    private final BooleanSupplier due;
+    private final Runnable announce;
+    private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(
+            1,
+            Thread.ofPlatform().name("raft-announce").daemon().factory(),
+            new ThreadPoolExecutor.DiscardPolicy());
+
+    /**
+     * @param due whether this manager leads, and the configuration does not have its addresses
+     * @param announce makes them known, or throws a {@link MembershipException}
+     * @param every time between two checks whether it is due
+     */
+    public AddressAnnouncer(BooleanSupplier due, Runnable announce, Duration every) {
+        this.due = due;
+        this.announce = announce;
+        thread.scheduleWithFixedDelay(this::look, every.toMillis(), every.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** Checks at once whether it is due. */
+    public void now() {
+        thread.execute(this::look);
+    }
+
+    private void look() {
+        try {
+            if (due.getAsBoolean()) {
+                announce.run();
+            }
+        } catch (RuntimeException e) {
+            // Top of the repeated task: it would not be run again after an exception.
+            LOG.warn("raft: this manager's addresses were not made known: {}", e.getMessage());
+        }
+    }
+
+    /** Begins no further attempt; one that is under way goes on. */
+    @Override
+    public void close() {
+        thread.shutdown();
+    }
+}

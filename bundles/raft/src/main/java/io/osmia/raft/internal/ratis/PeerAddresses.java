@@ -1,0 +1,72 @@
+package io.osmia.raft.internal.ratis;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.Map;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerRpcWithProxy;
+import org.apache.ratis.util.PeerProxyMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes Ratis connect to members where they are now. Ratis itself keeps the address at which it first knew a member for as
+ * long as it runs, and offers no way to change that.
+ */
+final class PeerAddresses {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PeerAddresses.class);
+
+    private final RaftServer server;
+    private final RaftPeerId self;
+
+    PeerAddresses(RaftServer server, RaftPeerId self) {
+        this.server = server;
+        this.self = self;
+    }
+
+    /**
+     * Sets the present members; not for several threads at a time. Takes a while when a member has moved, since the
+     * connection to its former address is closed.
+     */
+    void are(Collection<RaftPeer> peers) {
+        if (server.getServerRpc() instanceof RaftServerRpcWithProxy<?, ?> rpc) {
+            dial(rpc.getProxies(), self, peers);
+        }
+    }
+
+    /** @param self not dialed, so its address does not matter; while the raft port is new, the log may have a former one */
+    static <P extends Closeable> void dial(PeerProxyMap<P> connections, RaftPeerId self, Collection<RaftPeer> peers) {
+        for (RaftPeer peer : peers) {
+            if (!peer.getId().equals(self)) {
+                dial(connections, peer);
+            }
+        }
+    }
+
+    private static <P extends Closeable> void dial(PeerProxyMap<P> connections, RaftPeer peer) {
+        try {
+            Map<?, ?> byMember = (Map<?, ?>) RatisField.CONNECTIONS.read(connections);
+            Object connection = byMember.get(peer.getId());
+            if (connection != null
+                    && RatisField.CONNECTION_PEER.read(connection) instanceof RaftPeer before
+                    && !String.valueOf(peer.getAddress()).equals(before.getAddress())) {
+                LOG.info("raft: member {} is now at {}, was at {}", peer.getId(), peer.getAddress(),
+                        before.getAddress());
+                P former = connections.getProxy(peer.getId());
+                byMember.remove(peer.getId());
+                connections.computeIfAbsent(peer);
+                former.close();
+            }
+        } catch (ReflectiveOperationException | IOException e) {
+            LOG.warn(
+                    "raft: member {} is dialed at {} only after a restart: {}",
+                    peer.getId(),
+                    peer.getAddress(),
+                    e.toString());
+        }
+    }
+}

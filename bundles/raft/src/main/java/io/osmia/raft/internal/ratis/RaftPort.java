@@ -1,0 +1,111 @@
+package io.osmia.raft.internal.ratis;
+
+import io.osmia.raft.RaftConfig;
+import io.osmia.raft.RaftConfig.Addresses;
+import io.osmia.roles.Credentials;
+import io.osmia.text.HostPort;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import org.jspecify.annotations.Nullable;
+
+/** Where a manager listens for other members, and where they reach it. */
+public final class RaftPort {
+
+    /** What the port is used for. Ratis can only be given a port when it is opened. */
+    public enum Use {
+        /** There is no port: this manager is the only member. */
+        NONE,
+        /** This manager is the only member, and is about to take others in. */
+        SOLE_MEMBER,
+        /** There are other members, or there may be. */
+        WITH_OTHERS
+    }
+
+    /**
+     * The settings with which Ratis opens the port.
+     *
+     * @param listen where to listen; port 0 for any free one
+     * @param sole whether there are no other members yet
+     */
+    public record Transport(HostPort listen, Credentials credentials, boolean sole) {}
+
+    private final RaftConfig config;
+
+    /* Only on the keeper's thread, and before it starts. */
+    private Use use = Use.NONE;
+    private int port;
+
+    /** Empty while there is none. */
+    private volatile String address = "";
+
+    public RaftPort(RaftConfig config) {
+        this.config = config;
+    }
+
+    /** The port of the last run; 0 when it is not known. */
+    public void was(int former) {
+        port = former;
+    }
+
+    /** From the next opening on. */
+    public void use(Use next) {
+        use = next;
+    }
+
+    public Use use() {
+        return use;
+    }
+
+    /** For the next opening; null when it gets no port. */
+    public @Nullable Transport transport() throws IOException {
+        if (use == Use.NONE) {
+            return null;
+        }
+        Credentials credentials = config.credentials();
+        if (credentials == null) {
+            throw new IOException("without a certificate a manager stays alone");
+        }
+        HostPort listen = HostPort.parse(config.addresses().listenRaft());
+        return new Transport(
+                listen.port() == 0 ? listen.withPort(freeOr(port)) : listen, credentials, use == Use.SOLE_MEMBER);
+    }
+
+    /** When any port is allowed, that of the last run is best: the others know it. */
+    private static int freeOr(int wanted) {
+        try (ServerSocket probe = new ServerSocket()) {
+            probe.setReuseAddress(true);
+            probe.bind(new InetSocketAddress(wanted));
+            return wanted;
+        } catch (IOException e) {
+            return 0;
+        }
+    }
+
+    /** @param boundPort the port that Ratis has bound; 0 when it has none */
+    public void opened(int boundPort) {
+        if (use == Use.SOLE_MEMBER) {
+            use = Use.WITH_OTHERS;
+        }
+        port = boundPort == 0 ? port : boundPort;
+        address = boundPort == 0 ? "" : reachedAt(config.addresses(), port);
+    }
+
+    /** Where others will reach a member that has no port yet; with port 0 when it takes any free one. */
+    static String expected(Addresses addresses) {
+        return reachedAt(addresses, HostPort.parse(addresses.listenRaft()).port());
+    }
+
+    private static String reachedAt(Addresses addresses, int bound) {
+        String advertised = addresses.advertiseRaft();
+        HostPort at = advertised.isEmpty()
+                ? HostPort.parse(addresses.api()).withPort(bound)
+                : HostPort.parse(advertised);
+        return (at.port() == 0 ? at.withPort(bound) : at).toString();
+    }
+
+    /** Host and port where other members reach this one; empty while it has no port. */
+    public String address() {
+        return address;
+    }
+}

@@ -1,0 +1,55 @@
+package io.osmia.raft.internal.ratis;
+
+import java.lang.reflect.Field;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.Lock;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.RaftServer;
+
+/**
+ * The private fields of Ratis that this bundle reads by reflection, because Ratis has no interface for them. A test fails when
+ * another version of Ratis renames one or changes its type.
+ */
+enum RatisField {
+    // To end the log's writer thread without waiting for its next poll: see LogWriter.
+    LOG_WORKER("server.raftlog.segmented.SegmentedRaftLog", "fileLogWorker", Object.class),
+    WORKER_THREAD("server.raftlog.segmented.SegmentedRaftLogWorker", "workerThreadExecutor", ExecutorService.class),
+    WORKER_RUNNING("server.raftlog.segmented.SegmentedRaftLogWorker", "running", boolean.class),
+    WORKER_QUEUE("server.raftlog.segmented.SegmentedRaftLogWorker", "queue", Object.class),
+    QUEUE_LOCK("util.DataBlockingQueue", "lock", Lock.class),
+    QUEUE_NOT_EMPTY("util.DataBlockingQueue", "notEmpty", Condition.class),
+
+    // To replace the connection to a member whose address has changed: see PeerAddresses.
+    CONNECTIONS("util.PeerProxyMap", "peers", Map.class),
+    CONNECTION_PEER("util.PeerProxyMap$PeerAndProxy", "peer", RaftPeer.class);
+
+    private final String owner;
+    private final String fieldName;
+    private final Class<?> type;
+
+    RatisField(String owner, String fieldName, Class<?> type) {
+        this.owner = "org.apache.ratis." + owner;
+        this.fieldName = fieldName;
+        this.type = type;
+    }
+
+    /** @throws ReflectiveOperationException when this version of Ratis has no such field, or the object is of another class */
+    Object read(Object of) throws ReflectiveOperationException {
+        Field field = field();
+        if (!field.getDeclaringClass().isInstance(of)) {
+            throw new NoSuchFieldException(of.getClass().getName() + " has no field " + fieldName);
+        }
+        field.setAccessible(true);
+        return field.get(of);
+    }
+
+    Field field() throws ReflectiveOperationException {
+        Field field = Class.forName(owner, false, RaftServer.class.getClassLoader()).getDeclaredField(fieldName);
+        if (!type.isAssignableFrom(field.getType())) {
+            throw new NoSuchFieldException(field + " is not of type " + type.getName());
+        }
+        return field;
+    }
+}

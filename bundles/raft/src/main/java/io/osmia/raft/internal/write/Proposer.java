@@ -1,0 +1,316 @@
+package io.osmia.raft.internal.write;
+
+import io.osmia.raft.RaftLimits;
+import io.osmia.raft.internal.disk.FreeSpace;
+import io.osmia.roles.Clock;
+import io.osmia.roles.LogTimings;
+import io.osmia.store.Proposal;
+import io.osmia.store.StoreException;
+import io.osmia.store.StoreException.Reason;
+import io.osmia.store.StoreMachine;
+import io.osmia.store.Tx;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The one writer of rule 1.2.2: validates transactions in order against the tentative head, which is the committed state and
+ * all transactions on their way into the log, and appends them to the log. While {@link #MOST_ENTRIES} entries are in flight,
+ * transactions that arrive share the next one (group commit).
+ *
+ * <p>An answer that rests on the tentative head, a refusal too, is given only when that head is committed. A transaction that
+ * changes nothing and has no entry to wait for is answered only when this manager is confirmed to lead still. When an entry
+ * fails, all behind it fail, too: they were validated against it.
+ */
+public final class Proposer {
+
+    /** Transactions that are not committed yet, at most; further ones wait. */
+    public static final int MOST_IN_FLIGHT = 4096;
+
+    /** Bytes of the transactions that are not committed yet, at most. */
+    static final long MOST_BYTES = 32L << 20;
+
+    /**
+     * Entries in the log that are not applied yet, at most: while one is synced, the next ones are validated, packed and
+     * sent.
+     */
+    static final int MOST_ENTRIES = 2;
+
+    private static final long NOBODY = 0;
+
+    private final StoreMachine machine;
+    private final Clock clock;
+    private final FreeSpace space;
+    private final EntryLog log;
+    private final Confirmations confirmations;
+    private final Executor senders;
+    private final long waitMillis;
+    private final LogTimings timings;
+    private final EntryQueue line = new EntryQueue(MOST_ENTRIES, MOST_IN_FLIGHT, MOST_BYTES);
+    /** Fair: a loop that writes a great many transactions, one after the other, would else keep all others waiting. */
+    private final ReentrantLock writer = new ReentrantLock(true);
+    private final AtomicInteger sendings = new AtomicInteger();
+
+    /**
+     * The newest term in which an entry failed. Later entries of that term rest on the one that failed, and must not get into
+     * the log without it.
+     */
+    private final AtomicLong broken = new AtomicLong(NOBODY);
+
+    /* Guarded by writer. */
+    private long leading = NOBODY;
+    /** The term that writers name: the one in which the leadership began. {@link #continueIn} makes the two differ. */
+    private long began = NOBODY;
+    private Reason refusal = Reason.LOST_LEADERSHIP;
+
+    /** @param senders runs what appends. Not the threads of the callers: an interrupt there would end Ratis's log */
+    public Proposer(
+            StoreMachine machine,
+            Clock clock,
+            FreeSpace space,
+            EntryLog log,
+            Confirmations confirmations,
+            Executor senders,
+            RaftLimits limits,
+            LogTimings timings) {
+        this.machine = machine;
+        this.clock = clock;
+        this.space = space;
+        this.log = log;
+        this.confirmations = confirmations;
+        this.senders = senders;
+        this.waitMillis = limits.writeTimeout().toMillis();
+        this.timings = timings;
+    }
+
+    /** @param answers runs what callers have attached to the answer */
+    public <R> CompletableFuture<R> submit(long term, Function<Tx, R> body, Executor answers) {
+        Answer<R> answer = new Answer<>(answers);
+        boolean low = space.low();
+        if (low && !space.roomForRemovals()) {
+            return answer.refused(new StoreException(Reason.NO_SPACE));
+        }
+        try {
+            if (!awaitTurn()) {
+                return answer.refused(tooSlow());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return answer.refused(new StoreException(
+                    Reason.LOST_LEADERSHIP, Reason.LOST_LEADERSHIP.text() + " (interrupted while waiting)"));
+        }
+        try {
+            if (leading == NOBODY || began != term || broken.get() == leading) {
+                return answer.refused(new StoreException(refusal));
+            }
+            propose(body, low, answer);
+        } finally {
+            writer.unlock();
+        }
+        send();
+        return answer.future();
+    }
+
+    /**
+     * Takes the writer's lock when there is room. Does not hold it while it waits for room, since whoever makes room may need
+     * it.
+     */
+    private boolean awaitTurn() throws InterruptedException {
+        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(waitMillis);
+        while (line.awaitRoom(end - System.nanoTime())
+                && writer.tryLock(end - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+            if (line.hasRoom()) {
+                return true;
+            }
+            writer.unlock();
+        }
+        return false;
+    }
+
+    private <R> void propose(Function<Tx, R> body, boolean low, Answer<R> answer) {
+        Proposal<R> proposal;
+        try {
+            proposal = low ? machine.proposeRemoval(clock.now(), body) : machine.propose(clock.now(), body);
+        } catch (RuntimeException refused) {
+            answerAfter(line.last(), answer, () -> answer.refused(refused));
+            return;
+        }
+        Runnable give = () -> answer.given(proposal.result());
+        if (proposal.changes()) {
+            space.written(proposal.transaction().getSerializedSize());
+            line.add(leading, proposal.transaction()).whenSettled(answer.or(give));
+        } else {
+            answerAfter(line.last(), answer, give);
+        }
+    }
+
+    /**
+     * Appends the entries that may be appended. One thread at a time does so, and looks again for those that came meanwhile,
+     * so that no other waits for it.
+     */
+    private void send() {
+        if (sendings.getAndIncrement() == 0) {
+            senders.execute(this::sendAll);
+        }
+    }
+
+    private void sendAll() {
+        int seen;
+        do {
+            seen = sendings.get();
+            for (PendingEntry next = line.next(); next != null; next = line.next()) {
+                if (next.term() != broken.get()) {
+                    log.append(next);
+                }
+            }
+        } while (sendings.addAndGet(-seen) != 0);
+    }
+
+    /**
+     * Answers a transaction that changes nothing. Its outcome is never unknown: when that of the entry before it is, this
+     * manager has lost leadership.
+     */
+    private void answerAfter(@Nullable PendingEntry entry, Answer<?> answer, Runnable give) {
+        Consumer<@Nullable StoreException> settled = answer.or(give);
+        if (entry == null) {
+            confirmations
+                    .leading(leading)
+                    .orTimeout(waitMillis, TimeUnit.MILLISECONDS)
+                    .whenComplete((confirmed, failure) -> settled
+                            .accept(failure == null ? null : new StoreException(Reason.LOST_LEADERSHIP)));
+        } else {
+            entry.whenSettled(failure -> settled.accept(
+                    failure == null || failure.reason() != Reason.OUTCOME_UNKNOWN
+                            ? failure
+                            : new StoreException(Reason.LOST_LEADERSHIP)));
+        }
+    }
+
+    /** To be called when an entry is committed and applied; on the thread that applies the log, in order. */
+    public void applied(PendingEntry entry) {
+        if (line.remove(entry)) {
+            if (line.waiting()) {
+                send();
+            }
+            entry.committed();
+            timings.committed(entry.age());
+        }
+    }
+
+    /**
+     * From now on writes in this term are taken. The whole log has been applied, and nothing is applied meanwhile: so this is
+     * the moment to set the tentative head back to the committed one.
+     */
+    public void lead(long term) {
+        writer.lock();
+        try {
+            machine.abort();
+            leading = term;
+            began = term;
+            refusal = Reason.LOST_LEADERSHIP;
+        } finally {
+            writer.unlock();
+        }
+    }
+
+    /** Makes new transactions wait until this thread calls {@link #resume}. */
+    public void pause() {
+        writer.lock();
+    }
+
+    /** Waits until the transactions from before the pause are committed; returns false when that takes too long. */
+    public boolean drain() throws InterruptedException {
+        return line.awaitEmpty(TimeUnit.MILLISECONDS.toNanos(waitMillis));
+    }
+
+    /** During a pause, after {@link #drain}: the same leadership writes its next entries in this raft term. */
+    public void continueIn(long term) {
+        leading = term;
+    }
+
+    public void resume() {
+        writer.unlock();
+    }
+
+    /**
+     * To be called when an entry has failed, or may have: none that was validated on top of it follows it into the log. On
+     * any thread.
+     */
+    public void notAppended(PendingEntry entry) {
+        broken.accumulateAndGet(entry.term(), Math::max);
+    }
+
+    /**
+     * Fails the transactions that are on their way, and refuses new ones until the next {@link #lead} (rule 8.6.2). Whether
+     * entries in flight are committed is decided by the next leader: their outcome is unknown.
+     *
+     * @param reason why transactions that were not sent yet have failed
+     */
+    public void lose(Reason reason) {
+        List<PendingEntry> lost;
+        writer.lock();
+        try {
+            leading = NOBODY;
+            refusal = reason;
+            lost = line.clear();
+        } finally {
+            writer.unlock();
+        }
+        lost.forEach(entry -> entry.failed(new StoreException(entry.left() ? Reason.OUTCOME_UNKNOWN : reason)));
+    }
+
+    /**
+     * Answers those that have waited for their commit for too long; it may still come. To be called now and then: a timer for
+     * each write would cost it two more changes of threads.
+     */
+    public void dismissLate() {
+        for (PendingEntry late : line.olderThan(TimeUnit.MILLISECONDS.toNanos(waitMillis))) {
+            late.dismiss(new StoreException(
+                    Reason.OUTCOME_UNKNOWN,
+                    Reason.OUTCOME_UNKNOWN.text() + " (not committed within " + waitMillis / 1000 + " s)"));
+        }
+    }
+
+    private StoreException tooSlow() {
+        return new StoreException(
+                Reason.LOST_LEADERSHIP,
+                Reason.LOST_LEADERSHIP.text() + " (the log did not advance for " + waitMillis / 1000 + " s)");
+    }
+
+    /**
+     * The future of one caller. An executor completes it, and not the thread that applies the log or validates transactions.
+     */
+    private record Answer<R>(Executor executor, CompletableFuture<R> future) {
+
+        Answer(Executor executor) {
+            this(executor, new CompletableFuture<>());
+        }
+
+        void given(R result) {
+            executor.execute(() -> future.complete(result));
+        }
+
+        /** Runs this when the entry is committed, or else fails the answer. */
+        Consumer<@Nullable StoreException> or(Runnable give) {
+            return failure -> {
+                if (failure == null) {
+                    give.run();
+                } else {
+                    refused(failure);
+                }
+            };
+        }
+
+        CompletableFuture<R> refused(Throwable why) {
+            executor.execute(() -> future.completeExceptionally(why));
+            return future;
+        }
+    }
+}

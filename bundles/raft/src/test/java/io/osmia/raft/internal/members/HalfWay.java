@@ -1,0 +1,31 @@
+package io.osmia.raft.internal.members;
+
+import io.osmia.raft.RaftNode;
+import io.osmia.raft.internal.lifecycle.ManagedLog;
+import io.osmia.raft.internal.ratis.RatisServer;
+import io.osmia.roles.Membership.Member;
+import java.lang.reflect.Field;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.protocol.RaftPeer;
+
+/** A change of the members that fails after one of two newcomers has got the log, since the other one does not exist. */
+public final class HalfWay {
+
+    private HalfWay() {}
+
+    /** Returns the reason why it failed. */
+    public static Throwable failure(RaftNode leader, Member self, Member newcomer, Member missing) throws Exception {
+        Field field = RaftNode.class.getDeclaredField("log");
+        field.setAccessible(true);
+        ManagedLog log = (ManagedLog) field.get(leader);
+        RatisServer server = log.server();
+        List<RaftPeer> from = server.members().peers();
+        List<RaftPeer> to = new PeerListChange(new PeerListChange(from, self).with(newcomer), self).with(missing);
+        server.dial(() -> to);
+        return server.members()
+                .change(from, to)
+                .handle((reply, cause) -> cause)
+                .get(60, TimeUnit.SECONDS);
+    }
+}

@@ -1,0 +1,48 @@
+package io.osmia.scheduler.internal;
+
+import io.osmia.scheduler.internal.cluster.NodeState;
+import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
+import io.osmia.wire.swarmkit.TaskStatus;
+
+/** The forms of a task that the scheduler writes (rule 2.3); the time of their status is that of the write. */
+final class TaskStatuses {
+
+    static final String ASSIGNED = "scheduler assigned task to node";
+    static final String CONFIRMED = "scheduler confirmed task can run on preassigned node";
+
+    private TaskStatuses() {}
+
+    /** Whether the task is meant to run; nobody starts it otherwise. */
+    static boolean wanted(Task task) {
+        return task.getDesiredState().getNumber() <= TaskState.COMPLETE.getNumber();
+    }
+
+    /** The task on its node, with the generic resources it gets there (rule 4.5.4). */
+    static Task assigned(Task task, NodeState node, String message) {
+        return task.toBuilder()
+                .setNodeId(node.id())
+                .clearAssignedGenericResources()
+                .addAllAssignedGenericResources(node.choose(NodeState.reservation(task)))
+                .setStatus(TaskStatus.newBuilder()
+                        .setState(TaskState.ASSIGNED)
+                        .setMessage(message))
+                .build();
+    }
+
+    /** The task with the reason why it still waits. */
+    static Task refused(Task task, String error) {
+        return task.toBuilder()
+                .setStatus(task.getStatus().toBuilder().setErr(error))
+                .build();
+    }
+
+    /** The task that nobody wants any more. */
+    static Task retired(Task task) {
+        return task.toBuilder()
+                .setStatus(task.getStatus().toBuilder()
+                        .setState(TaskState.SHUTDOWN)
+                        .clearErr())
+                .build();
+    }
+}

@@ -1,0 +1,78 @@
+package io.osmia.scheduler.internal.cluster;
+
+import io.osmia.api.scheduling.NodeTasks;
+import io.osmia.wire.swarmkit.Task;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The services and images of the tasks of each node. Few clusters have constraints that ask for them: nothing is counted before
+ * the first question. Used by one thread at a time.
+ */
+final class TaskNamesByNode {
+
+    private final Collection<Task> placed;
+    /** By id of the node; null before the first question. */
+    private @Nullable Map<String, Names> nodes;
+    private boolean asked;
+
+    /** The names on one node. */
+    private static final class Names {
+        final Tally<String> services = new Tally<>();
+        final Tally<String> images = new Tally<>();
+        @Nullable
+        NodeTasks tasks;
+    }
+
+    /** @param placed all tasks with a node, as they are now */
+    TaskNamesByNode(Collection<Task> placed) {
+        this.placed = placed;
+    }
+
+    void add(Task task) {
+        count(task, 1);
+    }
+
+    void remove(Task task) {
+        count(task, -1);
+    }
+
+    private void count(Task task, int sign) {
+        if (nodes == null || !NodeState.active(task)) {
+            return;
+        }
+        Names names = nodes.computeIfAbsent(task.getNodeId(), node -> new Names());
+        names.services.add(task.getServiceAnnotations().getName(), sign);
+        names.images.add(task.getSpec().getContainer().getImage(), sign);
+        names.tasks = null;
+        if (names.services.isEmpty()) {
+            nodes.remove(task.getNodeId());
+        }
+    }
+
+    /** What a node has. */
+    NodeTasks of(String nodeId) {
+        asked = true;
+        if (nodes == null) {
+            nodes = new HashMap<>();
+            placed.forEach(this::add);
+        }
+        @Nullable Names names = nodes.get(nodeId);
+        if (names == null) {
+            return NodeTasks.NONE;
+        }
+        if (names.tasks == null) {
+            names.tasks = new NodeTasks(names.services.counts().keySet(), names.images.counts().keySet());
+        }
+        return names.tasks;
+    }
+
+    /** Whether anybody has asked since the last call of this method. */
+    boolean takeAsked() {
+        boolean was = asked;
+        asked = false;
+        return was;
+    }
+}

@@ -1,0 +1,50 @@
+package io.osmia.scheduler.internal.filter;
+
+import io.osmia.scheduler.internal.cluster.Trial;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Remembers during a decision why no node takes certain tasks. Many groups may wait for the same, and to find out why takes a
+ * look at all nodes. Used by one thread at a time.
+ */
+public final class RefusalCache {
+
+    /** By conditions. */
+    private final Map<List<Filter>, String> reasons = new HashMap<>();
+    private long changes;
+
+    /** Forgets everything: plugins may have changed. */
+    public void clear() {
+        reasons.clear();
+    }
+
+    /** Whether it is known that no node meets the conditions. */
+    public boolean has(Trial trial, Pipeline conditions) {
+        update(trial);
+        return !reasons.isEmpty() && reasons.containsKey(conditions.filters());
+    }
+
+    /** The reasons why nobody takes the tasks; empty when there are no nodes, or one of them meets the conditions. */
+    public String explain(Trial trial, Pipeline conditions) {
+        update(trial);
+        @Nullable String known = reasons.get(conditions.filters());
+        if (known != null) {
+            return known;
+        }
+        String reason = conditions.summary(trial.nodes());
+        if (!reason.isEmpty() && conditions.dependsOnNodesAlone()) {
+            reasons.put(conditions.filters(), reason);
+        }
+        return reason;
+    }
+
+    private void update(Trial trial) {
+        if (changes != trial.changes()) {
+            reasons.clear();
+            changes = trial.changes();
+        }
+    }
+}
