@@ -447,10 +447,6 @@
           <groupId>biz.aQute.bnd</groupId>
           <artifactId>bnd-baseline-maven-plugin</artifactId>
           <version>${bnd.version}</version>
-          <configuration>
-            <!-- Until the first release there is no baseline. -->
-            <failOnMissing>false</failOnMissing>
-          </configuration>
           <executions>
             <execution>
               <goals><goal>baseline</goal></goals>

@@ -22,33 +22,33 @@
       <plugin>
         <artifactId>maven-javadoc-plugin</artifactId>
       </plugin>
+      <!-- Compares the API with the released one: see cnf/baseline. The plugin only takes its base from a repository, and the
+           local one also works offline and behind a mirror. -->
+      <plugin>
+        <artifactId>maven-install-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>released-api</id>
+            <phase>post-integration-test</phase>
+            <goals><goal>install-file</goal></goals>
+            <configuration>
+              <file>${project.basedir}/../../cnf/baseline/osmia-api.jar</file>
+              <groupId>io.osmia</groupId>
+              <artifactId>osmia-api-released</artifactId>
+              <version>0</version>
+              <packaging>jar</packaging>
+              <generatePom>true</generatePom>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>biz.aQute.bnd</groupId>
+        <artifactId>bnd-baseline-maven-plugin</artifactId>
+        <configuration>
+          <baseCoordinates>io.osmia:osmia-api-released:0</baseCoordinates>
+        </configuration>
+      </plugin>
     </plugins>
   </build>
-
-  <!-- Compares the API with the last release, for compatibility. This is a profile, so that modules that depend on this one
-       do not inherit its file repository. -->
-  <profiles>
-    <profile>
-      <id>baseline</id>
-      <activation>
-        <file><exists>${basedir}/../../cnf/baseline</exists></file>
-      </activation>
-      <repositories>
-        <repository>
-          <id>baseline</id>
-          <url>file://${maven.multiModuleProjectDirectory}/cnf/baseline</url>
-          <releases><updatePolicy>always</updatePolicy></releases>
-          <snapshots><enabled>false</enabled></snapshots>
-        </repository>
-      </repositories>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>biz.aQute.bnd</groupId>
-            <artifactId>bnd-baseline-maven-plugin</artifactId>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>
