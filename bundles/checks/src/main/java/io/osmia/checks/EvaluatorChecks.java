@@ -25,7 +25,7 @@ public final class EvaluatorChecks {
 
     private static final int LARGE = 10_000;
 
-    /** Usual sorts of values: a jar does not say which ones its evaluator accepts. */
+    /** Sample values of common types, because a jar does not say which values its evaluator accepts. */
     private static final List<String> GUESSES = List.of("a", "2", "true", "1.2.3", "10.0.0.0/26", "host-1");
 
     private final ConstraintEvaluator evaluator;
@@ -34,7 +34,7 @@ public final class EvaluatorChecks {
 
     /**
      * @param more nodes besides the {@link Samples}
-     * @param tasks those of each node
+     * @param tasks the tasks that every node is assumed to have
      */
     public EvaluatorChecks(ConstraintEvaluator evaluator, List<NodeFacts> more, NodeTasks tasks) {
         this.evaluator = evaluator;
@@ -58,13 +58,15 @@ public final class EvaluatorChecks {
         return checks.keys().or(() -> checks.all(checks.guessed()));
     }
 
-    /** One constraint is timed: the budgets of many would add up to more than an installation may take. */
+    /**
+     * Only the first constraint is timed, because the budgets of all would exceed the time limit of an installation.
+     */
     private Optional<Flaw> all(List<ConstraintExpression> constraints) {
         return constraints.stream().limit(1).flatMap(first -> fast(first).stream()).findFirst()
                 .or(() -> constraints.stream().flatMap(guess -> results(guess).stream()).findFirst());
     }
 
-    /** Nobody has promised that a guessed value is good for both operators. */
+    /** Consistency is only checked if the evaluator accepts the sample value with both operators. */
     private Optional<Flaw> results(ConstraintExpression guess) {
         return repeatable(guess).or(() -> accepts(opposite(guess)) ? consistent(guess) : Optional.empty());
     }
@@ -95,7 +97,7 @@ public final class EvaluatorChecks {
         }
     }
 
-    /** Otherwise the scheduler never finds the evaluator for a constraint. */
+    /** Checks that the keys are well-formed and stable; otherwise the scheduler never finds the evaluator. */
     public Optional<Flaw> keys() {
         Set<String> keys = evaluator.keys();
         if (keys == null || keys.isEmpty()) {
@@ -109,7 +111,7 @@ public final class EvaluatorChecks {
                 .or(() -> keys.equals(evaluator.keys()) ? Optional.empty() : Flaw.of("its keys change"));
     }
 
-    /** The scheduler and the orchestrator have to agree, or tasks are placed and removed again. */
+    /** Checks that results repeat. If scheduler and orchestrator disagree, tasks are placed and removed again. */
     private Optional<Flaw> repeatable(ConstraintExpression constraint) {
         Predicate<NodeFacts> first = compile(constraint);
         Predicate<NodeFacts> second = compile(constraint);
@@ -117,7 +119,7 @@ public final class EvaluatorChecks {
                 node -> Stream.of(first, first, second).map(test -> test.test(node)).distinct().count() > 1);
     }
 
-    /** The evaluator has to accept the constraint with both operators. */
+    /** Checks that no node meets both the constraint and its negation. The evaluator must accept both operators. */
     public Optional<Flaw> consistent(ConstraintExpression constraint) {
         ConstraintExpression opposite = opposite(constraint);
         return find("a node satisfies both " + constraint + " and " + opposite,
@@ -129,7 +131,7 @@ public final class EvaluatorChecks {
                 constraint.operator() == Operator.EQUAL ? Operator.NOT_EQUAL : Operator.EQUAL, constraint.value());
     }
 
-    /** It has to test a large cluster within the time that the scheduler allows. */
+    /** Checks that the evaluator tests a large cluster within the time that the scheduler allows. */
     public Optional<Flaw> fast(ConstraintExpression constraint) {
         for (int overruns = 0; overruns <= StrategyChecks.FORGIVEN; overruns++) {
             if (isInTime(constraint)) {

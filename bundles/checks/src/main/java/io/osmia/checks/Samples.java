@@ -43,7 +43,7 @@ public final class Samples {
         return candidates(FEW);
     }
 
-    /** As many as in a large cluster: sorting them takes almost 100,000 comparisons. */
+    /** The candidates of a large cluster: sorting them takes almost 100,000 comparisons. */
     static List<Candidate> manyCandidates() {
         return candidates(MANY);
     }

@@ -16,7 +16,9 @@ import java.util.function.Function;
 /** Tries a strategy on {@link Samples}. Each check returns the first flaw, and passes on the exceptions of the strategy. */
 public final class StrategyChecks {
 
-    /** Overruns of the time limit: a pause of the machine, or code that Java has not compiled yet, is no fault of the plugin. */
+    /**
+     * Tolerated overruns of the time limit: a pause of the machine or of the JIT compiler is no fault of the plugin.
+     */
     static final int FORGIVEN = 1;
 
     private StrategyChecks() {}
@@ -30,7 +32,7 @@ public final class StrategyChecks {
                 .or(() -> fast(strategy));
     }
 
-    /** Services must be able to name it. */
+    /** Checks that the name is stable and valid in a service's label. */
     public static Optional<Flaw> name(SchedulingStrategy strategy) {
         String name = strategy.name();
         if (name == null || !name.matches("[a-z0-9-]{1,63}")) {
@@ -40,7 +42,8 @@ public final class StrategyChecks {
     }
 
     /**
-     * A new leader has to decide as the former one, and earlier calls must not matter.
+     * Checks that the order does not depend on the instance or on earlier calls: a new leader must decide like the
+     * former one.
      *
      * @param other is asked after the strategy; may be the same instance
      * @param what names the order of the other one in the result
@@ -50,12 +53,12 @@ public final class StrategyChecks {
                 group -> compare(strategy, group).difference(compare(other, group)));
     }
 
-    /** Otherwise the result of sorting depends on chance, or sorting fails. */
+    /** Checks that the order is antisymmetric and transitive; otherwise sorting fails or gives arbitrary results. */
     public static Optional<Flaw> consistent(SchedulingStrategy strategy) {
         return find("the order contradicts itself", group -> compare(strategy, group).contradiction());
     }
 
-    /** The scheduler finds nodes by their ranks and then compares them, so both have to prefer the same ones. */
+    /** Checks that ranks and order agree, because the scheduler shortlists nodes by rank and then compares them. */
     public static Optional<Flaw> ranksAgree(SchedulingStrategy strategy) {
         if (!(strategy instanceof RankingStrategy ranking)) {
             return Optional.empty();
@@ -71,7 +74,7 @@ public final class StrategyChecks {
                 : ranks;
     }
 
-    /** It has to sort a large cluster within the time that the scheduler allows. */
+    /** Checks that the strategy sorts a large cluster within the time that the scheduler allows. */
     public static Optional<Flaw> fast(SchedulingStrategy strategy) {
         List<Candidate> candidates = Samples.manyCandidates();
         return find("", group -> {

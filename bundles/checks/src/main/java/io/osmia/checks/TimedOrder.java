@@ -7,7 +7,7 @@ import java.io.Serial;
 import java.time.Duration;
 import java.util.Comparator;
 
-/** The order of a strategy, with the time limit of the scheduler. So no check of a slow strategy takes minutes. */
+/** The order of a strategy with the scheduler's time limit, so that checking a slow strategy does not take minutes. */
 final class TimedOrder implements Comparator<Candidate> {
 
     /** Time that the scheduler allows for this number of comparisons. */

@@ -2,10 +2,10 @@ package io.osmia.containment;
 
 import java.util.function.Function;
 
-/** Runs what calls plugins. */
+/** Runs attempts: pieces of work that call plugins and are abandoned when a plugin fails. */
 public interface Attempts {
 
-    /** On the caller's thread, which a plugin may hold for ever. */
+    /** Runs attempts on the caller's thread, without a time limit. */
     Attempts DIRECT = new Attempts() {
         @Override
         public <R> R run(Function<CallTracker, R> attempt) {

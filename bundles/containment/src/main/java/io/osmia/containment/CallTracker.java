@@ -6,28 +6,28 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ties an attempt to whoever waits for it. The attempt says when it enters and leaves a plugin; the waiter may cut it off
- * while it is inside of one. From then on the attempt changes nothing any more: it ends as soon as the plugin returns, and
- * what it shared with the waiter is the waiter's alone.
+ * Tracks the plugin calls of one attempt, so that the waiting thread can abandon the attempt while it is inside a
+ * plugin. An abandoned attempt throws as soon as the plugin returns, so it never again touches state that it shared
+ * with the waiter.
  */
 public final class CallTracker {
 
-    private static final long CUT = -1;
+    private static final long ABANDONED = -1;
 
-    /** Even between calls, odd during one, and never the same again. */
+    /** Even between calls, odd during a call; no value occurs twice. */
     private final AtomicLong step = new AtomicLong();
 
-    /** Written before the step of its call, and read after it: so others see it without a barrier of its own. */
+    /** The plugin being called. It is written before {@code step} and read after it, so it need not be volatile. */
     private @Nullable InstalledPlugin<?> called;
 
-    /** The attempt was given up. */
-    private static final class CutOff extends RuntimeException {
+    /** Ends an attempt that was abandoned. */
+    private static final class Abandoned extends RuntimeException {
 
         @Serial
         private static final long serialVersionUID = 1L;
 
-        CutOff() {
-            super("the attempt was given up");
+        Abandoned() {
+            super("the attempt was abandoned");
         }
     }
 
@@ -41,33 +41,33 @@ public final class CallTracker {
         }
     }
 
-    /** Before a call into the plugin. */
+    /** Marks the start of a call into the plugin. */
     public void enter(InstalledPlugin<?> plugin) {
         called = plugin;
         advance();
     }
 
-    /** After a call, however it ended. */
+    /** Marks the end of the call; belongs into a finally block. */
     public void leave() {
         advance();
     }
 
     private void advance() {
         long now = step.get();
-        if (now == CUT || !step.compareAndSet(now, now + 1)) {
-            throw new CutOff();
+        if (now == ABANDONED || !step.compareAndSet(now, now + 1)) {
+            throw new Abandoned();
         }
     }
 
-    /** Where the attempt is. */
+    /** A number that changes whenever a call starts or ends. */
     long step() {
         return step.get();
     }
 
-    /** Cuts the attempt off if it is still in the very call that it was in; the plugin that holds it, else null. */
+    /** Abandons the attempt if it is still in the call that had this step. Returns the blocking plugin, or null. */
     @Nullable
     InstalledPlugin<?> cut(long since) {
         boolean inside = since % 2 == 1;
-        return inside && step.compareAndSet(since, CUT) ? called : null;
+        return inside && step.compareAndSet(since, ABANDONED) ? called : null;
     }
 }

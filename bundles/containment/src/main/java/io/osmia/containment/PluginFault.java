@@ -4,7 +4,7 @@ import java.io.Serial;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** A plugin threw, overran or contradicted itself: the way out of the engine, to whoever began to use the plugin. */
+/** A plugin threw, exceeded its time limit or gave an invalid answer. Ends the attempt that called the plugin. */
 public final class PluginFault extends RuntimeException {
 
     @Serial
@@ -28,12 +28,12 @@ public final class PluginFault extends RuntimeException {
         return new PluginFault(plugin, "failed: " + cause, cause);
     }
 
-    /** A fault because the plugin did not come back. */
-    static PluginFault blocked(InstalledPlugin<?> plugin, Duration patience) {
-        return new PluginFault(plugin, "did not return within " + patience.toMillis() + " ms", null, true);
+    /** A fault because a call did not return in time. */
+    static PluginFault blocked(InstalledPlugin<?> plugin, Duration timeLimit) {
+        return new PluginFault(plugin, "did not return within " + timeLimit.toMillis() + " ms", null, true);
     }
 
-    /** Whether a thread was left behind in the plugin. */
+    /** Whether the plugin still blocks a thread. */
     public boolean blocked() {
         return blocked;
     }

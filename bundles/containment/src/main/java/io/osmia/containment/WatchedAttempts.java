@@ -11,23 +11,23 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs attempts on a thread of their own. A plugin that does not come back from one call keeps that thread, which is
- * interrupted and left behind; the next attempt gets another one. Thread-safe.
+ * Runs attempts on a separate thread, with a time limit for each plugin call. When a call exceeds it, the thread is
+ * interrupted and abandoned, and the next attempt gets a new one. Thread-safe.
  */
 public final class WatchedAttempts implements Attempts, AutoCloseable {
 
     /** The time limit is counted in parts, so that a pause of the whole process uses up only one of them. */
     private static final int PARTS = 10;
 
-    private final Duration patience;
+    private final Duration timeLimit;
     private final ExecutorService threads;
 
     /**
      * @param name for the thread
-     * @param patience how long one call may take
+     * @param timeLimit how long one call may take
      */
-    public WatchedAttempts(String name, Duration patience) {
-        this.patience = patience;
+    public WatchedAttempts(String name, Duration timeLimit) {
+        this.timeLimit = timeLimit;
         this.threads = Executors.newCachedThreadPool(Thread.ofPlatform().daemon(true).name(name).factory());
     }
 
@@ -50,7 +50,7 @@ public final class WatchedAttempts implements Attempts, AutoCloseable {
         int unchanged = 0;
         while (true) {
             try {
-                return result.get(patience.toNanos() / PARTS, TimeUnit.NANOSECONDS);
+                return result.get(timeLimit.toNanos() / PARTS, TimeUnit.NANOSECONDS);
             } catch (TimeoutException e) {
                 long now = tracker.step();
                 unchanged = now == step ? unchanged + 1 : 0;
@@ -58,7 +58,7 @@ public final class WatchedAttempts implements Attempts, AutoCloseable {
                 @Nullable InstalledPlugin<?> holder = unchanged < PARTS ? null : tracker.cut(step);
                 if (holder != null) {
                     result.cancel(true);
-                    throw PluginFault.blocked(holder, patience);
+                    throw PluginFault.blocked(holder, timeLimit);
                 }
             }
         }

@@ -22,20 +22,20 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 
 /**
- * The state of a cluster in a file, in clear text: {@code OSMB}, format number (4 bytes), cluster id (length, 2 bytes; UTF-8),
- * store version (8 bytes), a snapshot of the store, and the SHA-256 of all before it. Numbers are big-endian. The format
- * number is the feature level that the objects need.
+ * The state of a cluster in a file, in clear text: {@code OSMB}, format number (4 bytes), cluster id (length, 2 bytes;
+ * UTF-8), store version (8 bytes), a snapshot of the store, and the SHA-256 of all before it. Numbers are big-endian.
+ * The format number is the feature level that the objects need.
  *
- * @param file where it is
- * @param clusterId whose state it is
- * @param version of the store
+ * @param file the backup file
+ * @param clusterId id of the cluster
+ * @param version version of the store
  */
 public record Backup(Path file, String clusterId, long version) {
 
     private static final int MAGIC = 0x4F534D42;
     private static final int SUM_BYTES = 32;
 
-    /** Writes one; the stream is flushed and left open. */
+    /** Writes a backup; the stream is flushed and left open. */
     public static void write(String clusterId, View view, OutputStream target) throws IOException {
         MessageDigest sum = sha256();
         DataOutputStream out = new DataOutputStream(new DigestOutputStream(target, sum));
@@ -109,7 +109,7 @@ public record Backup(Path file, String clusterId, long version) {
     }
 
     /**
-     * The cluster object in it.
+     * The cluster object of the backup.
      *
      * @throws StateException when it cannot be read, or holds none
      */

@@ -4,7 +4,7 @@ package io.osmia.raft;
 @FunctionalInterface
 public interface MissingKey {
 
-    /** For a manager that has nobody to ask. */
+    /** Does nothing; for a manager without others. */
     MissingKey NOBODY = version -> {};
 
     /**

@@ -6,8 +6,8 @@ import java.util.Map;
 /**
  * The raft state of a node that does not run, as {@code --force-new-cluster} would continue with it.
  *
- * @param identity whose state it is
- * @param members of the newest configuration that is known here: raft id in hex, a dot, node id
+ * @param identity the member that the state belongs to
+ * @param members the members of the newest known configuration, each as raft id in hex, a dot and node id
  * @param snapshotIndex last log entry in the newest snapshot; -1 when there is none
  * @param lastIndex last entry of the log
  * @param storeVersion version of the store once all entries of the log are applied

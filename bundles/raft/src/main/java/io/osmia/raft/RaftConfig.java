@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * How to open the replicated store.
  *
  * @param stateDir the node's state directory; raft keeps to {@code raft/} in it
- * @param identity cluster, raft id and node id; must agree with what is on disk
- * @param start what to do with what is on disk
+ * @param identity cluster, raft id and node id; must match the state on disk
+ * @param start how to treat the state on disk
  * @param addresses where this member listens and is reached
  * @param clock for the times in the objects
  * @param limits tunables
@@ -20,8 +20,9 @@ import org.jspecify.annotations.Nullable;
  * @param logKeys keys that log and snapshots are sealed with; null leaves them in clear text
  * @param excluded nodes that are kept off the raft port although their certificate is valid
  * @param missingKey asked for log keys that this member does not hold
- * @param seal whether a cluster of one that has no log key yet gets one when it is opened, and all on disk is sealed with it
- * @param timings told how long commits and snapshots take
+ * @param seal whether a cluster of one that has no log key yet gets one when it is opened, and all on disk is sealed
+ *     with it
+ * @param timings receives the durations of commits and snapshots
  */
 public record RaftConfig(
         Path stateDir,
@@ -37,15 +38,15 @@ public record RaftConfig(
         boolean seal,
         LogTimings timings) {
 
-    /** What to do with what is on disk. */
+    /** How to treat the state on disk. */
     public enum Start {
-        /** Opens what is there, and founds a cluster of one when there is nothing. */
+        /** Opens the existing state, or founds a cluster of one when there is none. */
         FOUND,
-        /** Opens what is there; nothing there is an error. */
+        /** Opens the existing state; fails when there is none. */
         RECOVER,
-        /** Opens what is there; with nothing there, opens an empty group that waits for the leader to add this member. */
+        /** Opens the existing state, or an empty group that waits for the leader to add this member. */
         JOIN,
-        /** Opens what is there as a cluster of one, whoever else was a member (rule 8.3.6). */
+        /** Opens the existing state as a cluster of one, dropping all other members (rule 8.3.6). */
         FORCE_NEW
     }
 
@@ -65,7 +66,7 @@ public record RaftConfig(
         }
     }
 
-    /** Seals when there are log keys; asks nobody for those that are missing. */
+    /** A configuration that seals when there are log keys, and does not fetch missing ones. */
     public RaftConfig(
             Path stateDir,
             RaftIdentity identity,

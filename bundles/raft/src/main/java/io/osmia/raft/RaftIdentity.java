@@ -1,7 +1,7 @@
 package io.osmia.raft;
 
 /**
- * Whose raft state a directory holds.
+ * The member that a directory's raft state belongs to.
  *
  * @param clusterId id of the cluster; equals the organization of the node's certificate
  * @param raftId raft id, positive, never reused (rule 8.1.1)

@@ -3,7 +3,7 @@ package io.osmia.raft;
 import java.time.Duration;
 
 /**
- * What an operator may tune.
+ * The settings of the raft log that an operator can change.
  *
  * @param snapshotInterval applied entries between two snapshots, at least 1 (rule 8.1)
  * @param keptEntries entries that stay in the log behind a snapshot for slow followers (rule 8.1)

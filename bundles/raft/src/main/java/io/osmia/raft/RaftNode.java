@@ -51,7 +51,7 @@ public final class RaftNode
     private final RaftConfig config;
     private final StoreMachine machine = new StoreMachine();
     private final Notifier notifier = new Notifier();
-    private final RatisLifecycle keeper;
+    private final RatisLifecycle lifecycle;
     private final ManagedLog log;
     private final Members members;
     private final GroupChanges changes;
@@ -63,8 +63,8 @@ public final class RaftNode
     private RaftNode(RaftConfig config) {
         this.config = config;
         this.address = config.addresses().api();
-        this.keeper = new RatisLifecycle(config, machine, notifier);
-        this.log = keeper.log();
+        this.lifecycle = new RatisLifecycle(config, machine, notifier);
+        this.log = lifecycle.log();
         this.members = new Members(log, this::self);
         this.changes = new GroupChanges(log, members::list, this::self);
         this.barrier = new ReadIndexBarrier(log);
@@ -73,15 +73,15 @@ public final class RaftNode
     }
 
     /**
-     * Checks what is on disk and opens it. On return the store holds what the newest snapshot holds; the log is applied once
-     * there is a leader, which on a manager that is alone takes some ten milliseconds more.
+     * Checks the state on disk and opens it. On return the store holds the newest snapshot. The log is applied once
+     * there is a leader, which takes a single manager some tens of milliseconds.
      *
      * @throws StateException when the directory is damaged, of another cluster or node, or cannot be opened
      */
     public static RaftNode open(RaftConfig config) {
         RaftNode node = new RaftNode(config);
         try {
-            node.keeper.start();
+            node.lifecycle.start();
             node.notifier.onLeadership(term -> node.announcing.now());
             return node;
         } catch (RuntimeException e) {
@@ -93,11 +93,11 @@ public final class RaftNode
     }
 
     /**
-     * Tells whether this manager leads. The listener gets the term once this manager leads and has applied everything in the
-     * log, and empty when it no longer leads. Each term is greater than any before, and empty comes between two. The listener
-     * is called at once, then at each change, always on the same thread.
+     * Tells whether this manager leads. The listener gets the term once this manager leads and has applied everything
+     * in the log, and empty when it no longer leads. Each term is greater than any before, and empty comes between two.
+     * The listener is called at once, then at each change, always on the same thread.
      *
-     * @return ends this when it is closed
+     * @return unregisters the listener when it is closed
      */
     public AutoCloseable onLeadership(Consumer<OptionalLong> listener) {
         return notifier.onLeadership(listener);
@@ -109,7 +109,7 @@ public final class RaftNode
     }
 
     /**
-     * To be called when the remote API is bound, or advertised elsewhere than before.
+     * Sets the advertised address of the remote API, after it was bound or has changed.
      *
      * @param address host:port
      */
@@ -141,8 +141,8 @@ public final class RaftNode
     }
 
     /**
-     * The listener is told, once and on a thread of its own, why this node must stop: its copy of the state is not what the
-     * majority of the managers have. It must not serve any more, and must not be restarted from the same directory.
+     * Calls the listener once, on a thread of its own, with the reason why this node must stop: its state differs from
+     * that of the majority. The node must not serve any more, nor be restarted from the same directory.
      */
     public Registration onFatal(Consumer<String> listener) {
         fatal.thenAccept(listener);
@@ -180,15 +180,15 @@ public final class RaftNode
     }
 
     @Override
-    public void doubt(String why) {
-        log.doubt(why);
+    public void problem(String why) {
+        log.problem(why);
     }
 
     @Override
-    public void astray(String why) {
+    public void diverged(String why) {
         LOG.error("raft: {}", why);
-        log.doubt(why);
-        Thread.ofVirtual().name("raft-astray").start(() -> fatal.complete(why));
+        log.problem(why);
+        Thread.ofVirtual().name("raft-diverged").start(() -> fatal.complete(why));
     }
 
     @Override
@@ -211,7 +211,9 @@ public final class RaftNode
         return Answers.await(submitAndWait(term, body));
     }
 
-    /** For a caller that waits for the answer on its own thread: then any other may complete it. */
+    /**
+     * Submits for a caller that only waits for the result, so the thread that commits may complete the future directly.
+     */
     private <R> CompletableFuture<R> submitAndWait(long term, Function<Tx, R> body) {
         return log.proposer().submit(term, body, Runnable::run);
     }
@@ -271,12 +273,14 @@ public final class RaftNode
         return barrier.reached(version);
     }
 
-    /** Closes the log; a leader hands leadership over first. What was acknowledged is on disk. Takes a bounded time. */
+    /**
+     * Closes the log within a bounded time; a leader hands leadership over first. All acknowledged writes are on disk.
+     */
     @Override
     public void close() {
         changes.handOver(HAND_OVER_MILLIS);
         announcing.close();
-        keeper.close();
+        lifecycle.close();
         notifier.close(config.limits().closeTimeout());
         machine.close();
     }

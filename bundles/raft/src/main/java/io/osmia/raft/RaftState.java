@@ -26,7 +26,7 @@ public final class RaftState {
         RaftFolder.wipe(stateDir);
     }
 
-    /** Finishes a removal that was interrupted; to be called before anything in the folder is looked at. */
+    /** Finishes an interrupted removal. Call it before reading anything in the folder. */
     public static void finishWipe(Path stateDir) {
         RaftFolder.finishWipe(stateDir);
     }

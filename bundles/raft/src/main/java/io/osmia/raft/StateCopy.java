@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 /** This manager's copy of the state, as it is compared with the others'. */
 public interface StateCopy {
 
-    /** The raft term in force. */
+    /** The current raft term. */
     long term();
 
     /** Whether log and snapshots are to be sealed; there may be no key for that yet. */
@@ -26,14 +26,11 @@ public interface StateCopy {
      */
     Registration onCheck(Consumer<Compared> listener);
 
-    /** Notes what is wrong with this copy, for the health service; empty when nothing is. */
-    void doubt(String why);
+    /** Sets the problem with this copy that the health service reports; empty for none. */
+    void problem(String why);
 
-    /**
-     * Notes that this copy is not what the majority has: it is not to be relied on, and the node stops
-     * ({@link RaftNode#onFatal}).
-     */
-    void astray(String why);
+    /** Reports that this copy differs from the majority's, which stops the node ({@link RaftNode#onFatal}). */
+    void diverged(String why);
 
     /**
      * A comparison of this copy with the log.

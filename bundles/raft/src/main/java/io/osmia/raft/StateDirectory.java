@@ -81,7 +81,7 @@ public final class StateDirectory implements AutoCloseable {
                 Files.setPosixFilePermissions(directory, OWNER);
             }
         } catch (IOException e) {
-            // Another user owns it, and has decided who may look.
+            // Another user owns the directory and has chosen its mode.
         }
     }
 

@@ -3,7 +3,7 @@ package io.osmia.raft;
 import java.io.Serial;
 import java.nio.file.Path;
 
-/** The node cannot start from what is on disk: says which file and why. Nothing was changed. */
+/** The node cannot start from its state on disk. The message names the file and the cause; nothing was changed. */
 public class StateException extends RuntimeException {
 
     /** The end of a message about missing raft state: the remedies that an operator has. */

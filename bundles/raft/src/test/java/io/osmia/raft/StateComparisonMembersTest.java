@@ -74,9 +74,9 @@ class StateComparisonMembersTest {
     }
 
     /** Stops all members, changes a letter in the snapshots of these, and starts all again. */
-    private void lead(Map<String, Character> astray) throws Exception {
+    private void lead(Map<String, Character> diverged) throws Exception {
         cluster.close();
-        for (Map.Entry<String, Character> member : astray.entrySet()) {
+        for (Map.Entry<String, Character> member : diverged.entrySet()) {
             alter(Fixture.snapshots(directory.resolve(member.getKey())).getLast(), member.getValue());
         }
         cluster.restartAll("n1", "n2", "n3");
@@ -140,12 +140,12 @@ class StateComparisonMembersTest {
     void aLeaderInTheMinorityStepsDownAndStops() throws Exception {
         lead(Map.of("n3", 'y'));
         cluster.leadBy("n3");
-        Node astray = cluster.node("n3");
+        Node diverged = cluster.node("n3");
         List<Boolean> ledAtTheEnd = new ArrayList<>();
         compare();
-        astray.raft.onFatal(why -> {
+        diverged.raft.onFatal(why -> {
             TestCluster.soon().until(() -> cluster.node("n1").leads() || cluster.node("n2").leads());
-            ledAtTheEnd.add(astray.leads());
+            ledAtTheEnd.add(diverged.leads());
         });
         soonWhileWriting().until(() -> {
             write();

@@ -41,8 +41,8 @@ class StateCopyTest {
         List<String> fatal = new CopyOnWriteArrayList<>();
         try (Fixture node = Fixture.open(stateDir)) {
             node.raft.onFatal(fatal::add);
-            node.raft.astray("it went astray");
-            node.raft.astray("it went astray");
+            node.raft.diverged("it went astray");
+            node.raft.diverged("it went astray");
             await().atMost(Duration.ofSeconds(10)).until(() -> !fatal.isEmpty());
             assertThat(fatal).containsExactly("it went astray");
             assertThat(node.raft.trouble()).contains("it went astray");

@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
-/** Waits for what {@link Store#submit} returns. */
+/** Waits for the result of {@link Store#submit}. */
 public final class Answers {
 
     private Answers() {}

@@ -18,7 +18,7 @@ public final class Batches {
 
     private static final int MAX_CHANGES = 200;
     private static final int MAX_BYTES = 1_179_648;
-    /** Transactions that wait for their commit; as few bytes as one may have. More would only keep others waiting. */
+    /** Most transactions of a batch that wait for their commit. More would only delay other writers. */
     private static final int MOST_AHEAD = 8;
 
     private final List<Consumer<Tx>> steps;
@@ -66,7 +66,7 @@ public final class Batches {
     /** Steps {@code from} to {@code end} in a transaction that was started. */
     private record Part(int from, int end, long bytes, CompletableFuture<Integer> answer) {
 
-        /** Whether it is known to have failed, so that nothing may follow it. */
+        /** Whether the transaction is known to have failed, so that no further one may be sent. */
         boolean last() {
             return end == from || answer.isCompletedExceptionally();
         }

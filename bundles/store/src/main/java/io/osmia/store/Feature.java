@@ -17,8 +17,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What nodes below some {@link io.osmia.wire.FeatureLevel} would ignore or reject (rule 8.9), and the objects that use it. The
- * constants are sorted by level, the highest first, so the first of a set decides which nodes are too old for it.
+ * The features that nodes below some {@link io.osmia.wire.FeatureLevel} would ignore or reject (rule 8.9), and the
+ * objects that use them. The constants are sorted by level, the highest first, so the first of a set decides which
+ * nodes are too old.
  */
 public enum Feature {
     DOCKER_SOCKET(3, "a Docker socket with swarm routes in a task"),
@@ -48,7 +49,7 @@ public enum Feature {
         return text + " needs feature level " + level;
     }
 
-    /** What the managers need for a service. */
+    /** The features that the managers need for a service. */
     public static Set<Feature> of(ServiceSpec spec) {
         Set<Feature> used = EnumSet.noneOf(Feature.class);
         if (DockerSocket.of(spec).isServed()) {
@@ -66,7 +67,9 @@ public enum Feature {
         return used;
     }
 
-    /** What the node of a task needs. The predefined networks are not among it: nodes report them as plugins. */
+    /**
+     * The features that the node of a task needs. Predefined networks are not included: nodes report them as plugins.
+     */
     public static Set<Feature> of(Task task) {
         Set<Feature> used = EnumSet.noneOf(Feature.class);
         if (DockerSocket.of(task).isServed()) {
@@ -89,14 +92,17 @@ public enum Feature {
         return used;
     }
 
-    /** What the managers need for the settings of a cluster. */
+    /** The features that the managers need for the settings of a cluster. */
     public static Set<Feature> of(ClusterSpec spec) {
         boolean pool = !spec.getAnnotations().getLabelsOrDefault(NetworkLabels.POOL, "").isBlank()
                 || !spec.getAnnotations().getLabelsOrDefault(NetworkLabels.POOL_MASK_LENGTH, "").isBlank();
         return pool ? Set.of(ADDRESS_POOL) : Set.of();
     }
 
-    /** What the managers need for a volume. An older leader would delete adopted storage together with the volume. */
+    /**
+     * The features that the managers need for a volume. An older leader would delete adopted storage together with the
+     * volume.
+     */
     public static Set<Feature> of(VolumeSpec spec) {
         return spec.getAnnotations().containsLabels(VolumeKeys.ADOPT) ? Set.of(ADOPTED_STORAGE) : Set.of();
     }

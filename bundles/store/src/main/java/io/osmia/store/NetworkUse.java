@@ -14,7 +14,7 @@ public final class NetworkUse {
     /** Option of the driver: whether packets between nodes are encrypted. */
     public static final String ENCRYPTED = "encrypted";
 
-    /** Option of the driver: the greatest packet. */
+    /** Option of the driver: the largest packet size, in bytes. */
     public static final String MTU = "com.docker.network.driver.mtu";
 
     /** Option of the driver as it is allocated: the number of the network's VXLAN. */

@@ -80,7 +80,7 @@ public record StateDigest(long high, long low) {
         try {
             object.writeTo(out);
         } catch (IOException e) {
-            throw new IllegalStateException("an array has no room for its own size", e);
+            throw new IllegalStateException("cannot serialize a message into an array of its size", e);
         }
         ByteBuffer hash = ByteBuffer.wrap(sha.digest(bytes));
         return new StateDigest(hash.getLong(), hash.getLong());

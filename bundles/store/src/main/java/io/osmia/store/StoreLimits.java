@@ -37,8 +37,8 @@ public record StoreLimits(long bytes, long tasks) {
     }
 
     /**
-     * The limits for the heap of this process. If the launcher derived its size from the machine, then it names a size
-     * that the other managers have at least, and the limits are for that one.
+     * The limits for the heap of this process. A launcher that derives the heap from the machine's memory passes a size
+     * that the other managers have at least, and the limits then follow that size.
      */
     public static StoreLimits ofThisProcess() {
         return ofHeap(Long.getLong("osmia.limits.heap", Runtime.getRuntime().maxMemory()));

@@ -292,7 +292,7 @@ class PluginRolloutIT {
     private void backToTheBeginning() throws Exception {
         prints("node-3: executor process 1.1.0 is active in place of 1.2.0", "rollback", "--all", "process");
         awaitEverywhere("process", "1.1.0");
-        refuses("looks after 1 workloads of this node", "remove", "--node", "node-2", "acme");
+        refuses("manages 1 workloads of this node", "remove", "--node", "node-2", "acme");
         assertThat(osmia(first, "service", "rm", "vendors").code()).isZero();
         Awaitility.await("the vendor's workload is gone")
                 .atMost(Node.SOON)

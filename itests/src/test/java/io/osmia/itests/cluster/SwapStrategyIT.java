@@ -98,8 +98,8 @@ class SwapStrategyIT {
         assertThat(node.cli("plugin", "update", jar.toString()).err()).isEmpty();
         assertThat(node.logText())
                 .containsSubsequence("binpack 2.0.0 has passed its checks (services: 1)",
-                        "strategy binpack@2.0.0 is here")
-                .containsOnlyOnce("strategy binpack@2.0.0 is here");
+                        "strategy binpack@2.0.0 is registered")
+                .containsOnlyOnce("strategy binpack@2.0.0 is registered");
     }
 
     private static void refusesAnInvalidConstraint(Node node) throws Exception {

@@ -70,7 +70,7 @@ class NodeStartTest {
         await().atMost(Duration.ofSeconds(60))
                 .until(() -> Thread.getAllStackTraces().keySet().stream()
                         .map(Thread::getName)
-                        .noneMatch(Set.of("raft-keeper", "raft-snapshot", "raft-close")::contains));
+                        .noneMatch(Set.of("raft-lifecycle", "raft-snapshot", "raft-close")::contains));
     }
 
     private static NodeStart start(Path state) {

@@ -54,9 +54,9 @@ public final class PluginService extends PluginsGrpc.PluginsImplBase {
     private final Supplier<List<Plugin>> differences;
 
     /**
-     * @param trouble why the active plugin of a bundle does not do its work
-     * @param shown the path that people know
-     * @param differences between the cluster and this node
+     * @param trouble why the active plugin of a bundle does not work
+     * @param shown maps a jar's path to the path that users know
+     * @param differences supplies the desired plugins that this node does not match
      */
     public PluginService(
             PluginInstaller plugins,
@@ -99,7 +99,7 @@ public final class PluginService extends PluginsGrpc.PluginsImplBase {
         return plugin.build();
     }
 
-    /** An active one may have stopped doing its work. */
+    /** The message of a line; for an active plugin, the reason why it does not work, if any. */
     private String message(PluginStatus status) {
         return status.bundle() == BundleInstaller.NO_BUNDLE
                 ? status.message()
@@ -143,7 +143,7 @@ public final class PluginService extends PluginsGrpc.PluginsImplBase {
         return new Upload(response);
     }
 
-    /** A jar on its way in, straight to the disk. */
+    /** An upload of a jar, which is written to disk as it arrives. */
     private final class Upload implements StreamObserver<InstallPluginRequest> {
 
         private final StreamObserver<PluginChange> response;
@@ -165,9 +165,9 @@ public final class PluginService extends PluginsGrpc.PluginsImplBase {
             if (refused) {
                 return;
             }
-            if (size > JarReader.GREATEST) {
+            if (size > JarReader.MAX_BYTES) {
                 refuse(Status.INVALID_ARGUMENT
-                        .withDescription("the jar is larger than " + (JarReader.GREATEST >> 20) + " MiB"));
+                        .withDescription("the jar is larger than " + (JarReader.MAX_BYTES >> 20) + " MiB"));
                 return;
             }
             try (OutputStream out = Files.newOutputStream(file(), StandardOpenOption.APPEND)) {
@@ -253,7 +253,7 @@ public final class PluginService extends PluginsGrpc.PluginsImplBase {
             } catch (IOException e) {
                 response.onError(unwritable(e).asException());
             } catch (Throwable e) {
-                // Top of the thread, and code of plugins below it: somebody waits for an answer.
+                // Catches everything, because plugins run on this thread and the client waits for an answer.
                 LOG.error("plugins: a change failed", e);
                 response.onError(Status.INTERNAL.withDescription("changing plugins failed: " + e).asException());
             }

@@ -51,25 +51,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches the plugin folders from one thread, and answers what is installed. A node's own folder is
- * {@code <state>/plugins}; it stands in front of the distribution's.
+ * Watches the plugin folders on one thread, and provides the plugin service. Jars in the node's own folder,
+ * {@code <state>/plugins}, take precedence over the distribution's.
  */
 @Component(service = BindableService.class, immediate = true)
 public final class PluginWatch implements BindableService {
 
     private static final Logger LOG = LoggerFactory.getLogger(PluginWatch.class);
 
-    /** A look without being told: a file system that reports nothing must not mean that nothing happens. */
-    private static final Duration ANYWAY = Duration.ofSeconds(2);
+    /** Interval of scans without an event, because some file systems report no changes. */
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
     /** Copies of jars, hidden in the node's own folder. */
     private static final String KEPT = ".kept";
 
-    /** Before the node tries again to bring a plugin to what the cluster wants. */
+    /** Pauses between attempts to install a desired plugin. */
     private static final Pauses AGAIN = Pauses.doubling(Duration.ofSeconds(5), Duration.ofHours(1));
 
-    /** A plugin that takes longer to start or stop is left behind. */
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    /** Time limit for a plugin to start or stop; after it the plugin is abandoned. */
+    private static final Duration TIME_LIMIT = Duration.ofSeconds(10);
 
     /** This node's own copy of the shipped plugins, and where they came from. */
     private final Path shipped;
@@ -85,7 +85,7 @@ public final class PluginWatch implements BindableService {
     private final BundleContext context;
     private final FrameworkListener listener = this::onFrameworkEvent;
 
-    /** Until then the framework starts what its cache holds, and does not want to be disturbed. */
+    /** Scans wait until the framework has started the bundles in its cache. */
     private final CountDownLatch frameworkStarted = new CountDownLatch(1);
 
     private final Thread thread;
@@ -109,11 +109,11 @@ public final class PluginWatch implements BindableService {
                 new JarFolders(shipped, own),
                 new InstallGate(new SpiVersions(context)::version, this::worker,
                         jar -> policy.signed() ? trust.objection(jar) : Optional.empty()),
-                new BundleInstaller(context, PATIENCE, this::worker),
+                new BundleInstaller(context, TIME_LIMIT, this::worker),
                 new JarOrigins(context.getDataFile("own-plugins").toPath()),
                 new RollbackCopies(own.resolve(KEPT)));
         FolderChanges changes = new FolderChanges(plugins, own, this::worker);
-        changes.forgetHalves();
+        changes.deleteUploads();
         ClusterJars jars = new ClusterJars(own.resolve(KEPT));
         ClusterFollower follower = new ClusterFollower(
                 plugins, changes, jars, new LeaderJars(orders::manager), AGAIN, System::nanoTime);
@@ -175,7 +175,7 @@ public final class PluginWatch implements BindableService {
         placement.compareAndSet(gone, null);
     }
 
-    /** Why an active plugin does not do its work; an executor is used by the worker, others by the leader. */
+    /** Why an active plugin does not work. The worker knows it for executors, the leader for other kinds. */
     private Optional<String> trouble(long bundle) {
         return worker().flatMap(here -> here.trouble(bundle))
                 .or(() -> Optional.ofNullable(placement.get()).flatMap(here -> here.trouble(bundle)));
@@ -199,7 +199,7 @@ public final class PluginWatch implements BindableService {
         return value;
     }
 
-    /** The path that people know. */
+    /** The path of a shipped jar in the distribution, instead of the node's copy. */
     private Path origin(Path file) {
         return file.startsWith(shipped) ? distribution.resolve(file.getFileName()) : file;
     }
@@ -223,10 +223,10 @@ public final class PluginWatch implements BindableService {
                 try {
                     plugins.look();
                 } catch (Throwable e) {
-                    // Top of the loop, and code of plugins below it: the folders are looked at again at the next turn.
-                    LOG.error("plugins: cannot look at the plugin folders", e);
+                    // Catches everything, because plugins run on this thread; the next scan tries again.
+                    LOG.error("plugins: cannot scan the plugin folders", e);
                 }
-                @Nullable WatchKey key = watch.poll(ANYWAY.toMillis(), TimeUnit.MILLISECONDS);
+                @Nullable WatchKey key = watch.poll(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
                 if (key != null) {
                     key.pollEvents();
                     key.reset();

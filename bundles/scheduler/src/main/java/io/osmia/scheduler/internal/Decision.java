@@ -10,13 +10,15 @@ import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.Volume;
 import org.jspecify.annotations.Nullable;
 
-/** What the scheduler decided about a task. It is void when the task has moved on since (rule 4.5.1). */
+/**
+ * The scheduler's decision about one task. It is dropped when the task has changed its state meanwhile (rule 4.5.1).
+ */
 sealed interface Decision {
 
-    /** The task as the decision leaves it. */
+    /** The task with the decision applied. */
     Task task();
 
-    /** Whether what the decision rests on still holds, apart from the task itself. */
+    /** Whether the node and the volumes that the decision depends on are unchanged. */
     default boolean holds(Tx tx) {
         return true;
     }
@@ -32,7 +34,7 @@ sealed interface Decision {
         if (task == null || !waits(task, decided) || !holds(tx)) {
             return;
         }
-        // The newest form of the task with the fields that the scheduler owns: others may have written theirs meanwhile.
+        // Only the scheduler's own fields are set: other components may have changed theirs meanwhile.
         tx.update(
                 Table.TASKS,
                 task.toBuilder()
@@ -54,7 +56,7 @@ sealed interface Decision {
     /** The decision in a few words, with the ids that it concerns, for a line in the log. */
     String describe();
 
-    /** Whether it was written, as the newest form of the task shows; others may have taken the task further. */
+    /** Whether the stored task shows that the decision was written. Its state may have advanced since. */
     default boolean written(Task stored) {
         return stored.getStatus().getState().getNumber() >= task().getStatus().getState().getNumber();
     }
@@ -62,7 +64,7 @@ sealed interface Decision {
     /**
      * The task gets its node, or may run on the one it has.
      *
-     * @param nodeVersion version of the node that this rests on
+     * @param nodeVersion version of the node when the decision was made
      */
     record Assign(Task task, long nodeVersion) implements Decision {
         @Override

@@ -7,8 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decisions that the scheduler made at once. It may take several transactions to write them, but all get the time of the first
- * one, so that {@link Shadow} knows which belong together (rule 4.4.10).
+ * The decisions of one scheduling round. Writing them may take several transactions, but all get the time stamp of the
+ * first, so that {@link Shadow} can tell which belong together (rule 4.4.10).
  */
 final class DecisionBatch {
 
@@ -17,8 +17,8 @@ final class DecisionBatch {
     private DecisionBatch() {}
 
     static List<Edit> edits(List<Decision> decisions) {
-        DecisionBatch look = new DecisionBatch();
-        return decisions.stream().map(look::edit).toList();
+        DecisionBatch batch = new DecisionBatch();
+        return decisions.stream().map(batch::edit).toList();
     }
 
     private Edit edit(Decision decision) {

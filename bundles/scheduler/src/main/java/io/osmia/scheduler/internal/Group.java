@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Equal tasks that wait, with what is known of them.
+ * Equal pending tasks, with their service and strategy.
  *
  * @param tasks at least one
  * @param service their service; null when it is gone or they have none
@@ -38,7 +38,7 @@ record Group(List<Task> tasks, @Nullable Service service, StrategyChoice strateg
         return new Group(tasks, service, StrategyChoice.of(view, forPlugins), forPlugins);
     }
 
-    /** Some tasks of the group by themselves. */
+    /** A group of only these tasks. */
     Group only(List<Task> some) {
         return new Group(some, service, strategy, forPlugins(some, service));
     }
@@ -98,7 +98,7 @@ record Group(List<Task> tasks, @Nullable Service service, StrategyChoice strateg
                 node.facts(), node.activeTasks(serviceId()), node.activeTasks(), 0, node.available());
     }
 
-    /** The nodes on which the service may have failed lately. */
+    /** The nodes with recent failures of the service; may include nodes with older ones. */
     Set<NodeState> failed(Trial trial, FailureMemory failures) {
         Set<String> failed = failures.nodes(FailureKey.of(sample()));
         return failed.isEmpty()

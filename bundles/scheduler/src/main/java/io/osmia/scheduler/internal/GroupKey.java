@@ -3,9 +3,9 @@ package io.osmia.scheduler.internal;
 import io.osmia.wire.swarmkit.Task;
 
 /**
- * What makes tasks equal (rule 4.1.5): one service and one version of its spec.
+ * Identifies a group of equal tasks (rule 4.1.5): one service and one version of its spec.
  *
- * @param taskId the task itself when it has no spec version and so is alone; else empty
+ * @param taskId id of a task without a spec version, which forms a group of its own; otherwise empty
  */
 record GroupKey(String serviceId, long specVersion, String taskId) {
 

@@ -7,13 +7,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What became of a group.
+ * The result of placing one group of tasks.
  *
  * @param serviceId service of its tasks
  * @param serviceName name of that service
  * @param strategy the strategy that placed them; null when none did
- * @param decisions what is to be written
- * @param dropped tasks whose service is gone: not looked at again
+ * @param decisions decisions to write
+ * @param dropped tasks whose service was removed; they leave the queue
  * @param again whether a plugin failed, so that the group must be tried once more
  */
 record GroupOutcome(
@@ -39,7 +39,7 @@ record GroupOutcome(
         return false;
     }
 
-    /** A plugin failed at the group. */
+    /** The outcome for a group whose placement a plugin's fault has ended. */
     static GroupOutcome again(Group group) {
         return new GroupOutcome(group.serviceId(), group.serviceName(), null, List.of(), List.of(), true);
     }

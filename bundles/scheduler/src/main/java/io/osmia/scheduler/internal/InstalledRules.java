@@ -36,14 +36,14 @@ public final class InstalledRules implements PlacementRules, TaskObjections {
 
     private static final Logger LOG = LoggerFactory.getLogger(InstalledRules.class);
 
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration CALL_LIMIT = Duration.ofSeconds(2);
 
-    private final WatchedAttempts attempts = new WatchedAttempts("constraint-plugins", PATIENCE);
+    private final WatchedAttempts attempts = new WatchedAttempts("constraint-plugins", CALL_LIMIT);
     private final Containment blockedFilters = new Containment();
     private final PlacementPlugins plugins;
     private final Map<String, Known> known = new ConcurrentHashMap<>();
 
-    /** The facts of one form of a node. */
+    /** Cached facts of one version of a node. */
     private record Known(Node node, NodeFacts facts) {}
 
     @Activate

@@ -30,8 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Knows the strategies, evaluators and filters that are installed. They may come and go at any moment, several versions of
- * one of them may be there at once; {@link #current} is always whole.
+ * Tracks the installed strategies, evaluators and filters. They may be registered and removed at any time, also in
+ * several versions; {@link #current} is always a consistent snapshot.
  */
 @Component(service = PlacementPlugins.class)
 public final class PlacementPlugins {
@@ -45,17 +45,17 @@ public final class PlacementPlugins {
     private volatile ConstraintCompiler current = new ConstraintCompiler(PluginSet.EMPTY);
 
     /**
-     * One plugin that is here.
+     * One registered plugin.
      *
      * @param label name and version, for people
-     * @param part how it takes part in the whole
+     * @param part adds the plugin to a new {@link PluginSet}
      */
     private record Registration(String label, Consumer<PluginSet.Builder> part) {}
 
     @Activate
     public PlacementPlugins() {}
 
-    /** The plugins that are there now, and the constraints compiled with them. */
+    /** The installed plugins, with the constraints that were compiled with them. */
     ConstraintCompiler current() {
         return current;
     }
@@ -110,7 +110,7 @@ public final class PlacementPlugins {
             registrations.put(plugin.serviceId(), new Registration(plugin.label(), part));
             rebuild();
         }
-        LOG.info("{} {} is here", kind, plugin.label());
+        LOG.info("{} {} is registered", kind, plugin.label());
         listeners.forEach(Runnable::run);
     }
 
@@ -123,11 +123,11 @@ public final class PlacementPlugins {
         if (gone == null) {
             return;
         }
-        LOG.info("{} {} is gone", kind, gone.label());
+        LOG.info("{} {} is unregistered", kind, gone.label());
         listeners.forEach(Runnable::run);
     }
 
-    /** Calls no plugin: names and keys were asked for when the plugin came. */
+    /** Calls no plugin, so it may hold the lock: names and keys were read at registration. */
     private void rebuild() {
         PluginSet.Builder builder = new PluginSet.Builder();
         registrations.values().forEach(registration -> registration.part().accept(builder));
@@ -139,7 +139,7 @@ public final class PlacementPlugins {
         try {
             return new InstalledPlugin<>(plugin, name.apply(plugin), version(reference), serviceId(reference));
         } catch (RuntimeException | LinkageError e) {
-            LOG.error("{} does not say its name and is not used", bundleName(reference), e);
+            LOG.error("{} fails to return its name and is not used", bundleName(reference), e);
             return null;
         }
     }
@@ -151,7 +151,7 @@ public final class PlacementPlugins {
                     .map(key -> key.toLowerCase(Locale.ROOT))
                     .collect(Collectors.toUnmodifiableSet());
         } catch (RuntimeException | LinkageError e) {
-            LOG.error("{} does not say its keys and is not used", bundleName(reference), e);
+            LOG.error("{} fails to return its keys and is not used", bundleName(reference), e);
             return null;
         }
     }
@@ -160,7 +160,7 @@ public final class PlacementPlugins {
         return (Long) reference.getProperty(Constants.SERVICE_ID);
     }
 
-    /** A bundle that is just being uninstalled has left its registration already. */
+    /** The reference has no bundle any more while that is being uninstalled. */
     private static Version version(ServiceReference<?> reference) {
         @Nullable Bundle bundle = reference.getBundle();
         return bundle == null ? Version.emptyVersion : bundle.getVersion();

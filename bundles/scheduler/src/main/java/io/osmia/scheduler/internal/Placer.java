@@ -36,31 +36,33 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Decides about groups and single tasks. Places them in a trial and leaves the accounting alone. Used by one thread. */
+/**
+ * Chooses nodes for tasks. Places them in a {@link Trial}, so that the caller can take them back. Used by one thread.
+ */
 final class Placer {
 
     private static final String NO_NODE = "no suitable node";
-    /** Stands for the order of {@link #PLAIN}; strategies have other numbers. */
+    /** The strategy number of {@link #PLAIN} in rankings; installed strategies use their service id. */
     private static final long BUILT_IN = -1;
 
-    /** Stands in for a strategy that failed too often, where the service allows it; the id decides between equals. */
+    /** The fallback order when a strategy is set aside and the service allows another; ties are broken by node id. */
     private static final Comparator<Candidate> PLAIN = Comparator.comparingInt(Candidate::activeTasks)
             .thenComparing(candidate -> candidate.node().id());
 
-    /** A task that gets nothing but its node. */
+    /** Leaves an assigned task unchanged, for tasks without cluster volumes. */
     private static final BiFunction<Task, NodeState, Task> ALONE = (task, node) -> task;
 
-    /** A look at so many nodes takes no longer than the rest. */
+    /** A service on at most this many nodes gets no ranking of its own: comparing those nodes directly is as fast. */
     private static final int FEW = 8;
 
     private final FailureMemory failures;
     private final PluginCalls plugins;
     private final Supplier<Instant> time;
-    /** While a decision is made: with what its tasks have got. */
+    /** The use of volumes, including the tasks placed in this round; null between rounds. */
     private @Nullable VolumeUse volumes;
     private final RefusalCache refusals = new RefusalCache();
 
-    /** @param time measures plugins */
+    /** @param time clock for the time limits of plugins */
     Placer(FailureMemory failures, PluginCalls plugins, Supplier<Instant> time) {
         this.failures = failures;
         this.plugins = plugins;
@@ -70,7 +72,7 @@ final class Placer {
     /**
      * Finds nodes for the tasks of each group, or the reason why there are none (rule 4.4).
      *
-     * @param trial gets the tasks
+     * @param trial receives the placed tasks
      */
     List<GroupOutcome> place(View view, Trial trial, List<List<Task>> groups, Instant now) {
         refusals.clear();
@@ -80,7 +82,7 @@ final class Placer {
                 trial,
                 (tasks, tracker) -> place(view, trial, tasks, tracker, now),
                 tasks -> GroupOutcome.again(Group.of(view, tasks)));
-        volumes = null; // lets go of the view
+        volumes = null; // the view must not stay reachable
         return outcomes;
     }
 
@@ -168,7 +170,7 @@ final class Placer {
         return plugins.current().compile(group.sample().getSpec().getPlacement().getConstraintsList(), tracker);
     }
 
-    /** Those that were placed, and those that can be placed of the others. */
+    /** Tries to place the group's remaining tasks, and returns them together with the placed ones. */
     private static List<Placed> placeRest(List<Placed> placed, Group group, Function<Group, List<Placed>> place) {
         if (placed.isEmpty()) {
             return place.apply(group);
@@ -190,7 +192,7 @@ final class Placer {
             Function<NodeState, Candidate> candidates,
             CallTracker tracker) {
         Collection<NodeState> nodes = nodes(trial, group, strategy, pipeline, tracker);
-        // no strategy can help where no node passes, and such groups are looked at again and again
+        // Skips the strategy when no node passes, because groups that stay pending are retried often.
         List<Placed> placed = pipeline.passesAny(nodes)
                 ? place(trial, nodes, group, strategy, pipeline, candidates, tracker, ALONE)
                 : List.of();
@@ -199,12 +201,12 @@ final class Placer {
                 || !refusals.explain(trial, pipeline).isEmpty()) {
             return placed;
         }
-        // an evaluator may look at more than its key says, so that nodes of a kind are not equal to it
+        // An evaluator may read more of a node than its key suggests, so the shortlist may have missed a node.
         return placeRest(placed, group, rest -> place(
                 trial, trial.nodes(), rest, strategy, pipeline, candidates, tracker, ALONE));
     }
 
-    /** The nodes that matter to the group, or all if the strategy does not say enough to know them. */
+    /** The shortlist of nodes for the group; all nodes when the strategy gives no ranks. */
     private Collection<NodeState> nodes(
             Trial trial,
             Group group,
@@ -222,7 +224,7 @@ final class Placer {
         Shortlist shortlist = pipeline.shortlist(group.sample(), group.tasks().size());
         Set<NodeState> failed = group.failed(trial, failures);
         Set<NodeState> hosts = trial.hosts(group.serviceId());
-        // preferences need all hosts among the nodes: the tasks in each branch are counted from them
+        // With preferences the list must include every node of the service, to count the tasks of each branch.
         if (hosts.size() > FEW && shortlist.preferences().isEmpty()) {
             Optional<Ranking> own =
                     trial.ranking(new Ranking.Key(number, byRoom, shortlist.labels(), group.serviceId()));
@@ -242,7 +244,10 @@ final class Placer {
         return all;
     }
 
-    /** For tasks with cluster volumes: what one of them gets may shut others out, on any node (rule 4.6). */
+    /**
+     * Places tasks with cluster volumes one at a time: a volume given to one task may be unavailable for the next, on
+     * any node (rule 4.6).
+     */
     private GroupOutcome placeOneByOne(
             Trial trial,
             Group group,
@@ -271,13 +276,11 @@ final class Placer {
             use = use.with(one.stream().map(Placed::task));
         }
         GroupOutcome outcome = outcome(trial, group, placed, strategy, pipeline);
-        volumes = use; // only now: until here a plugin may fail, and then the tasks are taken back
+        volumes = use; // set last, because a plugin's fault before this line takes the tasks back
         return outcome;
     }
 
-    /**
-     * @param more adds to a task what it gets on its node
-     */
+    /** @param more adds the chosen volumes to an assigned task */
     private List<Placed> place(
             Trial trial,
             Collection<NodeState> nodes,
@@ -289,7 +292,7 @@ final class Placer {
             BiFunction<Task, NodeState, Task> more) {
         BiFunction<Task, NodeState, Task> assigned =
                 (task, node) -> more.apply(TaskStatuses.assigned(task, node, TaskStatuses.ASSIGNED), node);
-        boolean chosen = nodes.size() == 1 && trial.nodes().size() > 1; // by its rank: nothing is left to compare
+        boolean chosen = nodes.size() == 1 && trial.nodes().size() > 1; // the shortlist has already chosen by rank
         if (strategy == null || chosen) {
             return new GroupPlacement(trial, nodes, pipeline, PLAIN, candidates, assigned).place(group.tasks());
         }
@@ -318,7 +321,7 @@ final class Placer {
         return new GroupOutcome(group.serviceId(), group.serviceName(), strategy, decisions, dropped, false);
     }
 
-    /** The tasks without a node: they are placed in their order. */
+    /** The tasks that got no node. Tasks are placed in order, so these are the last ones. */
     private static List<Task> left(Group group, List<Placed> placed) {
         return group.tasks().subList(placed.size(), group.tasks().size());
     }
@@ -343,17 +346,17 @@ final class Placer {
     }
 
     /**
-     * What {@link #confirm} says.
+     * The result of {@link #confirm} for one task.
      *
-     * @param decision what is to be written, if anything
-     * @param again whether a plugin failed, so that the task must be looked at once more
+     * @param decision the decision to write, if any
+     * @param again whether a plugin failed, so that the task must be checked again
      */
     record Confirmation(Optional<Decision> decision, boolean again) {}
 
     /**
      * Whether tasks that already have their nodes may run there (rule 4.5.3).
      *
-     * @param trial gets the tasks that may
+     * @param trial receives the confirmed tasks
      */
     List<Confirmation> confirm(View view, Trial trial, List<Task> tasks, Instant now) {
         volumes = VolumeUse.of(view);

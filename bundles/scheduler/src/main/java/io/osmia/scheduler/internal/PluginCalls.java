@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The installed plugins as a placer uses them: one that fails too often is set aside. Used by one thread. */
+/** Gives a placer the installed plugins, and sets aside those that fail too often. Used by one thread. */
 final class PluginCalls {
 
     private static final Logger LOG = LoggerFactory.getLogger(PluginCalls.class);
@@ -35,9 +35,9 @@ final class PluginCalls {
     private final ExecutorNeeds needs = new ExecutorNeeds();
 
     /**
-     * @param plugins those installed now
-     * @param attempts runs what calls plugins
-     * @param reasons for people: where it is said why a plugin was set aside
+     * @param plugins supplies the installed plugins
+     * @param attempts runs the work that calls plugins
+     * @param reasons tells users where to find out why a plugin was set aside
      */
     PluginCalls(
             Containment containment, Supplier<ConstraintCompiler> plugins, Attempts attempts, String reasons) {
@@ -67,7 +67,9 @@ final class PluginCalls {
         return strategy.filter(each -> !containment.setAside(each));
     }
 
-    /** Why tasks with this choice, for which that strategy was found, have to wait; empty when they do not. */
+    /**
+     * Why tasks have to wait for their strategy: it is not installed, or is set aside. Empty when they need not wait.
+     */
     Optional<String> obstacle(StrategyChoice choice, Optional<InstalledPlugin<SchedulingStrategy>> strategy) {
         if (strategy.isEmpty()) {
             return Optional.of("strategy " + choice.name() + " is not installed");
@@ -77,7 +79,7 @@ final class PluginCalls {
                 : Optional.empty();
     }
 
-    /** The strategy, if there was one, and the filters have done their work. */
+    /** Resets the fault counts of the strategy and the filters after a successful placement. */
     void worked(@Nullable InstalledPlugin<SchedulingStrategy> strategy) {
         if (strategy != null) {
             containment.success(strategy);
@@ -86,8 +88,8 @@ final class PluginCalls {
     }
 
     /**
-     * Does the same for one item after the other. They share an attempt, which may mean a change of threads, as long as no
-     * plugin fails.
+     * Runs the work for each item in order. Items share one attempt until a plugin fails, because each attempt may cost
+     * a thread switch.
      *
      * @param failed the result for an item at which a plugin failed; the trial is then as it was before that item
      */
@@ -96,7 +98,7 @@ final class PluginCalls {
         while (results.size() < items.size()) {
             Trial.Mark before = trial.mark();
             try {
-                // a thread that a plugin keeps never comes back to what is shared here
+                // An abandoned thread throws when the plugin returns, so it cannot touch these results.
                 attempts.run(tracker -> {
                     while (results.size() < items.size()) {
                         before.move();
@@ -113,11 +115,11 @@ final class PluginCalls {
         return results;
     }
 
-    /** A plugin that is not there any more was just replaced: that is no fault of its own. */
+    /** Counts the fault, unless the plugin was uninstalled during the call. */
     private void contain(PluginFault fault) {
         InstalledPlugin<?> plugin = fault.plugin();
         if (!plugins.get().plugins().contains(plugin)) {
-            LOG.info("{} went away in mid-call, the group is tried again", plugin.label());
+            LOG.info("{} was uninstalled during a call, its tasks are placed again", plugin.label());
             return;
         }
         plugins.get().blocked().note(fault);

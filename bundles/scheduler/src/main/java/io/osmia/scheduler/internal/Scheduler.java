@@ -37,24 +37,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives every pending task a node, or says on the task why there is none (rule 4). Folds commits into its accounting, looks
- * again only at groups for which something changed, and places their tasks in a copy of it.
+ * Assigns each pending task a node, or writes the reason into the task's status (rule 4). Updates its accounting from
+ * commits, and retries only the groups that a change may have unblocked.
  *
- * <p>A change after a pause is acted on at once, changes in quick succession are gathered for {@link #SPACING}: sooner than
- * rule 4.1.3 asks, and never later.
+ * <p>The first change after a pause is handled at once; changes in quick succession are collected for {@link #SPACING},
+ * which is shorter than rule 4.1.3 allows.
  */
 public final class Scheduler implements Reconciler {
 
     private static final Logger LOG = LoggerFactory.getLogger(Scheduler.class);
 
-    /** With more services at once, a line for each would take longer than to place their tasks. */
+    /**
+     * Most services that get a log line each in one round; logging more would take longer than placing their tasks.
+     */
     private static final int REPORTED = 20;
 
     static final Duration SPACING = Duration.ofMillis(10);
 
     /**
-     * So many groups are placed and written together. The first tasks of a long queue start without waiting for the last ones,
-     * and those are placed with the knowledge of what has happened meanwhile.
+     * Most groups in one round. The first tasks of a long queue start without waiting for the last, and later rounds
+     * see the changes made meanwhile.
      */
     static final int GROUPS_AT_ONCE = 2_000;
 
@@ -68,16 +70,16 @@ public final class Scheduler implements Reconciler {
     private Trial trial = accounting.trial();
     private Instant notBefore = Instant.EPOCH;
 
-    /* What the last look came to, until it is written. */
+    /* The results of the last round, until they are written. */
     private List<Decision> decisions = List.of();
     private final List<GroupOutcome> reported = new ArrayList<>(REPORTED);
     private int servicesPlaced;
-    /** How many of the decisions are about tasks that had their node already. */
+    /** Number of decisions, at the start of the list, about tasks that already had a node. */
     private int confirmed;
 
     /**
-     * @param plugins those installed now
-     * @param attempts runs what calls plugins
+     * @param plugins supplies the installed plugins
+     * @param attempts runs the work that calls plugins
      * @param time measures how long plugins take; not used for decisions
      */
     public Scheduler(Supplier<ConstraintCompiler> plugins, Attempts attempts, Supplier<Instant> time) {
@@ -115,7 +117,7 @@ public final class Scheduler implements Reconciler {
         return containment.trouble(serviceId);
     }
 
-    /** Plugins came or went: what waited for them may go on. */
+    /** Retries all pending tasks, because a plugin was installed or removed. */
     public void pluginsChanged() {
         everythingDue();
     }
@@ -154,12 +156,15 @@ public final class Scheduler implements Reconciler {
                 || !before.getDescription().equals(node.getDescription());
     }
 
-    /** Which nodes have the volume follows from what is decided here. */
+    /** A change of the volume's publish status alone follows from placements and needs no retry. */
     private static boolean matters(Volume before, Volume volume) {
         return !before.getSpec().equals(volume.getSpec()) || !before.getVolumeInfo().equals(volume.getVolumeInfo());
     }
 
-    /** Own writes come back as commits, some of them after a look at the state itself already showed them. */
+    /**
+     * Whether this version of the task is known. The scheduler's own writes come back as commits after {@link #written}
+     * has read them.
+     */
     private boolean seen(Task task) {
         @Nullable Task known = accounting.get(task.getId());
         known = known != null ? known : queue.get(task.getId());
@@ -206,7 +211,7 @@ public final class Scheduler implements Reconciler {
         unaccount(taskId);
     }
 
-    /** What a task gives back may be what another one waits for (rule 4.1.4). */
+    /** Releases the task's resources and retries pending tasks, which may wait for them (rule 4.1.4). */
     private void unaccount(String taskId) {
         if (accounting.remove(taskId) != null) {
             everythingDue();
@@ -229,7 +234,7 @@ public final class Scheduler implements Reconciler {
         if (!due || now.isBefore(notBefore)) {
             return Result.REST;
         }
-        // decisions that were never written do not count
+        // Takes back the placements of a round that was not written.
         trial.undo();
         forgetReport();
         decisions = confirm(view, now);
@@ -275,11 +280,11 @@ public final class Scheduler implements Reconciler {
         }
     }
 
-    /** Takes over what is stored now. Void decisions are made again: their tasks still wait. */
+    /** Updates the accounting from the stored tasks. Tasks whose decision was dropped are retried. */
     @Override
     public void written(View view, Instant now) {
-        trial.keep(); // each of its tasks is looked at now
-        if (decisions.stream().anyMatch(Decision.Assign.class::isInstance) && accounting.takeAttention()) {
+        trial.keep(); // the loop below corrects each task that was not written
+        if (decisions.stream().anyMatch(Decision.Assign.class::isInstance) && accounting.takeAffinityUse()) {
             everythingDue();
         }
         Set<String> missed = new HashSet<>();
@@ -299,7 +304,7 @@ public final class Scheduler implements Reconciler {
                 forget(id);
             } else if (!written) {
                 fold(stored, now);
-                // others may have been refused for its sake
+                // Other tasks may have been refused because of the dropped placement.
                 everythingDue();
             } else if (decision instanceof Decision.Refuse) {
                 keepWaiting(stored, now);
@@ -311,7 +316,7 @@ public final class Scheduler implements Reconciler {
         decisions = List.of();
     }
 
-    /** The reason why the task waits is written; that alone is no cause to look at it again. */
+    /** Keeps a refused task pending. Writing its reason must not trigger a retry. */
     private void keepWaiting(Task stored, Instant now) {
         if (stored.getStatus().getState() != TaskState.PENDING) {
             fold(stored, now);
@@ -324,7 +329,7 @@ public final class Scheduler implements Reconciler {
 
     /**
      * @param placed how many tasks have got a node
-     * @param missed those that have not after all
+     * @param missed ids of the tasks whose assignment was not written
      */
     private void report(int placed, Set<String> missed) {
         if (servicesPlaced > REPORTED) {

@@ -24,10 +24,10 @@ import org.osgi.service.component.annotations.Reference;
 @Component(immediate = true)
 public final class SchedulerComponent implements PluginFaults {
 
-    /** No strategy needs longer for one look at two nodes. */
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    /** Time limit for one call of a plugin. */
+    private static final Duration CALL_LIMIT = Duration.ofSeconds(2);
 
-    private final WatchedAttempts attempts = new WatchedAttempts("scheduler-plugins", PATIENCE);
+    private final WatchedAttempts attempts = new WatchedAttempts("scheduler-plugins", CALL_LIMIT);
     private final BundleContext context;
     private final PlacementPlugins plugins;
     private final Scheduler scheduler;

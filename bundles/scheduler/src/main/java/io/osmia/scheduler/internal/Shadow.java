@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Shadow implements Reactor {
 
-    /** The transactions of one decision follow each other sooner. */
+    /** After this time without a further transaction, a scheduling round counts as complete. */
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private final ShadowRecord decisions;
@@ -39,15 +39,15 @@ final class Shadow implements Reactor {
     private final Supplier<Instant> time;
 
     /** Ids of the services and clusters that have a strategy in shadow. */
-    private final Set<String> askers = new HashSet<>();
+    private final Set<String> withShadow = new HashSet<>();
     private long begin;
     private @Nullable ShadowPlacer placer;
-    /** What the scheduler places now, until it is certain that nothing follows. */
-    private @Nullable PlacedAtOnce look;
+    /** The scheduling round that is being collected; null between rounds. */
+    private @Nullable PlacedAtOnce round;
 
     /**
-     * Tasks that the scheduler has placed at once. They may come in several commits, and so do other changes meanwhile, of which
-     * the scheduler did not know.
+     * The tasks of one scheduling round. They may arrive in several commits, mixed with other changes that the
+     * scheduler did not know when it decided.
      */
     private static final class PlacedAtOnce {
         final Timestamp time;
@@ -60,7 +60,7 @@ final class Shadow implements Reactor {
         }
     }
 
-    /** Equal tasks among them, before and after. */
+    /** One group of the round, with its tasks before and after placement. */
     private static final class PlacedGroup {
         final View before;
         final List<Task> waiting = new ArrayList<>();
@@ -80,9 +80,9 @@ final class Shadow implements Reactor {
 
     /**
      * @param decisions gets the results
-     * @param plugins those installed now
-     * @param attempts runs what calls plugins
-     * @param time measures plugins
+     * @param plugins supplies the installed plugins
+     * @param attempts runs the work that calls plugins
+     * @param time clock for the time limits of plugins
      */
     Shadow(
             ShadowRecord decisions,
@@ -102,7 +102,7 @@ final class Shadow implements Reactor {
 
     @Override
     public void start(View view, Instant now) {
-        askers.clear();
+        withShadow.clear();
         view.find(Table.CLUSTERS, By.ALL).forEach(this::ask);
         view.find(Table.SERVICES, By.ALL).forEach(this::ask);
         placer = null;
@@ -119,17 +119,17 @@ final class Shadow implements Reactor {
 
     private void ask(String id, Map<String, String> labels) {
         if (labels.getOrDefault(StrategyChoice.SHADOW, "").isEmpty()) {
-            askers.remove(id);
+            withShadow.remove(id);
         } else {
-            askers.add(id);
+            withShadow.add(id);
         }
     }
 
-    /** Begins to follow the decisions when somebody asks for it, and ends when nobody does any more. */
+    /** Builds the accounting when a service or the cluster names a shadow strategy, and drops it when none does. */
     private void prepare(View view, Instant now) {
-        if (askers.isEmpty()) {
+        if (withShadow.isEmpty()) {
             placer = null;
-            look = null;
+            round = null;
         } else if (placer == null) {
             PluginCalls calls =
                     new PluginCalls(new Containment(), plugins, attempts, "see the log of this manager");
@@ -137,7 +137,7 @@ final class Shadow implements Reactor {
             view.find(Table.NODES, By.ALL).forEach(fresh::fold);
             view.find(Table.TASKS, By.ALL).forEach(task -> fresh.fold(task, now));
             placer = fresh;
-            look = null;
+            round = null;
             begin = view.version();
         }
     }
@@ -147,15 +147,15 @@ final class Shadow implements Reactor {
         for (Change<?> change : commit.changes()) {
             boolean gone = change.kind() == Change.Kind.REMOVE;
             switch (change.object()) {
-                case Cluster cluster when gone -> askers.remove(cluster.getId());
+                case Cluster cluster when gone -> withShadow.remove(cluster.getId());
                 case Cluster cluster -> ask(cluster);
-                case Service service when gone -> askers.remove(service.getId());
+                case Service service when gone -> withShadow.remove(service.getId());
                 case Service service -> ask(service);
                 default -> {}
             }
         }
         prepare(commit.after(), now);
-        // after a start, commits may come that it has seen already
+        // After a start, commits may arrive that its view already contained.
         if (placer != null && commit.version() > begin) {
             fold(placer, commit, now);
         }
@@ -167,41 +167,41 @@ final class Shadow implements Reactor {
                     && change.object() instanceof Task task
                     && former.getNodeId().isEmpty()
                     && !task.getNodeId().isEmpty()) {
-                if (look != null && !look.time.equals(task.getStatus().getTimestamp())) {
-                    compare(known, look, now);
-                    look = null;
+                if (round != null && !round.time.equals(task.getStatus().getTimestamp())) {
+                    compare(known, round, now);
+                    round = null;
                 }
-                look = look == null ? new PlacedAtOnce(task.getStatus().getTimestamp()) : look;
-                look.until = now.plus(PAUSE);
-                look.groups.computeIfAbsent(GroupKey.of(former), any -> new PlacedGroup(commit.before()))
+                round = round == null ? new PlacedAtOnce(task.getStatus().getTimestamp()) : round;
+                round.until = now.plus(PAUSE);
+                round.groups.computeIfAbsent(GroupKey.of(former), any -> new PlacedGroup(commit.before()))
                         .add(former, task);
-            } else if (look == null) {
+            } else if (round == null) {
                 known.fold(change, now);
             } else {
-                look.meanwhile.add(change);
+                round.meanwhile.add(change);
             }
         }
     }
 
     /** Lets the shadow place the same groups one after the other, and then accounts for them as the scheduler has placed them. */
-    private static void compare(ShadowPlacer known, PlacedAtOnce look, Instant now) {
-        for (PlacedGroup group : look.groups.values()) {
+    private static void compare(ShadowPlacer known, PlacedAtOnce round, Instant now) {
+        for (PlacedGroup group : round.groups.values()) {
             known.compare(group.before, group.waiting, group.nodes, now);
             group.placed.forEach(task -> known.fold(task, now));
         }
-        look.meanwhile.forEach(change -> known.fold(change, now));
+        round.meanwhile.forEach(change -> known.fold(change, now));
     }
 
     @Override
     public void tick(Instant now) {
-        if (placer != null && look != null && !now.isBefore(look.until)) {
-            compare(placer, look, now);
-            look = null;
+        if (placer != null && round != null && !now.isBefore(round.until)) {
+            compare(placer, round, now);
+            round = null;
         }
     }
 
     @Override
     public @Nullable Instant deadline() {
-        return look == null ? null : look.until;
+        return round == null ? null : round.until;
     }
 }

@@ -14,20 +14,20 @@ import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * Runs strategies in shadow on every manager, so that a change of the leader loses no decisions. Nothing is shared with the
- * scheduler but the plugins: it waits for single calls of those that both use, and never for a whole choice.
+ * Runs strategies in shadow on every manager, so that a change of leader loses no results. It shares only the plugins
+ * with the scheduler, which therefore waits at most for single calls of a plugin that both use.
  */
 @Component(immediate = true)
 public final class ShadowComponent implements ShadowDecisions {
 
-    /** As for the scheduler. */
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    /** Time limit for one call of a plugin. */
+    private static final Duration CALL_LIMIT = Duration.ofSeconds(2);
 
-    private final WatchedAttempts attempts = new WatchedAttempts("shadow-plugins", PATIENCE);
+    private final WatchedAttempts attempts = new WatchedAttempts("shadow-plugins", CALL_LIMIT);
     private final ShadowRecord decisions = new ShadowRecord();
     private final StoreLoop loop;
 
-    /** @param manager only its presence counts */
+    /** @param manager unused; restricts the component to managers */
     @Activate
     public ShadowComponent(
             @Reference ManagerRole manager,

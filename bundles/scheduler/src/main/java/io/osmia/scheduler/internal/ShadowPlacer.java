@@ -42,7 +42,7 @@ final class ShadowPlacer {
 
     /**
      * @param decisions gets the results
-     * @param time measures plugins
+     * @param time clock for the time limits of plugins
      */
     ShadowPlacer(ShadowRecord decisions, PluginCalls plugins, Supplier<Instant> time) {
         this.decisions = decisions;
@@ -51,7 +51,7 @@ final class ShadowPlacer {
         this.placer = new Placer(failures, plugins, time);
     }
 
-    /** Takes over a change of the cluster. */
+    /** Applies a change of a task or node to the accounting. */
     void fold(Change<?> change, Instant now) {
         boolean gone = change.kind() == Change.Kind.REMOVE;
         switch (change.object()) {
@@ -80,7 +80,7 @@ final class ShadowPlacer {
     }
 
     /**
-     * Lets the shadow of a group place it, if it has one, and records the difference.
+     * Places the group with its shadow strategy, if it has one, and records the differences.
      *
      * @param view the store before the scheduler placed the group
      * @param nodes how many of its tasks the scheduler has placed on each node, by id
@@ -156,7 +156,7 @@ final class ShadowPlacer {
      * The differences of one group.
      *
      * @param chosen the nodes of the tasks that the shadow would have placed elsewhere
-     * @param others where; fewer if it found none for some
+     * @param others the nodes that the shadow chose instead; fewer if it found no node for some tasks
      * @param order the suitable nodes in the order of the shadow
      */
     private static List<ShadowDifference> differences(

@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The last decisions of shadows, and their numbers. Safe for use by any thread. */
+/** The latest differences between strategies and their shadows, and totals for each service. Thread-safe. */
 final class ShadowRecord {
 
     private static final int MOST_DIFFERENCES = 1_000;
@@ -27,7 +27,7 @@ final class ShadowRecord {
      */
     record Pair(String serviceId, String serviceName, String strategy, String shadow) {}
 
-    /** The shadow has placed tasks, and these differently. */
+    /** Records a comparison of this number of tasks, with its differences. */
     void compared(Pair pair, int tasks, List<ShadowDifference> different) {
         synchronized (lock) {
             ShadowTotal.Builder total = total(pair).clearProblem();
@@ -41,7 +41,7 @@ final class ShadowRecord {
         }
     }
 
-    /** The shadow could not decide. */
+    /** Records why the shadow could not decide. */
     void failed(Pair pair, String problem) {
         synchronized (lock) {
             keep(pair, total(pair).setProblem(problem));

@@ -12,7 +12,7 @@ import java.util.Optional;
  * Which strategy is to place a task: the service's label, else the cluster's, else spread.
  *
  * @param name its name
- * @param insists whether a user asked for it by name, so that no other may take its place
+ * @param insists whether a label names the strategy; the built-in order may then not replace it
  */
 record StrategyChoice(String name, boolean insists) {
 

@@ -11,8 +11,8 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tasks that wait for a node, by group, in the order in which they came; and the groups that are worth another look, because
- * a task joined them or because something changed for everybody.
+ * The tasks that wait for a node, by group, in order of arrival. A group is due for placement when a task has joined it
+ * or the cluster has changed.
  */
 final class TaskQueue {
 
@@ -29,7 +29,10 @@ final class TaskQueue {
         }
     }
 
-    /** Equal tasks. Most groups have one, and there may be a million of them: so they are linked, and not in a map. */
+    /**
+     * The tasks of one group, as a linked list: there may be a million groups of one task, and a map for each would
+     * take too much memory.
+     */
     private static final class Members {
         private final GroupKey key;
         private @Nullable Waiting first;
@@ -77,7 +80,7 @@ final class TaskQueue {
 
     private final Map<String, Waiting> tasks = new HashMap<>();
     private final Map<GroupKey, Members> groups = new LinkedHashMap<>();
-    /** Those that are due, and some that were until they lost their last task. */
+    /** The due groups in order. May also hold groups that have become empty since. */
     private final Queue<Members> marked = new ArrayDeque<>();
     private int due;
 
@@ -87,7 +90,7 @@ final class TaskQueue {
         return waiting == null ? null : waiting.task;
     }
 
-    /** Adds the task or takes its newer form; its group is due. */
+    /** Adds or updates the task, and makes its group due. */
     void put(Task task) {
         mark(add(task));
     }
@@ -100,7 +103,7 @@ final class TaskQueue {
         }
     }
 
-    /** Adds the task or takes its newer form; its group is not due because of that. */
+    /** Adds or updates the task without making its group due. */
     void keep(Task task) {
         add(task);
     }
@@ -141,14 +144,14 @@ final class TaskQueue {
         }
     }
 
-    /** Every group is due. */
+    /** Makes every group due. */
     void allDue() {
         if (due < groups.size()) { // each task that ends calls this, and thousands may end at once
             groups.values().forEach(this::mark);
         }
     }
 
-    /** The groups of a service are due. */
+    /** Makes the groups of a service due. */
     void due(String serviceId) {
         groups.values().stream().filter(group -> group.key.serviceId().equals(serviceId)).forEach(this::mark);
     }

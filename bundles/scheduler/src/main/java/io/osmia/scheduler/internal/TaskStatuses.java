@@ -5,7 +5,7 @@ import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
 
-/** The forms of a task that the scheduler writes (rule 2.3); the time of their status is that of the write. */
+/** Builds the task states that the scheduler writes (rule 2.3). The time stamp is set when they are written. */
 final class TaskStatuses {
 
     static final String ASSIGNED = "scheduler assigned task to node";
@@ -13,7 +13,7 @@ final class TaskStatuses {
 
     private TaskStatuses() {}
 
-    /** Whether the task is meant to run; nobody starts it otherwise. */
+    /** Whether the task's desired state lets it run. */
     static boolean wanted(Task task) {
         return task.getDesiredState().getNumber() <= TaskState.COMPLETE.getNumber();
     }
@@ -37,7 +37,7 @@ final class TaskStatuses {
                 .build();
     }
 
-    /** The task that nobody wants any more. */
+    /** The task in state SHUTDOWN, for a pending task that is no longer wanted. */
     static Task retired(Task task) {
         return task.toBuilder()
                 .setStatus(task.getStatus().toBuilder()

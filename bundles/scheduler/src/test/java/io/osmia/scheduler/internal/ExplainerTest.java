@@ -179,7 +179,7 @@ class ExplainerTest {
         volume.getSpecBuilder().getAnnotationsBuilder().setName("data");
         volume.getVolumeInfoBuilder().setVolumeId("made");
         put(Table.VOLUMES, volume.build());
-        assertThat(reasons()).containsExactly("volume data has a driver that is not there");
+        assertThat(reasons()).containsExactly("volume data needs a driver that the node does not have");
     }
 
     @Test

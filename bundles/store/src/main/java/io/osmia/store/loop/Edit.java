@@ -3,8 +3,8 @@ package io.osmia.store.loop;
 import io.osmia.store.Tx;
 
 /**
- * A change that a control loop wants. It rests on a state that may be old when it is made, so it looks at its objects again
- * inside the transaction, and does nothing when they are gone or have moved on.
+ * A change that a control loop has decided on. The state may have changed since, so the edit reads its objects again
+ * inside the transaction, and does nothing when they are gone or no longer need the change.
  */
 public interface Edit {
 

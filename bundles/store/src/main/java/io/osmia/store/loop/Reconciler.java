@@ -8,29 +8,30 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The logic of a control loop: commits tell it which objects were touched, and from a state of the store and the time it decides
- * what is to be changed. It has no access to the store and changes nothing itself, so a dry run is a call of {@link #decide}.
- * {@link Reconciliation} writes its decisions. All calls come from one thread; times are those of a steady clock, as for a
- * {@link Reactor}.
+ * The logic of a control loop: commits tell it which objects changed, and it computes edits from a state of the store
+ * and the time. It cannot write to the store, so a dry run is a call of {@link #decide}; {@link Reconciliation} writes
+ * the edits. All calls come from one thread, with the times of a monotonic clock, as for a {@link Reactor}.
  */
 public interface Reconciler {
 
     /** The tables whose changes it acts on. */
     Set<Table<?>> tables();
 
-    /** Begins from a state and forgets what it derived before: at the start, after a resync, and after a failed write. */
+    /**
+     * Initializes from a state and discards all derived data: at the start, after a resync, and after a failed write.
+     */
     void start(View view, Instant now);
 
     /** One commit. */
     void commit(Commit commit, Instant now);
 
-    /** What is to be changed in the newest state. */
+    /** The edits that the latest state calls for. */
     Result decide(View view, Instant now);
 
     /**
-     * The last decision is written.
+     * Called after the last decision was written.
      *
-     * @param view a state with all of its edits, apart from those whose objects had moved on
+     * @param view a state with all of its edits, except those that found their objects changed
      */
     default void written(View view, Instant now) {}
 

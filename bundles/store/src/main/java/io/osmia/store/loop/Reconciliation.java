@@ -15,9 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes what a {@link Reconciler} decides, in as few transactions as the limits of the store allow. The only place that deals
- * with refusals: a refusal because of the change itself is logged and the edit left out; a refusal because of the state of this
- * manager, such as a full disk, is thrown, and the loop begins anew from the committed state.
+ * Writes the edits of a {@link Reconciler} in as few transactions as the store's limits allow, and handles refusals. An
+ * invalid edit is logged and skipped. A temporary refusal, such as a full disk, is thrown, and the loop restarts from
+ * the committed state.
  */
 public final class Reconciliation implements Reactor {
 
@@ -39,8 +39,8 @@ public final class Reconciliation implements Reactor {
     }
 
     /**
-     * Begins from a state with all that is on its way into the log. Some of it may be of this loop, which began anew before it
-     * was committed, and would be decided a second time.
+     * Waits until all pending transactions are committed, then starts the reconciler. After a restart they may include
+     * this loop's own edits, which it would otherwise make a second time.
      */
     @Override
     public void start(View view, Instant now) {

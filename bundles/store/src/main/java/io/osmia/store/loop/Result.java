@@ -5,8 +5,8 @@ import java.util.List;
 /**
  * The decision of a {@link Reconciler}.
  *
- * @param edits in their order; each stands for itself, so a refused one does not disturb the others
- * @param more whether the reconciler goes on at once, in the state that these edits lead to
+ * @param edits in order; each is independent, so a refused edit does not affect the others
+ * @param more whether the reconciler is called again at once, with the state after these edits
  */
 public record Result(List<? extends Edit> edits, boolean more) {
 
@@ -17,7 +17,7 @@ public record Result(List<? extends Edit> edits, boolean more) {
         edits = List.copyOf(edits);
     }
 
-    /** The whole decision: nothing follows at once. */
+    /** A decision after which the reconciler waits for the next commit or deadline. */
     public static Result of(List<? extends Edit> edits) {
         return edits.isEmpty() ? REST : new Result(edits, false);
     }

@@ -102,9 +102,9 @@ public final class StoreLoop implements AutoCloseable {
             return;
         }
         if (expected) {
-            LOG.warn("{}: waits, its changes are not taken: {}", name, e.getMessage());
+            LOG.warn("{}: waits, the store refuses its changes: {}", name, e.getMessage());
         } else {
-            LOG.error("{}: failed, begins anew from the committed state each second until it works", name, e);
+            LOG.error("{}: failed, restarts from the committed state each second until it works", name, e);
         }
     }
 

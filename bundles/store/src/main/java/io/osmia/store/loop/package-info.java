@@ -1,4 +1,4 @@
-/** Control loops on the store: the reactor, the loop that runs it, and a simulation with a virtual clock. */
+/** Control loops on the store: their interfaces, and the classes that run them on a thread or with a virtual clock. */
 @Export
 @NullMarked
 @Version("0.1.0")

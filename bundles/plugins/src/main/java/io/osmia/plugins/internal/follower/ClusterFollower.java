@@ -34,16 +34,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings the plugins of this node to what the cluster wants: the node may have been away when they were changed on all nodes,
- * or may be new. What does not succeed is tried again after pauses that grow, since each attempt may take an executor out of
- * use for a moment.
+ * Makes this node's plugins match the cluster's desired plugins, for a node that is new or missed a rollout. Failures
+ * are retried after growing pauses, because each attempt may suspend an executor for a moment.
  */
 public final class ClusterFollower {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterFollower.class);
 
-    /** Somebody may have undone what was decided on this node alone. */
-    private static final Duration ANYWAY = Duration.ofSeconds(10);
+    /** Interval of checks without news from the leader: an operator may have undone a local change. */
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
 
     private final PluginInstaller plugins;
     private final FolderChanges changes;
@@ -56,7 +55,7 @@ public final class ClusterFollower {
     private boolean news;
     private final Map<String, Failed> failed = new HashMap<>();
 
-    /** Where the node gets a jar from. */
+    /** Supplies the jars of desired plugins. */
     @FunctionalInterface
     public interface JarSource {
 
@@ -65,14 +64,14 @@ public final class ClusterFollower {
     }
 
     /**
-     * The last attempt.
+     * The last failed attempt for a plugin.
      *
      * @param change id of the change that was tried
      * @param next nano time of the next attempt
      */
     private record Failed(String change, String why, int attempts, long next) {}
 
-    /** @param nanos measures; as {@link System#nanoTime} */
+    /** @param nanos a monotonic clock, such as {@link System#nanoTime} */
     public ClusterFollower(
             PluginInstaller plugins,
             FolderChanges changes,
@@ -88,10 +87,10 @@ public final class ClusterFollower {
         this.nanos = nanos;
     }
 
-    /** What the leader says. Clients may have stored something else than it would. */
+    /** Sets the desired plugins. Invalid bundle names are dropped, because clients can write the stored list. */
     public synchronized void heard(List<DesiredPlugin> wanted) {
         desired = wanted.stream().filter(one -> JarReader.isSymbolicName(one.getSymbolicName())).toList();
-        long now = nanos.getAsLong(); // the connection may be what was missing
+        long now = nanos.getAsLong(); // Retries at once: the failures may have been due to the missing connection.
         failed.replaceAll((name, last) -> new Failed(last.change(), last.why(), last.attempts(), now));
         news = true;
         notifyAll();
@@ -101,14 +100,14 @@ public final class ClusterFollower {
         return desired;
     }
 
-    /** Until it is interrupted. */
+    /** Follows the cluster until the thread is interrupted. */
     public void run() throws InterruptedException {
         while (true) {
             try {
                 follow();
             } catch (Throwable e) {
-                // Top of the loop, and code of plugins below it.
-                LOG.error("plugins: cannot bring them to what the cluster wants, trying again", e);
+                // Catches everything, because plugins run on this thread and the loop must go on.
+                LOG.error("plugins: cannot install the cluster's desired plugins, trying again", e);
             }
             awaitNews();
         }
@@ -119,12 +118,12 @@ public final class ClusterFollower {
             wait();
         }
         if (!news) {
-            TimeUnit.NANOSECONDS.timedWait(this, ANYWAY.toNanos());
+            TimeUnit.NANOSECONDS.timedWait(this, POLL_INTERVAL.toNanos());
         }
         news = false;
     }
 
-    /** Does what is to be done now. */
+    /** Makes the changes that are due. */
     public void follow() throws IOException {
         List<DesiredPlugin> wanted = desired();
         if (!wanted.isEmpty()) {
@@ -176,7 +175,7 @@ public final class ClusterFollower {
         step(wanted, Path.of(""));
     }
 
-    /** Nothing else changes plugins meanwhile. */
+    /** Takes the next step for a plugin, holding the installer's lock. */
     private void step(DesiredPlugin wanted, Path jar) throws ChangeRefused, IOException, NotAPlugin {
         plugins.lock();
         try {
@@ -225,7 +224,7 @@ public final class ClusterFollower {
                 .findFirst();
     }
 
-    /** Where this node differs from the cluster, with the reason. */
+    /** The desired plugins that this node does not match, each with the reason. */
     public List<Plugin> differences() {
         List<Plugin> differences = new ArrayList<>();
         for (DesiredPlugin wanted : desired()) {
@@ -254,6 +253,6 @@ public final class ClusterFollower {
 
     private synchronized String attempt(DesiredPlugin wanted) {
         @Nullable Failed last = failed.get(wanted.getSymbolicName());
-        return last == null ? "it is about to be changed" : last.why() + "; it is tried again";
+        return last == null ? "the change is pending" : last.why() + "; it is tried again";
     }
 }

@@ -16,11 +16,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies of the jars that this node has because the cluster wants them, each with the change that brought it. Other nodes get
- * the jar from here, whatever becomes of the plugin on this node. The record also tells what somebody changed on this node
- * alone.
+ * Copies of the jars that this node installed for the cluster, each with the id of its change. Other nodes fetch the
+ * jar from here, even after a local change of the plugin. The ids also show which changes were local.
  *
- * @param folder where they are kept
+ * @param folder the folder of the copies
  */
 public record ClusterJars(Path folder) {
 
@@ -31,12 +30,12 @@ public record ClusterJars(Path folder) {
     /**
      * A change of the cluster that has reached this node.
      *
-     * @param id that of the change
-     * @param digest of the jar that it brought
+     * @param id id of the change
+     * @param digest digest of the jar that it installed
      */
     record Reached(String id, String digest) {}
 
-    /** The last change of that bundle name. */
+    /** The last cluster-wide change of this bundle that the node has applied. */
     public Optional<Reached> of(String symbolicName) {
         return read(folder.resolve(symbolicName + CHANGE));
     }
@@ -53,7 +52,7 @@ public record ClusterJars(Path folder) {
         }
     }
 
-    /** The change has reached this node: the jar is active. */
+    /** Records that the change is applied, and keeps a copy of its active jar. */
     void keep(DesiredPlugin wanted, PluginJar jar) throws IOException, NotAPlugin {
         Files.createDirectories(folder);
         AtomicFile.write(folder.resolve(jar.symbolicName() + JAR), JarReader.again(jar));
@@ -61,13 +60,13 @@ public record ClusterJars(Path folder) {
                 (wanted.getChange() + " " + jar.digest()).getBytes(StandardCharsets.US_ASCII));
     }
 
-    /** The cluster wants nothing of that plugin any more. */
+    /** Deletes the copy and the record of a plugin that the cluster no longer manages. */
     void forget(String symbolicName) throws IOException {
         Files.deleteIfExists(folder.resolve(symbolicName + CHANGE));
         Files.deleteIfExists(folder.resolve(symbolicName + JAR));
     }
 
-    /** The file with that content. */
+    /** The copy of the jar with this digest. */
     public Optional<Path> find(String digest) throws IOException {
         if (!Files.isDirectory(folder)) {
             return Optional.empty();

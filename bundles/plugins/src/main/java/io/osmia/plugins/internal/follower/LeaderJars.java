@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Jars from the leader, which has them from any node that keeps them.
+ * Fetches jars from the leader, which reads them from any node that has them.
  *
  * @param manager the connection of this node's session, while there is one
  */
@@ -29,20 +29,20 @@ public record LeaderJars(Supplier<Optional<Channel>> manager) implements Cluster
         Channel leader = manager.get()
                 .orElseThrow(() -> ChangeRefused.because("this node has no connection to a manager"));
         try (OutputStream out = Files.newOutputStream(into)) {
-            long size = JarReader.GREATEST;
+            long size = JarReader.MAX_BYTES;
             for (long offset = 0; offset < size;) {
                 ReadPluginResponse piece = NodePluginsGrpc.newBlockingStub(leader)
                         .withDeadlineAfter(BOUND_SECONDS, TimeUnit.SECONDS)
                         .readPlugin(ReadPluginRequest.newBuilder().setDigest(digest).setOffset(offset).build());
                 piece.getData().writeTo(out);
                 offset += piece.getData().size();
-                size = piece.getData().isEmpty() ? offset : Math.min(piece.getSize(), JarReader.GREATEST);
+                size = piece.getData().isEmpty() ? offset : Math.min(piece.getSize(), JarReader.MAX_BYTES);
             }
         } catch (StatusRuntimeException e) {
             throw ChangeRefused.because("its jar cannot be fetched: " + e.getStatus().getDescription());
         }
         if (!JarReader.sha256(Files.readAllBytes(into)).equals(digest)) {
-            throw ChangeRefused.because("its jar has changed on the way");
+            throw ChangeRefused.because("the fetched jar has a wrong digest");
         }
     }
 }

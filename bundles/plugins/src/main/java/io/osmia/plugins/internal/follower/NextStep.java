@@ -5,26 +5,26 @@ import io.osmia.wire.osmia.DesiredPlugin;
 import io.osmia.wire.osmia.DesiredPlugin.Wish;
 import java.util.Optional;
 
-/** What a node does about a plugin that the cluster wants. What was decided on the node alone stays. */
+/** A node's next step towards a desired plugin. Changes that an operator made on this node alone are kept. */
 sealed interface NextStep {
 
-    /** The jar is active. */
+    /** The desired jar is active and only has to be recorded. */
     record Reach() implements NextStep {}
 
     record Install() implements NextStep {}
 
     record Remove() implements NextStep {}
 
-    /** The cluster has no wish any more that this node would remember. */
+    /** The cluster no longer manages the plugin, so the node's record of it is deleted. */
     record Forget() implements NextStep {}
 
-    /** The node differs from the cluster, as somebody wanted it to. */
+    /** The node keeps differing from the cluster, for this reason. */
     record Leave(String why) implements NextStep {}
 
     /**
      * @param active digest of the active jar with that bundle name
      * @param own digest of the jar with that bundle name in the node's own folder, active or not
-     * @param reached the last change of the cluster that came here
+     * @param reached the last cluster-wide change that this node has applied
      */
     static NextStep of(
             DesiredPlugin wanted, Optional<String> active, Optional<String> own, Optional<Reached> reached) {

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A call over which the leader orders changes of this node's plugins. */
+/** The node's end of the stream over which the leader orders changes of its plugins. */
 final class OrderStream extends StandingCall.Call<PluginReport, PluginOrder> {
 
     private static final Logger LOG = LoggerFactory.getLogger(OrderStream.class);
@@ -34,8 +34,8 @@ final class OrderStream extends StandingCall.Call<PluginReport, PluginOrder> {
 
     private final PluginsGrpc.PluginsImplBase plugins;
     private final Consumer<PluginRules> rules;
-    /** What is still being said, and not refused yet. */
-    private final Map<Long, Taken> orders = new ConcurrentHashMap<>();
+    /** The orders that are still arriving and have not been refused, by id. */
+    private final Map<Long, IncomingOrder> orders = new ConcurrentHashMap<>();
 
     private OrderStream(PluginsGrpc.PluginsImplBase plugins, Consumer<PluginRules> rules) {
         this.plugins = plugins;
@@ -58,13 +58,13 @@ final class OrderStream extends StandingCall.Call<PluginReport, PluginOrder> {
             return;
         }
         if (begins(part)) {
-            orders.put(part.getId(), new Taken(part.getId()));
+            orders.put(part.getId(), new IncomingOrder(part.getId()));
         }
-        Taken order = part.getLast() || part.getDropped()
+        IncomingOrder order = part.getLast() || part.getDropped()
                 ? orders.remove(part.getId())
                 : orders.get(part.getId());
         if (order == null) {
-            return; // it was refused before all of it was here
+            return; // the order was refused before its last message
         }
         if (part.getDropped()) {
             order.drop();
@@ -81,8 +81,8 @@ final class OrderStream extends StandingCall.Call<PluginReport, PluginOrder> {
 
     @Override
     protected void ended(Status why) {
-        LOG.debug("plugins: no orders of the leader for now: {}", why);
-        orders.values().forEach(Taken::drop);
+        LOG.debug("plugins: the order stream to the leader has ended: {}", why);
+        orders.values().forEach(IncomingOrder::drop);
         orders.clear();
     }
 
@@ -94,18 +94,19 @@ final class OrderStream extends StandingCall.Call<PluginReport, PluginOrder> {
                 call.onNext(report);
             }
         } catch (IllegalStateException e) {
-            LOG.info("plugins: the leader does not hear any more what became of its order {}", report.getId());
+            LOG.info("plugins: the result of order {} cannot be reported, the stream to the leader has ended",
+                    report.getId());
         }
     }
 
-    /** One order as it comes in. */
-    private final class Taken {
+    /** One order, collected from its messages. */
+    private final class IncomingOrder {
 
         private final long id;
         private PluginOrder said = PluginOrder.getDefaultInstance();
         private @Nullable StreamObserver<InstallPluginRequest> jar;
 
-        Taken(long id) {
+        IncomingOrder(long id) {
             this.id = id;
         }
 
@@ -142,7 +143,7 @@ final class OrderStream extends StandingCall.Call<PluginReport, PluginOrder> {
                         said.getRead(), this.<ReadPluginResponse>answer(PluginReport.Builder::setPiece));
                 default -> this.<PluginChange>answer(PluginReport.Builder::setChange)
                         .onError(Status.UNIMPLEMENTED
-                                .withDescription("this node does not know such an order: its Osmia is an older one")
+                                .withDescription("this node does not support the order; upgrade Osmia on it")
                                 .asException());
             }
         }
@@ -176,7 +177,7 @@ final class OrderStream extends StandingCall.Call<PluginReport, PluginOrder> {
 
                 @Override
                 public void onCompleted() {
-                    // the one answer was given
+                    // onNext has already reported the answer
                 }
             };
         }

@@ -13,31 +13,31 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 
 /**
- * The leader's way to this node's plugins, which leads over the connection of the node's session, so that a worker needs no
- * port. Open while there is such a connection and somebody who does what is ordered.
+ * Keeps the order stream to the leader open while the node has a session and a plugin service. The stream uses the
+ * session's connection, so a worker needs no port.
  */
 @Component(service = {ManagerLink.class, PluginOrders.class})
 public final class PluginOrders implements ManagerLink {
 
-    /** Who does what is ordered. */
-    private record Hands(PluginsGrpc.PluginsImplBase plugins, Consumer<PluginRules> rules) {}
+    /** The receivers of orders and of rules. */
+    private record Receivers(PluginsGrpc.PluginsImplBase plugins, Consumer<PluginRules> rules) {}
 
     // guarded by this
     private @Nullable Channel manager;
-    private @Nullable Hands hands;
-    private @Nullable StandingCall attendance;
+    private @Nullable Receivers receivers;
+    private @Nullable StandingCall stream;
 
     @Activate
     public PluginOrders() {}
 
     /**
-     * Orders are taken from now on.
+     * Starts accepting orders.
      *
-     * @param plugins does them
-     * @param rules told what the cluster demands
+     * @param plugins carries out the orders
+     * @param rules receives the cluster's plugin rules
      */
     public synchronized void serve(PluginsGrpc.PluginsImplBase plugins, Consumer<PluginRules> rules) {
-        hands = new Hands(plugins, rules);
+        receivers = new Receivers(plugins, rules);
         renew();
     }
 
@@ -47,7 +47,7 @@ public final class PluginOrders implements ManagerLink {
     }
 
     public synchronized void serveNoMore() {
-        hands = null;
+        receivers = null;
         renew();
     }
 
@@ -66,15 +66,15 @@ public final class PluginOrders implements ManagerLink {
     }
 
     private void renew() {
-        StandingCall former = attendance;
-        attendance = null;
+        StandingCall former = stream;
+        stream = null;
         if (former != null) {
             former.close();
         }
         Channel to = manager;
-        Hands by = hands;
+        Receivers by = receivers;
         if (to != null && by != null) {
-            attendance = OrderStream.begin(to, by.plugins(), by.rules());
+            stream = OrderStream.begin(to, by.plugins(), by.rules());
         }
     }
 

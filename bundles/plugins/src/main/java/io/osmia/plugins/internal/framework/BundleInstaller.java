@@ -27,10 +27,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Puts plugin bundles into the framework. A newcomer is installed and resolved beside the former one; only then the former
- * one goes. Strategies and evaluators are started before the former one stops, so there is no moment without; an executor
- * only after, because two must not hold the same workloads: the worker hands them over, and takes the former one back when
- * the newcomer does not find them.
+ * Installs plugin bundles in the framework. A new bundle is installed and resolved before the former one is removed.
+ * Strategies and evaluators start before the former version stops, so there is no gap. An executor starts afterwards,
+ * because two must not hold the same workloads: the worker receivers them over, and returns to the former executor if the
+ * new one does not find them.
  */
 public final class BundleInstaller {
 
@@ -39,14 +39,17 @@ public final class BundleInstaller {
 
     private static final Logger LOG = LoggerFactory.getLogger(BundleInstaller.class);
 
-    /** How long an executor may take to come and find its workloads. */
+    /** Time limit for a new executor to register and recover its workloads. */
     private static final Duration TAKE_OVER = Duration.ofSeconds(5);
 
     private final BundleContext context;
-    private final TimeLimit bounded;
+    private final TimeLimit timeLimit;
     private final Supplier<Optional<ExecutorExchange>> worker;
 
-    /** Those that have not come back from a call. The framework holds a lock for each, so they are left alone until they do. */
+    /**
+     * Bundles with a call that has not returned. The framework holds their locks, so they are not touched until it
+     * returns.
+     */
     private final Set<Bundle> stuck = ConcurrentHashMap.newKeySet();
 
     /**
@@ -56,7 +59,7 @@ public final class BundleInstaller {
     public BundleInstaller(BundleContext context, Duration bound, Supplier<Optional<ExecutorExchange>> worker) {
         this.context = context;
         this.worker = worker;
-        this.bounded = new TimeLimit(bound);
+        this.timeLimit = new TimeLimit(bound);
     }
 
     /** Plugin bundles that the framework holds, active or not. */
@@ -70,7 +73,7 @@ public final class BundleInstaller {
         return plugins;
     }
 
-    /** Whether the framework is being stopped: then nothing can be started, which says nothing about the plugins. */
+    /** Whether the framework is stopping. A start then fails through no fault of the plugin. */
     public boolean isEnding() {
         return context.getBundle(Constants.SYSTEM_BUNDLE_LOCATION).getState() == Bundle.STOPPING;
     }
@@ -90,7 +93,7 @@ public final class BundleInstaller {
         return bundle == null ? NO_BUNDLE : bundle.getBundleId();
     }
 
-    /** Whether the framework's cache still holds the jar's bundle and it runs. */
+    /** Starts the jar's bundle from the framework's cache; returns whether it runs. */
     public boolean resume(PluginJar jar) {
         @Nullable Bundle bundle = context.getBundle(jar.location());
         return bundle != null && (isActive(bundle) || start(bundle).isEmpty());
@@ -106,7 +109,7 @@ public final class BundleInstaller {
         List<Bundle> former = sameName(jar);
         @Nullable Bundle present = context.getBundle(jar.location());
         if (present != null && stuck.contains(present)) {
-            return Optional.of(busy()); // one that runs after all is about to be stopped
+            return Optional.of(busy()); // a bundle that starts after its time limit is stopped again
         }
         if (present != null && present.getState() == Bundle.ACTIVE) {
             remove(former);
@@ -120,10 +123,10 @@ public final class BundleInstaller {
         } catch (NotAPlugin e) {
             return definite(String.valueOf(e.getMessage()));
         } catch (BundleException e) {
-            return definite("the framework does not take it: " + TimeLimit.oneLine(e));
+            return definite("the framework refuses it: " + TimeLimit.oneLine(e));
         }
         Optional<Failure> refusal = resolve(candidate)
-                .or(() -> check ? audition(candidate) : Optional.empty())
+                .or(() -> check ? check(candidate) : Optional.empty())
                 .or(() -> exchange(jar, former, candidate));
         if (refusal.isPresent()) {
             uninstall(candidate);
@@ -138,7 +141,7 @@ public final class BundleInstaller {
     }
 
     private static Failure busy() {
-        return new Failure("it still has not done what it was told before", true);
+        return new Failure("an earlier start or stop of it has not returned", true);
     }
 
     private List<Bundle> sameName(PluginJar jar) {
@@ -157,14 +160,17 @@ public final class BundleInstaller {
         if (failure.isPresent() || resolved.get()) {
             return failure;
         }
-        return named("it does not resolve: ", start(candidate)); // fails, and says why
+        return named("it does not resolve: ", start(candidate)); // the start fails with the resolver's message
     }
 
-    /** Starts the bundle only for its checks: the instance that places tasks has never seen their samples. */
-    private Optional<Failure> audition(Bundle candidate) {
-        try (InstallChecks audition = new InstallChecks(context, candidate)) {
+    /**
+     * Starts the bundle for its checks and stops it again, so the instance that places tasks never sees the sample
+     * data.
+     */
+    private Optional<Failure> check(Bundle candidate) {
+        try (InstallChecks checks = new InstallChecks(context, candidate)) {
             Optional<Failure> failure = named("it does not start: ", startOnce(candidate))
-                    .or(() -> named("it fails the checks of osmia-tck: ", audition.failure(bounded)));
+                    .or(() -> named("it fails the checks of osmia-tck: ", checks.failure(timeLimit)));
             Optional<Failure> running = named("it does not stop: ", perform("stop", candidate, candidate::stop));
             return failure.or(() -> running);
         }
@@ -177,7 +183,7 @@ public final class BundleInstaller {
         List<Bundle> running = former.stream().filter(b -> b.getState() == Bundle.ACTIVE).toList();
         Optional<ExecutorExchange> here = worker.get();
         if (here.isEmpty()) {
-            // No task is in the hands of the former one.
+            // Without a worker there are no workloads to hand over.
             running.forEach(this::stop);
             Optional<Failure> refusal = starting(candidate);
             if (refusal.isPresent()) {
@@ -192,7 +198,7 @@ public final class BundleInstaller {
         }
     }
 
-    /** The former ones are out of use already: one that does not stop is left behind, and harms nobody. */
+    /** Replaces the former executors. The worker no longer calls them, so one that does not stop can be abandoned. */
     private Optional<Failure> exchange(ExecutorExchange.Exchange exchange, List<Bundle> running, Bundle candidate) {
         running.forEach(this::stop);
         Optional<Failure> refusal = starting(candidate).or(() -> takenOver(exchange, candidate));
@@ -201,13 +207,13 @@ public final class BundleInstaller {
             for (Bundle back : running) {
                 startAgain(back);
                 exchange.takenOver(back.getBundleId(), TAKE_OVER)
-                        .ifPresent(why -> LOG.error("plugin bundle {} was to come back: {}", back, why));
+                        .ifPresent(why -> LOG.error("plugin bundle {} cannot be restored: {}", back, why));
             }
         }
         return refusal;
     }
 
-    /** One that refuses at once knows why; one that needed the time that it has may do with the next attempt. */
+    /** Waits for the hand-over. A quick failure is final; one that took over half of the time limit is retried. */
     private static Optional<Failure> takenOver(ExecutorExchange.Exchange exchange, Bundle candidate) {
         long begun = System.nanoTime();
         return exchange.takenOver(candidate.getBundleId(), TAKE_OVER)
@@ -222,7 +228,7 @@ public final class BundleInstaller {
         return failure.map(why -> new Failure(what + why.failure(), why.late()));
     }
 
-    /** Starts it now, and at every start of the framework once it has shown that it can. */
+    /** Starts the bundle. Only after a successful start is it marked to start with the framework. */
     private Optional<Failure> start(Bundle bundle) {
         return start(bundle, bundle::start);
     }
@@ -235,11 +241,11 @@ public final class BundleInstaller {
         return perform("start", bundle, () -> {
             bundle.start(Bundle.START_TRANSIENT);
             if (stuck.contains(bundle)) {
-                bundle.stop(); // it was given up meanwhile
+                bundle.stop(); // the time limit has passed meanwhile
             } else if (bundle.getState() == Bundle.ACTIVE) {
                 afterwards.run();
             } else {
-                throw new BundleException("it was told to start and did not"); // below the framework's start level
+                throw new BundleException("it is not active after its start"); // below the framework's start level
             }
         });
     }
@@ -249,7 +255,7 @@ public final class BundleInstaller {
             return Optional.of(busy());
         }
         AtomicBoolean over = new AtomicBoolean();
-        Optional<Failure> failure = bounded.run(what, () -> {
+        Optional<Failure> failure = timeLimit.run(what, () -> {
             try {
                 action.run();
             } finally {
@@ -260,7 +266,7 @@ public final class BundleInstaller {
         if (failure.isPresent() && failure.get().late()) {
             stuck.add(bundle);
             if (over.get()) {
-                stuck.remove(bundle); // it came back while its time ran out
+                stuck.remove(bundle); // the call returned just as its time ran out
             }
         }
         return failure;
@@ -273,8 +279,8 @@ public final class BundleInstaller {
     }
 
     /**
-     * Lets the framework drop the old classes. It stops what uses them, without a bound, and holds up everything else
-     * meanwhile: so nothing that would make it wait for one that is stuck.
+     * Lets the framework drop the old classes. A refresh stops dependent bundles without a time limit and blocks the
+     * framework meanwhile, so bundles with a stuck dependent are left out.
      */
     private void refresh(List<Bundle> bundles) {
         List<Bundle> free = bundles.stream()

@@ -28,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the checks of the test kit on the strategies and evaluators of a new bundle. Other bundles do not see these services, so
- * the scheduler goes on with the former version.
+ * Runs the checks of its {@link PluginKind} on each service of a new bundle. Service hooks hide these services from
+ * other bundles, so the scheduler keeps using the former version.
  */
 final class InstallChecks implements AutoCloseable, EventListenerHook, FindHook, SynchronousBundleListener {
 
@@ -57,16 +57,16 @@ final class InstallChecks implements AutoCloseable, EventListenerHook, FindHook,
     }
 
     /** Why a service of the started bundle must not be used. */
-    Optional<Failure> failure(TimeLimit bounded) {
+    Optional<Failure> failure(TimeLimit timeLimit) {
         AtomicReference<@Nullable Flaw> flaw = new AtomicReference<>();
-        Optional<String> why = bounded.run("finish", () -> flaw().ifPresent(flaw::set))
+        Optional<String> why = timeLimit.run("finish", () -> flaw().ifPresent(flaw::set))
                 .map(failure -> failure.failure() + (failure.late() ? LEFT_BEHIND : ""))
                 .or(() -> Optional.ofNullable(flaw.get()).map(Flaw::summary));
         if (why.isEmpty()) {
             LOG.info("plugin bundle {} {} has passed its checks (services: {})", candidate.getSymbolicName(),
                     candidate.getVersion(), services().count());
         }
-        // Never late: each further attempt could leave another thread behind.
+        // Not marked as a timeout, which would be retried: each retry could abandon another thread.
         return why.map(text -> new Failure(text, false));
     }
 
@@ -111,7 +111,7 @@ final class InstallChecks implements AutoCloseable, EventListenerHook, FindHook,
         }
     }
 
-    /** A bundle that is late with its start or its stop stays hidden until it has stopped. */
+    /** Ends the hiding. A bundle that is still starting or stopping stays hidden until it has stopped. */
     @Override
     public void close() {
         context.addBundleListener(this);

@@ -11,7 +11,7 @@ import org.osgi.framework.namespace.PackageNamespace;
 import org.osgi.framework.wiring.BundleCapability;
 import org.osgi.framework.wiring.BundleWiring;
 
-/** The plugin SPI as this node has it: the versions of its packages. */
+/** The versions of the SPI packages that this node exports. */
 public final class SpiVersions {
 
     private final BundleContext context;
@@ -24,7 +24,7 @@ public final class SpiVersions {
     public Optional<Version> version(PluginKind kind) {
         String name = kind.spiPackage();
         return Stream.of(context.getBundles())
-                .filter(bundle -> !bundle.getLocation().startsWith(PluginJar.PREFIX)) // it may bring packages of its own
+                .filter(bundle -> !bundle.getLocation().startsWith(PluginJar.PREFIX)) // a plugin may embed its own copy of the SPI
                 .map(bundle -> bundle.adapt(BundleWiring.class))
                 .filter(wiring -> wiring != null && wiring.getBundle().getState() != Bundle.UNINSTALLED)
                 .flatMap(wiring -> wiring.getCapabilities(PackageNamespace.PACKAGE_NAMESPACE).stream())

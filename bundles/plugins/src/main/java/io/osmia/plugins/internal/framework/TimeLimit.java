@@ -9,7 +9,7 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleException;
 
-/** Calls into code of plugins, which may throw anything or never return: neither may stop the one who looks after them. */
+/** Runs code of plugins on a separate thread with a time limit, because it may throw anything or never return. */
 public final class TimeLimit {
 
     private final Duration bound;
@@ -18,7 +18,7 @@ public final class TimeLimit {
         this.bound = bound;
     }
 
-    /** What the framework is asked to do with a plugin. */
+    /** An operation on a plugin's bundle. */
     @FunctionalInterface
     interface Action {
         void run() throws BundleException;
@@ -26,11 +26,11 @@ public final class TimeLimit {
 
     /**
      * @param failure why it failed
-     * @param late whether its time ran out; what it was asked to do goes on
+     * @param late whether the time limit was exceeded; the operation may still be running
      */
     public record Failure(String failure, boolean late) {}
 
-    /** Does it, and waits so long for it; empty when it is done. */
+    /** Runs the action and waits up to the time limit. Empty when it succeeded. */
     Optional<Failure> run(String what, Action action) {
         FutureTask<Boolean> task = new FutureTask<>(() -> {
             action.run();

@@ -2,7 +2,7 @@ package io.osmia.plugins.internal.install;
 
 import java.io.Serial;
 
-/** A change of plugins is not made; the message says why, and what to do. */
+/** A change of plugins was refused; the message says why, and what to do. */
 public final class ChangeRefused extends Exception {
 
     @Serial

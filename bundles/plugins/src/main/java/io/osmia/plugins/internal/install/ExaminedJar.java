@@ -5,11 +5,11 @@ import io.osmia.plugins.internal.jar.PluginJar;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one file was found to be.
+ * The result of reading one file of a plugin folder.
  *
- * @param stamp the file then
- * @param jar the plugin; absent when it is none
- * @param refusal why it is none, or why it was refused when it was tried; absent when it was not
+ * @param stamp the file's stamp when it was read
+ * @param jar the plugin; null when the file is none
+ * @param refusal why the file is no plugin, or why its installation was refused; otherwise null
  */
 record ExaminedJar(Stamp stamp, @Nullable PluginJar jar, @Nullable String refusal) {
 

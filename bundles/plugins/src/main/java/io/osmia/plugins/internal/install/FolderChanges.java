@@ -16,15 +16,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What commands do with plugins: they write or delete a jar in the node's own folder and look at it, as the watch does when
- * somebody else has. What is refused leaves the folder as it was.
+ * Carries out plugin commands: writes or deletes a jar in the node's own folder, then runs the same scan as for a jar
+ * that was copied there. A refused change leaves the folder as it was.
  */
 public final class FolderChanges {
 
-    /** Hidden, so that it is not looked at. */
+    /** Prefix of uploads. Scans skip hidden files. */
     private static final String INCOMING = ".incoming-";
 
-    /** Of a jar that was just put there, and not looked at. */
+    /** The outcome for a jar that the scan skipped, which only happens while the node stops. */
     private static final InstallOutcome STOPPING = new InstallOutcome.PassedOver("this node is being stopped");
 
     private final PluginInstaller plugins;
@@ -38,29 +38,32 @@ public final class FolderChanges {
         this.worker = worker;
     }
 
-    /** Takes away what was coming in when the node was killed. */
-    public void forgetHalves() throws IOException {
-        try (DirectoryStream<Path> halves = Files.newDirectoryStream(own, INCOMING + "*")) {
-            for (Path half : halves) {
-                Files.deleteIfExists(half);
+    /** Deletes the uploads that were incomplete when the node was killed. */
+    public void deleteUploads() throws IOException {
+        try (DirectoryStream<Path> uploads = Files.newDirectoryStream(own, INCOMING + "*")) {
+            for (Path upload : uploads) {
+                Files.deleteIfExists(upload);
             }
         }
     }
 
     /**
-     * What was done, or would be.
+     * The result of a change, or of its dry run.
      *
      * @param formerVersion the version that was active before; empty when there was none, or the same jar
      * @param version the active version now; empty when there is none
      */
     public record Change(String name, String kind, String formerVersion, String version, int workloads) {}
 
-    /** An empty file for a jar to come. */
+    /** Creates an empty file for an upload. */
     public Path incoming() throws IOException {
         return Files.createTempFile(own, INCOMING, ".jar");
     }
 
-    /** Takes a jar in and the file away. With {@code update} there must be one of its name, without there must be none. */
+    /**
+     * Installs an uploaded jar and deletes the upload. With {@code update} a plugin of its name must be installed,
+     * otherwise none may be.
+     */
     public Change install(Path incoming, boolean update, boolean dryRun) throws ChangeRefused, IOException {
         try {
             PluginJar read = JarReader.read(incoming, false);
@@ -154,7 +157,7 @@ public final class FolderChanges {
         }
     }
 
-    /** Takes the node's own jar away, a refused one too; one that came with the distribution comes back in its place. */
+    /** Removes the node's own jar, also a refused one. A shipped jar of the same name becomes active again. */
     public Change remove(String name, boolean dryRun, boolean force) throws ChangeRefused, IOException {
         plugins.lock();
         try {
@@ -165,13 +168,14 @@ public final class FolderChanges {
             PluginJar active = known.get();
             if (active.shipped()) {
                 throw ChangeRefused
-                        .because("plugin " + name + " came with the distribution and cannot be removed; put another"
-                                + " version in front of it with 'osmia plugin update'");
+                        .because("plugin " + name
+                                + " came with the distribution and cannot be removed; replace it with another"
+                                + " version with 'osmia plugin update'");
             }
             int workloads = workloads(active);
             if (workloads > 0 && !force && plugins.shipped(active.symbolicName()).isEmpty()) {
                 throw ChangeRefused
-                        .because("plugin " + name + " looks after " + workloads + " workloads of this node; end them,"
+                        .because("plugin " + name + " manages " + workloads + " workloads of this node; end them,"
                                 + " or use --force: they run on, and wait for an executor that finds them");
             }
             return drop(active, dryRun);
@@ -220,7 +224,7 @@ public final class FolderChanges {
             String why = behind
                     .map(jar -> "version " + jar.version() + ", which would come back, is refused: "
                             + verdicts.getOrDefault(jar.file(), STOPPING).obstacle()
-                                    .orElse("another jar stands in front of it"))
+                                    .orElse("another jar takes precedence"))
                     .orElse("another jar of its name, which would come in its place, is refused");
             if (before != null) {
                 AtomicFile.write(active.file(), before);
@@ -230,7 +234,7 @@ public final class FolderChanges {
         }
     }
 
-    /** Looks at the folders, and at that jar as if nothing had been found against it. */
+    /** Scans the folders, and retries this jar even if it was refused before. */
     private Map<Path, InstallOutcome> lookAnew(Optional<PluginJar> jar) throws IOException {
         jar.map(PluginJar::file).ifPresent(plugins::forget);
         return plugins.look();

@@ -20,7 +20,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What the files in the folders were found to be, at the last look and when they were tried. For one thread at a time. */
+/**
+ * The files of the plugin folders as of the last scan, with the reasons for refused ones. Used by one thread at a time.
+ */
 final class FoundJars {
 
     private static final Logger LOG = LoggerFactory.getLogger(FoundJars.class);
@@ -36,7 +38,7 @@ final class FoundJars {
         return Collections.unmodifiableSortedMap(examined);
     }
 
-    /** Reads what is new. Returns whether anything is other than before. */
+    /** Reads new and changed files. Returns whether anything has changed. */
     boolean look() throws IOException {
         SortedMap<Path, Stamp> files = folders.list();
         boolean changed = examined.keySet().retainAll(files.keySet());
@@ -57,23 +59,23 @@ final class FoundJars {
         } catch (NotAPlugin e) {
             String why = String.valueOf(e.getMessage());
             if (known == null || !why.equals(known.refusal())) {
-                LOG.warn("plugin jar {} is refused: {}; what is installed stays", file, why);
+                LOG.warn("plugin jar {} is refused: {}; the installed plugins are unchanged", file, why);
             }
             return new ExaminedJar(e.isTemporary() ? Stamp.NONE : stamp, null, why);
         }
     }
 
-    /** At the next look the file is new. */
+    /** Makes the next scan read the file again. */
     void forget(Path file) {
         examined.remove(file);
     }
 
-    /** It was tried in vain. */
+    /** Records that the installation of the jar was refused. */
     void refuse(PluginJar jar, String why) {
         examined.computeIfPresent(jar.file(), (file, look) -> look.refused(why));
     }
 
-    /** What was refused when it was tried may be tried again. */
+    /** Allows another attempt to install a refused jar. */
     void admit(Path file) {
         examined.computeIfPresent(file, (any, look) -> look.jar() == null ? look : look.admitted());
     }
@@ -99,7 +101,7 @@ final class FoundJars {
         return jars(examined.values().stream()).map(PluginJar::symbolicName).collect(Collectors.toSet());
     }
 
-    /** Of those that were not refused. */
+    /** Selects the jars to install among those that were not refused. */
     JarSelection overlay() {
         return JarSelection.of(jars(examined.values().stream().filter(look -> look.refusal() == null)).toList());
     }

@@ -9,7 +9,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.osgi.framework.Version;
 
-/** Compares what a jar declares with this node, before anything is touched. */
+/** Checks a jar's signature and headers against this node, before the framework is changed. */
 public final class InstallGate {
 
     private final Function<PluginKind, Optional<Version>> spi;
@@ -19,7 +19,7 @@ public final class InstallGate {
     /**
      * @param spi the version of the SPI that this node has for a kind of plugin; empty when it has none
      * @param worker the worker of this node, while it has one
-     * @param signature why a jar's signature does not do; empty when it does, or none is asked for
+     * @param signature why a jar's signature is refused; empty when it is valid or none is required
      */
     public InstallGate(
             Function<PluginKind, Optional<Version>> spi,
@@ -32,7 +32,7 @@ public final class InstallGate {
 
     /** Why the plugin does not fit; empty when it does. */
     public Optional<String> objection(PluginJar jar) {
-        // What came with the distribution is trusted as the distribution is.
+        // Shipped jars need no signature: they are trusted like the distribution itself.
         Optional<String> untrusted = jar.shipped() ? Optional.empty() : signature.apply(jar);
         return untrusted.or(() -> misfit(jar));
     }

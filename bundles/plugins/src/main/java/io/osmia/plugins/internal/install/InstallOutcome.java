@@ -2,10 +2,10 @@ package io.osmia.plugins.internal.install;
 
 import java.util.Optional;
 
-/** What came of a jar in one of the folders when it was looked at. */
+/** The outcome of a scan for one jar. */
 sealed interface InstallOutcome {
 
-    /** Why it is not the active one of its name; empty when it is. */
+    /** Why the jar is not active; empty when it is. */
     default Optional<String> obstacle() {
         return switch (this) {
             case Installed() -> Optional.empty();
@@ -15,15 +15,15 @@ sealed interface InstallOutcome {
         };
     }
 
-    /** It is the active one of its name from now on. */
+    /** The jar has become active. */
     record Installed() implements InstallOutcome {}
 
-    /** It was the active one already. */
+    /** The jar was already active. */
     record Unchanged() implements InstallOutcome {}
 
-    /** It is not let in; what was active before stays. */
+    /** The jar was refused; the active version stays. */
     record Refused(String reason) implements InstallOutcome {}
 
-    /** It was not its turn, which says nothing about the jar. */
+    /** The jar was not tried, so nothing is known about its validity. */
     record PassedOver(String reason) implements InstallOutcome {}
 }

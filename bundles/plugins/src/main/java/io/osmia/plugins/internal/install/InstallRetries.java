@@ -9,33 +9,33 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When jars are tried again that were refused because their time ran out: on a busy machine the next attempt may do. The pauses
- * grow. For one thread at a time.
+ * Schedules retries of installations that timed out, with growing pauses: on a busy machine the next attempt may
+ * succeed. Used by one thread at a time.
  */
 final class InstallRetries {
 
     private static final Duration FIRST = Duration.ofSeconds(10);
     private static final Duration LONGEST = Duration.ofMinutes(5);
 
-    /** Each attempt takes an executor that works out of use for seconds, so it ends some time. */
+    /** Most attempts to replace a working plugin, because each may suspend an executor for seconds. */
     private static final int IN_PLACE_OF_ANOTHER = 5;
 
     private final LongSupplier nanos;
     private final Map<Path, Next> next = new HashMap<>();
 
-    /** @param nanos measures; as {@link System#nanoTime} */
+    /** @param nanos a monotonic clock, such as {@link System#nanoTime} */
     InstallRetries(LongSupplier nanos) {
         this.nanos = nanos;
     }
 
-    /** @param taken whether it is being tried, or need not be */
+    /** @param taken whether {@link #takeDue} has already returned this retry */
     private record Next(long at, Duration pause, int attempt, boolean taken) {}
 
     /**
-     * Its time ran out.
+     * Records that the installation of a jar timed out.
      *
-     * @param replaces whether it was to come in place of one that works
-     * @return after how long it is tried again; null when it is not
+     * @param replaces whether the jar would replace a working plugin
+     * @return the pause before the retry; null when there is none
      */
     @Nullable
     Duration late(Path file, boolean replaces) {
@@ -51,12 +51,12 @@ final class InstallRetries {
         return pause;
     }
 
-    /** It is active, or was refused for another reason. */
+    /** Cancels the retries of a jar that is active, or was refused for another reason. */
     void forget(Path file) {
         next.remove(file);
     }
 
-    /** Takes those whose pause is over: each is due once, until it is late again. */
+    /** Returns the jars whose pause is over, each only once for each timeout. */
     List<Path> takeDue() {
         long now = nanos.getAsLong();
         List<Path> due = next.entrySet().stream()

@@ -11,24 +11,21 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The jars in the two plugin folders as they are now.
+ * Lists the jars in the two plugin folders.
  *
  * @param shipped folder of the distribution, read only
  * @param own folder in the state directory
  */
 public record JarFolders(Path shipped, Path own) {
 
-    /**
-     * What tells one content of a file from the next without reading it. The file's key changes when it is replaced by a
-     * rename.
-     */
+    /** Detects a change of a file without reading it. The file key changes when a rename replaces the file. */
     record Stamp(long size, long modifiedMillis, String key) {
 
-        /** Of a file that is looked at again at every turn. */
+        /** The stamp of a file that every scan reads again. */
         static final Stamp NONE = new Stamp(-1, -1, "");
     }
 
-    /** Jars by path. Hidden files are somebody's temporary ones. */
+    /** The jars by path. Hidden files are skipped as temporary. */
     SortedMap<Path, Stamp> list() throws IOException {
         SortedMap<Path, Stamp> files = new TreeMap<>();
         add(shipped, files);
@@ -63,9 +60,9 @@ public record JarFolders(Path shipped, Path own) {
                                 String.valueOf(attributes.fileKey())));
             }
         } catch (NoSuchFileException e) {
-            // gone between the listing and the look: as if it had never been there
+            // The file was deleted after the listing.
         } catch (IOException e) {
-            files.put(jar, Stamp.NONE); // a circle of links: one file must not keep the others from being looked at
+            files.put(jar, Stamp.NONE); // e.g. a symlink loop, which must not end the scan of the other files
         }
     }
 }

@@ -19,19 +19,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Which of the node's own jars the bundles in the framework's cache came from. A jar that is damaged while the node is down
- * then leaves its former content active, as it does while the node runs. It lives and dies with that cache.
+ * Records which of the node's own jars the bundles in the framework's cache came from. If a jar is damaged while the
+ * node is down, its former content stays active, as on a running node. The record is deleted together with the cache.
  *
- * @param file where it is kept
+ * @param file the file of the record
  */
 public record JarOrigins(Path file) {
 
     private static final Logger LOG = LoggerFactory.getLogger(JarOrigins.class);
 
-    /** Version, kind, name, digest, file: the last may hold the separator. */
+    /** Fields of a line: version, kind, name, digest and file. The file comes last, because it may contain spaces. */
     private static final int FIELDS = 5;
 
-    /** What was written last; nothing when it cannot be read. */
+    /** The recorded jars; none when the file cannot be read. */
     List<PluginJar> read() {
         Properties lines = load();
         List<PluginJar> jars = new ArrayList<>();

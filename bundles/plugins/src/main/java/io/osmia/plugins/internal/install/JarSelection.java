@@ -9,11 +9,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Which of the jars at hand are to be installed: for each bundle name one, the node's own before the shipped one, of several
- * the highest version.
+ * Selects one jar for each bundle name: the node's own before a shipped one, and then the highest version.
  *
  * @param chosen by symbolic name
- * @param hidden what another jar stands in front of
+ * @param hidden the jars that were not selected
  */
 record JarSelection(SortedMap<String, PluginJar> chosen, List<PluginJar> hidden) {
 

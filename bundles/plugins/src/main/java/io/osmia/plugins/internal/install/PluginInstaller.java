@@ -27,10 +27,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the installed plugins as the folders say. Whoever changes something, or asks twice, holds the lock; the table may be
- * read from any thread.
+ * Keeps the installed plugins equal to the jars in the folders. Callers hold the lock for changes and for reads that
+ * must be consistent; any thread may read the table.
  *
- * <p>A jar that is not whole, is no plugin or does not resolve is refused and named; what was installed before stays.
+ * <p>A jar that is incomplete, is no plugin or does not resolve is refused with a reason, and the installed version
+ * stays.
  */
 public final class PluginInstaller {
 
@@ -51,21 +52,21 @@ public final class PluginInstaller {
     /** The jar that is active, by symbolic name. */
     private final SortedMap<String, PluginJar> active = new TreeMap<>();
 
-    /** Names whose active jar has no file any more, and stays because what was to come in its place was refused. */
+    /** Bundle names whose active jar was deleted, but stays active because its replacement was refused. */
     private final Set<String> orphaned = new HashSet<>();
 
     private volatile List<PluginStatus> table = List.of();
 
     /**
-     * @param origins what was active of the node's own jars before the framework was restarted
-     * @param kept copies for the way back
+     * @param origins the node's own jars that were active before the framework's restart
+     * @param kept copies for rollbacks
      */
     public PluginInstaller(JarFolders folders, InstallGate gate, BundleInstaller installer, JarOrigins origins,
             RollbackCopies kept) {
         this(folders, gate, installer, origins, kept, new InstallRetries(System::nanoTime));
     }
 
-    /** @param retries when to try again what came too late */
+    /** @param retries schedules retries of installations that timed out */
     public PluginInstaller(
             JarFolders folders, InstallGate gate, BundleInstaller installer, JarOrigins origins, RollbackCopies kept,
             InstallRetries retries) {
@@ -77,7 +78,7 @@ public final class PluginInstaller {
         this.retries = retries;
     }
 
-    /** All plugins, as of the last look. */
+    /** All plugins, as of the last scan. */
     public List<PluginStatus> table() {
         return table;
     }
@@ -105,7 +106,7 @@ public final class PluginInstaller {
         return found.shipped(symbolicName);
     }
 
-    /** The bundle name of the plugin that is called so, by its own name or its bundle's. */
+    /** The bundle name for a plugin's name or bundle name. */
     public Optional<String> symbolicName(String name) {
         return active.values().stream()
                 .filter(jar -> jar.name().equals(name) || jar.symbolicName().equals(name))
@@ -120,15 +121,15 @@ public final class PluginInstaller {
         return gate.objection(jar);
     }
 
-    /** At the next look the file is new. */
+    /** Makes the next scan read the file again. */
     public void forget(Path file) {
         found.forget(file);
     }
 
     /**
-     * Looks at the folders once and does what has changed.
+     * Scans the folders once and applies the changes.
      *
-     * @return what came of each jar, by file; empty when nothing had changed, or the node is being stopped
+     * @return the outcome for each file; empty when nothing has changed or the node is stopping
      */
     public Map<Path, InstallOutcome> look() throws IOException {
         lock();
@@ -151,7 +152,10 @@ public final class PluginInstaller {
         return due && !installer.isEnding() ? apply() : Map.of();
     }
 
-    /** Bundles that no active jar stands for. One that took too long to stop is among them as soon as it has stopped. */
+    /**
+     * Installed bundles without an active jar. This includes a bundle that exceeded its time limit, once it has
+     * stopped.
+     */
     private List<Bundle> stray() {
         Set<String> locations = active.values().stream().map(PluginJar::location).collect(Collectors.toSet());
         return installer.installed().stream()
@@ -173,14 +177,14 @@ public final class PluginInstaller {
             again = false;
             for (PluginJar jar : found.overlay().chosen().values()) {
                 InstallOutcome verdict = install(jar);
-                verdicts.putIfAbsent(jar.file(), verdict); // one that is installed is unchanged in the next round
+                verdicts.putIfAbsent(jar.file(), verdict); // the next round would report an installed jar as unchanged
                 if (verdict instanceof Refused) {
                     refused.add(jar.symbolicName());
-                    again = true; // now it is the turn of what it stood in front of
+                    again = true; // the next jar of this name gets its turn
                 }
             }
         } while (again);
-        if (!installer.isEnding()) { // what could not be started is not absent
+        if (!installer.isEnding()) { // a plugin that failed to start during shutdown must not be removed
             dropAbsent(refused);
             origins.write(active.values());
             table = new PluginTable(found.examined(), active, found.overlay(), installer::bundle, kept).lines();
@@ -196,14 +200,16 @@ public final class PluginInstaller {
         }
         return active.values().stream().anyMatch(jar -> jar.sameAs(look.jar()))
                 ? new Unchanged()
-                : new PassedOver("another jar of the folder stands in front of it");
+                : new PassedOver("another jar of the folder takes precedence");
     }
 
-    /** Makes a jar of the folders the active one of its name, if it fits. Whoever put it there, this is its way in. */
+    /**
+     * Activates a jar if it passes all checks. Every installation goes through here, by command or by copying a file.
+     */
     private InstallOutcome install(PluginJar jar) {
         @Nullable PluginJar former = active.get(jar.symbolicName());
         if (former != null && former.sameAs(jar)) {
-            active.put(jar.symbolicName(), jar); // one that is remembered knows less of itself
+            active.put(jar.symbolicName(), jar); // a jar from JarOrigins lacks its headers
             return new Unchanged();
         }
         if (former != null && found.isRefused(former.file())) {
@@ -220,12 +226,15 @@ public final class PluginInstaller {
             return new PassedOver("this node is being stopped");
         }
         String why = refusal.get().failure() + again(jar, refusal.get(), former != null);
-        LOG.warn("plugin {} is refused: {}; what is installed stays", jar, why);
+        LOG.warn("plugin {} is refused: {}; the installed plugins are unchanged", jar, why);
         found.refuse(jar, why);
         return new Refused(why);
     }
 
-    /** A jar that was active before has to come back after an upgrade and with a rollback, whatever the checks are by then. */
+    /**
+     * A jar that was active before skips the checks: it must come back after an upgrade or a rollback, even if they are
+     * stricter now.
+     */
     private boolean needsChecks(PluginJar jar) {
         return jar.kind().hasChecks() && !jar.shipped() && !jar.declared().spi().includes(UNCHECKED_SPI)
                 && !kept.has(jar);
@@ -244,7 +253,7 @@ public final class PluginInstaller {
         }
     }
 
-    /** Has it tried again if its time ran out, and says so. */
+    /** Schedules a retry after a timeout, and returns the text that announces it. */
     private String again(PluginJar jar, Failure refusal, boolean replaces) {
         @Nullable Duration pause = refusal.late() ? retries.late(jar.file(), replaces) : null;
         if (pause == null) {
@@ -266,10 +275,10 @@ public final class PluginInstaller {
     }
 
     /**
-     * Removes the bundles that no jar stands for any more. While its file is there but refused, its former content stays:
-     * somebody is replacing it. It also stays when its file is gone and what was to come in its place was refused.
+     * Removes the bundles whose jars are gone. A bundle stays while its file is refused, because the file may be half
+     * written. It also stays when its file is gone and the replacement was refused.
      *
-     * @param refused names of those that were refused just now
+     * @param refused bundle names of the jars that this scan has refused
      */
     private void dropAbsent(Set<String> refused) {
         Set<String> wanted = found.overlay().chosen().keySet();

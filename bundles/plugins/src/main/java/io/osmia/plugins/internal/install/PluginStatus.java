@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param name plugin name; the file name when the jar could not be read
  * @param kind kind; empty when unknown
  * @param version version; empty when unknown
- * @param state active, overlaid, refused or failed
+ * @param state active, overlaid or refused
  * @param file where it came from
  * @param message why it is not active; empty when it is
  * @param bundle id of its bundle; {@link BundleInstaller#NO_BUNDLE} when it has none
@@ -29,7 +29,7 @@ public record PluginStatus(
         Optional<PluginJar> jar,
         String former) {
 
-    /** One that is not known to be a plugin. */
+    /** The line for a file that could not be read as a plugin. */
     public PluginStatus(String name, String kind, String version, State state, Path file, String message) {
         this(name, kind, version, state, file, message, BundleInstaller.NO_BUNDLE, Optional.empty(), "");
     }
@@ -45,7 +45,7 @@ public record PluginStatus(
                 BundleInstaller.NO_BUNDLE, Optional.of(jar), "");
     }
 
-    /** The active one of its name. */
+    /** The line for an active plugin. */
     public static PluginStatus active(PluginJar jar, long bundle, String former) {
         return new PluginStatus(
                 jar.name(), jar.kind().label(), jar.version().toString(), State.ACTIVE, jar.file(), "", bundle,

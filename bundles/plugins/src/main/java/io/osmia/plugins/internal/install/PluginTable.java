@@ -12,13 +12,13 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What people are shown of the plugins of a node.
+ * Builds the lines of {@code osmia plugin ls} for a node.
  *
- * @param examined what each file was found to be
+ * @param examined the result of reading each file
  * @param active the active jars by symbolic name
- * @param overlay which of the files stand in front
+ * @param overlay the selected and the hidden jars
  * @param bundle the id of a jar's bundle
- * @param kept what was active before
+ * @param kept the copies of previous jars
  */
 record PluginTable(
         SortedMap<Path, ExaminedJar> examined,
@@ -59,7 +59,7 @@ record PluginTable(
         for (PluginJar jar : overlay.hidden()) {
             @Nullable PluginJar front = overlay.chosen().get(jar.symbolicName());
             String by = front == null ? "another jar" : front.file().toString();
-            lines.add(PluginStatus.of(jar, State.OVERLAID, by + " stands in front of it"));
+            lines.add(PluginStatus.of(jar, State.OVERLAID, by + " takes precedence"));
         }
     }
 
@@ -76,7 +76,7 @@ record PluginTable(
         if (jar != null) {
             return PluginStatus.of(jar, State.REFUSED, why);
         }
-        // The name it had before, when its former content is still the active one.
+        // Uses the plugin's former name while the file's former content is still active.
         for (PluginJar former : active.values()) {
             if (former.file().equals(file)) {
                 return new PluginStatus(former.name(), former.kind().label(), "", State.REFUSED, file, why);

@@ -13,16 +13,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies of the node's own jars, for the way back: of each name the one that is active and the one before it. A jar that is
- * copied over in the plugins folder is lost there.
+ * Copies of the node's own jars for rollbacks: the active and the previous jar of each bundle name. They are needed
+ * because an update may overwrite the jar in the plugin folder.
  *
- * @param folder where they are kept
+ * @param folder the folder of the copies
  */
 public record RollbackCopies(Path folder) {
 
     private static final Logger LOG = LoggerFactory.getLogger(RollbackCopies.class);
 
-    /** The jar has become the active one of its name. */
+    /** Copies a jar that has become active; the copy of the active jar before it becomes the previous one. */
     public void activated(PluginJar jar) {
         try {
             Files.createDirectories(folder);
@@ -33,7 +33,7 @@ public record RollbackCopies(Path folder) {
             }
             AtomicFile.write(current, bytes);
         } catch (IOException | NotAPlugin e) {
-            LOG.warn("plugin {}: no copy of it can be kept for a way back: {}", jar, e.getMessage());
+            LOG.warn("plugin {}: no copy can be kept for a rollback: {}", jar, e.getMessage());
         }
     }
 
@@ -51,18 +51,18 @@ public record RollbackCopies(Path folder) {
         return Files.exists(file) && JarReader.sha256(Files.readAllBytes(file)).equals(jar.digest());
     }
 
-    /** The node has no jar of that name any more. */
+    /** Turns the copy of a removed jar into the previous one. */
     void removed(String symbolicName) {
         try {
             if (Files.exists(current(symbolicName))) {
                 Files.move(current(symbolicName), former(symbolicName), StandardCopyOption.ATOMIC_MOVE);
             }
         } catch (IOException e) {
-            LOG.warn("plugin {}: no copy of it can be kept for a way back: {}", symbolicName, e.getMessage());
+            LOG.warn("plugin {}: no copy can be kept for a rollback: {}", symbolicName, e.getMessage());
         }
     }
 
-    /** The way back leads to the shipped jar now, which needs no copy. */
+    /** Deletes the previous copy, because a rollback now leads to the shipped jar. */
     void forgetFormer(String symbolicName) {
         try {
             // With a current copy, the shipped jar has only stood in while the node's own one could not start.
@@ -74,7 +74,7 @@ public record RollbackCopies(Path folder) {
         }
     }
 
-    /** What was active before; empty when there was none, or it cannot be read. */
+    /** The previous jar; empty when there is none, or it cannot be read. */
     Optional<PluginJar> formerOf(String symbolicName) {
         try {
             Path former = former(symbolicName);
@@ -82,7 +82,7 @@ public record RollbackCopies(Path folder) {
                     ? Optional.of(JarReader.read(former, false)).filter(jar -> jar.symbolicName().equals(symbolicName))
                     : Optional.empty();
         } catch (NotAPlugin e) {
-            LOG.warn("plugin {}: the copy for the way back is damaged: {}", symbolicName, e.getMessage());
+            LOG.warn("plugin {}: the copy for rollbacks is damaged: {}", symbolicName, e.getMessage());
             return Optional.empty();
         }
     }

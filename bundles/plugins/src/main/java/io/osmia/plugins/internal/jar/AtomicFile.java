@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
-/** Writes files so that whoever reads one finds the former content or the new one, and never a half. */
+/** Replaces a file atomically: readers see the former content or the new one. */
 public final class AtomicFile {
 
     private AtomicFile() {}

@@ -5,9 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A copy of a jar's bytes, for the time of a look: a writer who is still busy with the file cannot change what is looked at.
+ * A temporary copy of a jar, so that a process that still writes the original cannot change the bytes being checked.
  *
- * @param file where it lies until it is closed
+ * @param file the copy, which closing deletes
  */
 public record JarCopy(Path file) implements AutoCloseable {
 

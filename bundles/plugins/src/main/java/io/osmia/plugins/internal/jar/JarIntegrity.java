@@ -13,14 +13,17 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 
-/** Unpacks a jar to see that it is whole, and stops at what no plugin needs: a small jar can unpack to more than any node has. */
+/**
+ * Unpacks a jar to verify its checksums, with limits on entries and size: a small jar can unpack to more than any node
+ * can hold.
+ */
 final class JarIntegrity {
 
     private static final int MOST_ENTRIES = 1 << 16;
 
     private static final long MOST_BYTES = 512L << 20;
 
-    /** It goes into memory, with a section for each signed entry. */
+    /** Size limit of the manifest, which is read into memory and has a section for each signed entry. */
     private static final int GREATEST_MANIFEST = 4 << 20;
 
     private final ZipFile zip;
@@ -31,7 +34,7 @@ final class JarIntegrity {
         this.zip = zip;
     }
 
-    /** Compares every entry with its checksum. */
+    /** Compares every entry with its checksum, and returns the manifest. */
     static Manifest manifest(Path jar) throws NotAPlugin {
         try (ZipFile zip = new ZipFile(jar.toFile())) {
             JarIntegrity unpacking = new JarIntegrity(zip);
@@ -51,7 +54,7 @@ final class JarIntegrity {
         }
     }
 
-    /** {@link ZipFile} itself only sees what does not inflate. */
+    /** Verifies size and checksum, because {@link ZipFile} only detects data that does not inflate. */
     private void check(ZipEntry entry) throws IOException, NotAPlugin {
         long before = bytes;
         CRC32 checksum = new CRC32();

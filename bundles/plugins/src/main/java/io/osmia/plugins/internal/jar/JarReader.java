@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import org.osgi.framework.Constants;
 import org.osgi.framework.Version;
 
-/** Reads a jar in one go and refuses what is not whole or is no plugin. */
+/** Reads a jar into memory, and refuses a file that is incomplete or is no plugin. */
 public final class JarReader {
 
     /** Manifest header {@code KIND;name=NAME}. */
@@ -25,15 +25,15 @@ public final class JarReader {
 
     private static final Pattern SYMBOLIC_NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9._-]{0,199}");
 
-    /** Greater than any plugin; a file of this size is a mistake. */
-    public static final long GREATEST = 64L << 20;
+    /** Size limit of a jar in bytes, far above any real plugin. */
+    public static final long MAX_BYTES = 64L << 20;
 
     private JarReader() {}
 
     public static PluginJar read(Path file, boolean shipped) throws NotAPlugin {
         try {
-            if (Files.size(file) > GREATEST) {
-                throw new NotAPlugin("it is larger than " + (GREATEST >> 20) + " MiB");
+            if (Files.size(file) > MAX_BYTES) {
+                throw new NotAPlugin("it is larger than " + (MAX_BYTES >> 20) + " MiB");
             }
             byte[] bytes = Files.readAllBytes(file);
             try (JarCopy copy = JarCopy.of(bytes)) {
@@ -63,7 +63,7 @@ public final class JarReader {
                 PluginHeaders.of(manifest, kind.get()), sha256(bytes));
     }
 
-    /** Whether files can be named after it. */
+    /** Whether this is a bundle name that is safe to use as a file name. */
     public static boolean isSymbolicName(String name) {
         return SYMBOLIC_NAME.matcher(name).matches();
     }

@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
 import org.osgi.framework.VersionRange;
 
 /**
- * What a plugin's manifest says that has to fit the node.
+ * The manifest headers that must be compatible with the node.
  *
  * @param spi versions of the plugin SPI that it was written for
- * @param executor kind of executor; empty when it is none
- * @param handleVersions versions of handles that the executor recovers; empty when it is none
+ * @param executor kind of executor; empty for other plugins
+ * @param handleVersions versions of handles that the executor recovers; empty for other plugins
  */
 public record PluginHeaders(VersionRange spi, String executor, Set<Integer> handleVersions) {
 
@@ -19,7 +19,7 @@ public record PluginHeaders(VersionRange spi, String executor, Set<Integer> hand
     public static final String EXECUTOR = "Osmia-Executor";
     public static final String HANDLE_VERSIONS = "Osmia-Handle-Versions";
 
-    /** Of a plugin that was let in before. */
+    /** Stands in for the headers of a plugin that was accepted before the node's restart. */
     public static final PluginHeaders NOTHING = new PluginHeaders(new VersionRange("0"), "", Set.of());
 
     private static final String KIND = "[a-z0-9][a-z0-9-]{0,62}";

@@ -5,15 +5,15 @@ import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Version;
 
 /**
- * A jar that was read whole and says what plugin it is.
+ * A complete jar with a valid plugin manifest.
  *
  * @param file where it was read from
  * @param shipped whether it came with the distribution
  * @param symbolicName the bundle's name: jars of the same name replace each other
  * @param version the bundle's version
-  * @param kind kind from the manifest header {@code Osmia-Plugin}
+ * @param kind kind from the manifest header {@code Osmia-Plugin}
  * @param name name for people, from the manifest header {@code Osmia-Plugin}
- * @param declared what has to fit the node
+ * @param declared the headers that must be compatible with the node
  * @param digest SHA-256 of the file's bytes, hex
  */
 public record PluginJar(
@@ -31,7 +31,7 @@ public record PluginJar(
         return PREFIX + symbolicName + ":" + digest;
     }
 
-    /** What the location of every plugin bundle begins with. */
+    /** Prefix of the location of every plugin bundle. */
     public static final String PREFIX = "plugin:";
 
     /** Whether it has the same content, in whatever file. */

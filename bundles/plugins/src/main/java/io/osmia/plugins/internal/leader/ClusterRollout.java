@@ -27,15 +27,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A change of plugins on its way over the nodes. Each node looks for itself whether it fits. */
+/** One plugin change that is applied to a list of nodes. Each node checks for itself whether the plugin fits. */
 final class ClusterRollout {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterRollout.class);
 
-    /** With time for a plugin that does not start. */
+    /** Time limit for one node, long enough for a plugin that does not start. */
     private static final Duration BOUND = Duration.ofMinutes(2);
 
-    /** Answered from memory. */
+    /** Time limit for listing a node's plugins, which it answers from memory. */
     private static final Duration LIST_BOUND = Duration.ofSeconds(10);
 
     private final PluginRollout wanted;
@@ -50,9 +50,9 @@ final class ClusterRollout {
     private String stopped = "";
 
     /**
-     * @param plugin name of its bundle
-     * @param jar what is to be installed, or an empty path
-     * @param watcher told what came of each node, on several threads
+     * @param plugin the plugin's bundle name
+     * @param jar the jar to install, or an empty path
+     * @param watcher receives the result of each node, on several threads
      */
     ClusterRollout(
             PluginRollout wanted,
@@ -68,7 +68,7 @@ final class ClusterRollout {
         this.left = new ArrayDeque<>(wanted.getNodeIdsList());
     }
 
-    /** Whether the two would change the same plugin of the same node, or what the cluster remembers of it. */
+    /** Whether both rollouts would change the same plugin on the same node, or its desired state in the cluster. */
     boolean meets(ClusterRollout other) {
         return plugin.equals(other.plugin)
                 && !isDryRun()
@@ -81,7 +81,7 @@ final class ClusterRollout {
         return wanted.getInstall().getDryRun() || wanted.getRollback().getDryRun() || wanted.getRemove().getDryRun();
     }
 
-    /** Comes to no further node. */
+    /** Starts no further node; nodes in progress finish. */
     synchronized void stop(String why) {
         if (stopped.isEmpty()) {
             stopped = why;
@@ -96,15 +96,15 @@ final class ClusterRollout {
         return stopped.isEmpty() && !isDryRun() ? Optional.of(Set.copyOf(jars)) : Optional.empty();
     }
 
-    /** Goes over the nodes; returns when no node is being changed any more. */
+    /** Changes the nodes, and returns when none is in progress any more. */
     void run() throws InterruptedException {
-        List<Thread> hands = new ArrayList<>();
-        for (int hand =
-                Math.clamp(wanted.getParallelism(), 1, Math.max(wanted.getNodeIdsCount(), 1)); hand > 0; hand--) {
-            hands.add(Thread.ofVirtual().name("rollout-" + hand).start(this::goOver));
+        List<Thread> threads = new ArrayList<>();
+        for (int number =
+                Math.clamp(wanted.getParallelism(), 1, Math.max(wanted.getNodeIdsCount(), 1)); number > 0; number--) {
+            threads.add(Thread.ofVirtual().name("rollout-" + number).start(this::goOver));
         }
-        for (Thread hand : hands) {
-            hand.join();
+        for (Thread thread : threads) {
+            thread.join();
         }
         if (!isDryRun()) {
             LOG.info("plugins: {}", ending());
@@ -203,14 +203,14 @@ final class ClusterRollout {
         }
     }
 
-    /** How far it is. */
+    /** The progress, for messages. */
     @Override
     public synchronized String toString() {
         return "rollout of " + plugin + ", done on " + done.size() + " of " + wanted.getNodeIdsCount() + " nodes"
                 + (stopped.isEmpty() ? "" : " and ending, as " + stopped);
     }
 
-    /** How it ended, and how to go on; nobody but the log may be there to hear it. */
+    /** The log message about the result and how to continue, since the client may have gone. */
     private synchronized String ending() {
         String text = "the rollout of " + plugin + " has ended; done: " + named(done);
         return left.isEmpty()

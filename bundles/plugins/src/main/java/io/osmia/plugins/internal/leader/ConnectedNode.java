@@ -11,18 +11,18 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A node that takes orders, as the leader sees it: its call, and the orders that it has not answered. */
+/** The leader's end of a node's order stream, with the orders that the node has not answered. */
 final class ConnectedNode {
 
-    /** Who waits for the answer to an order. */
+    /** Receives the answer to an order. */
     interface Waiting {
 
         void answered(PluginReport report);
 
-        /** The node takes the next message. Called after its call could take none. */
+        /** Called when the stream accepts messages again after it was full. */
         void ready();
 
-        /** No answer will come. */
+        /** Called when the order cannot be answered any more. */
         void failed(Status why);
     }
 
@@ -32,7 +32,7 @@ final class ConnectedNode {
     private final Map<Long, Waiting> waiting = new HashMap<>();
     private long last;
     private @Nullable PluginRules rules;
-    /** Why it takes no further orders. */
+    /** Why the stream has ended; null while it is open. */
     private @Nullable Status gone;
 
     ConnectedNode(String id, ServerCallStreamObserver<PluginOrder> call) {
@@ -49,7 +49,7 @@ final class ConnectedNode {
         call.setOnCancelHandler(action);
     }
 
-    /** Tells what the cluster demands, unless that is what was told last. */
+    /** Sends the cluster's plugin rules, unless the node already has them. */
     synchronized void rules(PluginRules now) {
         if (!now.equals(rules)) {
             rules = now;
@@ -58,7 +58,7 @@ final class ConnectedNode {
     }
 
     /**
-     * A number for a new order.
+     * Registers a new order and returns its id.
      *
      * @throws StatusException when the node takes no further orders
      */
@@ -76,12 +76,12 @@ final class ConnectedNode {
         }
     }
 
-    /** Whether what was sent is on its way. */
+    /** Whether the stream can send another message without buffering it. */
     boolean isReady() {
         return call.isReady();
     }
 
-    /** Its answer does not matter any more. */
+    /** Cancels an order that has not been answered. */
     synchronized void drop(long order) {
         if (waiting.remove(order) != null) {
             send(PluginOrder.newBuilder().setId(order).setDropped(true).build());
@@ -113,7 +113,7 @@ final class ConnectedNode {
 
     void gone() {
         end(away(id));
-        fail(Status.ABORTED.withDescription("node " + id + " went away before it said what became of the order;"
+        fail(Status.ABORTED.withDescription("node " + id + " disconnected before it reported the result;"
                 + " 'osmia plugin ls --node " + id + "' shows it when it is back"));
     }
 
@@ -134,7 +134,7 @@ final class ConnectedNode {
         fail(why);
     }
 
-    /** Whether it took orders until now. */
+    /** Marks the stream as ended, and returns whether it was open. */
     private synchronized boolean end(Status why) {
         boolean first = gone == null;
         if (first) {

@@ -10,13 +10,13 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Stores what a change of all nodes means for those that were away or come later.
+ * Stores the result of a cluster-wide rollout, for nodes that missed it or join later.
  *
- * @param ids for changes
+ * @param ids generates the ids of changes
  */
 record DesiredPluginWriter(long term, DesiredPlugins stored, Supplier<String> ids) {
 
-    /** The jar was installed on all nodes. Returns why that is not stored; empty when it is. */
+    /** Records that the jar was installed on all nodes. Returns the error when storing fails. */
     Optional<String> installed(PluginJar jar) {
         DesiredPlugin.Builder wanted = DesiredPlugin.newBuilder()
                 .setSymbolicName(jar.symbolicName())
@@ -35,7 +35,7 @@ record DesiredPluginWriter(long term, DesiredPlugins stored, Supplier<String> id
     }
 
     /**
-     * All nodes were changed without a jar.
+     * Records a removal or a rollback on all nodes. Returns the error when storing fails.
      *
      * @param digests of the jars that a rollback has made active
      */
@@ -51,12 +51,12 @@ record DesiredPluginWriter(long term, DesiredPlugins stored, Supplier<String> id
                         : rolledBack(entry, digests)));
     }
 
-    /** A rollback of another rollback, of a removal or of a rollout that was stopped leads to the jar of the entry. */
+    /** The entry after a rollback. Undoing a rollback, a removal or a stopped rollout leads to the entry's own jar. */
     private static DesiredPlugin.Builder rolledBack(DesiredPlugin entry, Set<String> digests) {
         if (digests.equals(Set.of(entry.getDigest()))) {
             return entry.toBuilder().setWish(Wish.INSTALLED);
         }
-        // A node that came later knows no former jar; it then gets that of the others.
+        // A node that joined later has no former jar; it then fetches the jar of the others.
         return entry.hasFormer() && digests.contains(entry.getFormer().getDigest())
                 ? entry.getFormer().toBuilder().setFormer(entry.toBuilder().clearFormer())
                 : entry.toBuilder().setWish(Wish.NONE).clearFormer();

@@ -11,20 +11,20 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An order on its way from who gives it to a node, message by message: the next is asked for when the node takes one, so that
- * nothing piles up between a fast giver and a slow node.
+ * Forwards a client's order to a node. The next message is only requested when the node's stream has room, so nothing
+ * piles up between a fast client and a slow node.
  */
 final class ForwardedOrder implements StreamObserver<PluginOrder>, ConnectedNode.Waiting {
 
-    private final ServerCallStreamObserver<PluginReport> giver;
+    private final ServerCallStreamObserver<PluginReport> client;
     private final ConnectedNodes nodes;
     private final AtomicBoolean answered = new AtomicBoolean();
     private final AtomicBoolean waits = new AtomicBoolean();
     private volatile @Nullable ConnectedNode node;
     private volatile long id;
 
-    ForwardedOrder(ServerCallStreamObserver<PluginReport> giver, ConnectedNodes nodes) {
-        this.giver = giver;
+    ForwardedOrder(ServerCallStreamObserver<PluginReport> client, ConnectedNodes nodes) {
+        this.client = client;
         this.nodes = nodes;
     }
 
@@ -63,7 +63,7 @@ final class ForwardedOrder implements StreamObserver<PluginOrder>, ConnectedNode
     @Override
     public void ready() {
         if (waits.compareAndSet(true, false)) {
-            giver.request(1);
+            client.request(1);
         }
     }
 
@@ -85,7 +85,7 @@ final class ForwardedOrder implements StreamObserver<PluginOrder>, ConnectedNode
         drop();
     }
 
-    /** Whoever gave it has gone. */
+    /** Cancels the order, because the client has gone. */
     void drop() {
         answered.set(true);
         ConnectedNode to = node;
@@ -96,16 +96,16 @@ final class ForwardedOrder implements StreamObserver<PluginOrder>, ConnectedNode
 
     @Override
     public void answered(PluginReport report) {
-        if (answered.compareAndSet(false, true) && !giver.isCancelled()) {
-            giver.onNext(report.toBuilder().clearId().build());
-            giver.onCompleted();
+        if (answered.compareAndSet(false, true) && !client.isCancelled()) {
+            client.onNext(report.toBuilder().clearId().build());
+            client.onCompleted();
         }
     }
 
     @Override
     public void failed(Status why) {
-        if (answered.compareAndSet(false, true) && !giver.isCancelled()) {
-            giver.onError(why.asException());
+        if (answered.compareAndSet(false, true) && !client.isCancelled()) {
+            client.onError(why.asException());
         }
     }
 }

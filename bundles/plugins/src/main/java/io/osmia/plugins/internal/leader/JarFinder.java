@@ -15,16 +15,16 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The jars of the cluster, as the leader finds them: any node may have one. */
+/** Finds a jar for the leader by asking the connected nodes for it. */
 final class JarFinder {
 
     private static final Logger LOG = LoggerFactory.getLogger(JarFinder.class);
 
-    /** Read from a disk; the next node may answer sooner. */
+    /** Time limit for one node. It only reads a file, so after this time the next node is asked. */
     private static final Duration BOUND = Duration.ofSeconds(10);
 
     private final Supplier<List<ConnectedNode>> nodes;
-    /** The node that had the last one. */
+    /** The node that had the last requested jar; it is asked first. */
     private volatile String holder = "";
 
     JarFinder(Supplier<List<ConnectedNode>> nodes) {

@@ -17,7 +17,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** An order that the leader gives by itself. Whoever gives it waits for the answer. */
+/** An order that the leader itself sends to a node, waiting for the answer. */
 final class LeaderOrder implements ConnectedNode.Waiting {
 
     private static final int CHUNK = 1 << 20;
@@ -34,7 +34,7 @@ final class LeaderOrder implements ConnectedNode.Waiting {
     }
 
     /**
-     * Has the node do it.
+     * Sends the order and returns the node's report.
      *
      * @param jar the jar that the order is about, or an empty path
      * @param bound how long the node may take to answer
@@ -57,7 +57,7 @@ final class LeaderOrder implements ConnectedNode.Waiting {
                     .withDescription("node " + node.id() + " did not answer within " + bound.toSeconds() + " s")
                     .asException();
         } finally {
-            node.drop(own.id); // means nothing when it has answered
+            node.drop(own.id); // no effect when the node has answered
         }
     }
 
@@ -71,7 +71,7 @@ final class LeaderOrder implements ConnectedNode.Waiting {
         }
     }
 
-    /** Waits until the node takes it, unless it has answered already. */
+    /** Sends a message as soon as the stream has room, unless the node has already answered. */
     private void send(PluginOrder part) throws InterruptedException {
         while (!node.isReady() && !answer.isDone()) {
             ready.tryAcquire(LOOK_EVERY_MILLIS, TimeUnit.MILLISECONDS);

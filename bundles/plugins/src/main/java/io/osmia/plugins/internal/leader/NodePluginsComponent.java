@@ -21,7 +21,7 @@ public final class NodePluginsComponent implements BindableService {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodePluginsComponent.class);
 
-    /** How long a node may be told late that the cluster demands something else. */
+    /** Interval at which changed plugin rules are sent to the nodes. */
     private static final Duration LATE = Duration.ofSeconds(1);
 
     private static final Duration GATHERING = Duration.ofSeconds(5);
@@ -47,7 +47,7 @@ public final class NodePluginsComponent implements BindableService {
                 try {
                     service.tellRules();
                 } catch (RuntimeException e) {
-                    LOG.error("plugins: nodes cannot be told what the cluster demands, trying again", e);
+                    LOG.error("plugins: the plugin rules cannot be sent to the nodes, trying again", e);
                 }
             }
         } catch (InterruptedException e) {

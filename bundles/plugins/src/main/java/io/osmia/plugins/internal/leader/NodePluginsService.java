@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Passes orders on to the nodes that attend. Of a jar no more is held here than the piece that is on its way. */
+/** Forwards orders to the connected nodes. Of a jar it holds only the chunk that is being forwarded. */
 final class NodePluginsService extends NodePluginsGrpc.NodePluginsImplBase implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodePluginsService.class);
@@ -38,10 +38,10 @@ final class NodePluginsService extends NodePluginsGrpc.NodePluginsImplBase imple
     private boolean closed;
 
     /**
-     * @param rules what the cluster demands
-     * @param wishes where changes of all nodes are stored
-     * @param gathering how long nodes may take to come to a new leader
-     * @param coming how long one that has just registered may take
+     * @param rules supplies the cluster's plugin rules
+     * @param wishes stores the results of cluster-wide rollouts
+     * @param gathering how long after its start a new leader waits for nodes to connect
+     * @param coming how long an order waits for a node that has just registered
      */
     NodePluginsService(Supplier<PluginRules> rules, DesiredPluginWriter wishes, Duration gathering, Duration coming) {
         this.rules = rules;
@@ -50,7 +50,7 @@ final class NodePluginsService extends NodePluginsGrpc.NodePluginsImplBase imple
         this.gathered = System.nanoTime() + gathering.toNanos();
     }
 
-    /** Tells the nodes what the cluster demands, if they have heard otherwise. */
+    /** Sends the cluster's plugin rules to the nodes that do not have them yet. */
     void tellRules() {
         PluginRules now = rules.get();
         attending().forEach(node -> node.rules(now));
@@ -95,8 +95,9 @@ final class NodePluginsService extends NodePluginsGrpc.NodePluginsImplBase imple
             former = Optional.ofNullable(nodes.put(node.id(), node));
             notifyAll();
         }
-        LOG.debug("node {} takes orders about its plugins", node.id());
-        former.ifPresent(before -> before.close(Status.ABORTED.withDescription("the node has called again")));
+        LOG.debug("node {} has opened its order stream for plugins", node.id());
+        former.ifPresent(
+                before -> before.close(Status.ABORTED.withDescription("the node has opened a new order stream")));
         node.rules(rules.get());
     }
 
@@ -109,11 +110,11 @@ final class NodePluginsService extends NodePluginsGrpc.NodePluginsImplBase imple
 
     @Override
     public StreamObserver<PluginOrder> order(StreamObserver<PluginReport> observer) {
-        ServerCallStreamObserver<PluginReport> giver = (ServerCallStreamObserver<PluginReport>) observer;
-        giver.disableAutoRequest();
-        ForwardedOrder order = new ForwardedOrder(giver, this::find);
-        giver.setOnCancelHandler(order::drop);
-        giver.request(1);
+        ServerCallStreamObserver<PluginReport> client = (ServerCallStreamObserver<PluginReport>) observer;
+        client.disableAutoRequest();
+        ForwardedOrder order = new ForwardedOrder(client, this::find);
+        client.setOnCancelHandler(order::drop);
+        client.request(1);
         return order;
     }
 
@@ -138,7 +139,7 @@ final class NodePluginsService extends NodePluginsGrpc.NodePluginsImplBase imple
         });
     }
 
-    /** The node, if it attends, or does so in a moment; it knows then what the cluster demands. */
+    /** Waits briefly for the node to connect, and sends it the current rules before any order. */
     private ConnectedNode find(String nodeId) throws StatusException {
         ConnectedNode found = await(nodeId);
         found.rules(rules.get());
@@ -162,7 +163,7 @@ final class NodePluginsService extends NodePluginsGrpc.NodePluginsImplBase imple
                 .orElseThrow(() -> ConnectedNode.away(nodeId).asException());
     }
 
-    /** Nodes look for the next leader; orders that were not answered fail. */
+    /** Ends all streams, so that nodes connect to the next leader. Unanswered orders fail. */
     @Override
     public void close() {
         rollouts.close();

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The rollouts that are under way. They end with the leadership, and not with the calls that they came by. */
+/** The running rollouts. They end with the leadership, but continue when their client disconnects. */
 final class Rollouts implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Rollouts.class);
@@ -43,10 +43,10 @@ final class Rollouts implements AutoCloseable {
     }
 
     StreamObserver<RollOutRequest> begin(StreamObserver<RollOutProgress> observer) {
-        return new Coming((ServerCallStreamObserver<RollOutProgress>) observer);
+        return new Request((ServerCallStreamObserver<RollOutProgress>) observer);
     }
 
-    /** Why it may not begin; empty when it has. */
+    /** Registers the rollout, or returns why it may not begin. */
     private synchronized Optional<Status> enter(ClusterRollout rollout) {
         if (closed) {
             return Optional.of(ConnectedNodes.leadershipLost());
@@ -68,15 +68,15 @@ final class Rollouts implements AutoCloseable {
         return closed;
     }
 
-    /** Comes to no further node. */
+    /** Stops all rollouts before their next node. */
     @Override
     public synchronized void close() {
         closed = true;
         underWay.forEach(rollout -> rollout.stop("this manager does not lead any more"));
     }
 
-    /** A rollout as it is being said. Its jar lies on this disk until the end. */
-    private final class Coming implements StreamObserver<RollOutRequest> {
+    /** Receives the request for one rollout and then runs it. The jar is kept in a temporary file until the end. */
+    private final class Request implements StreamObserver<RollOutRequest> {
 
         private final ServerCallStreamObserver<RollOutProgress> caller;
         private PluginRollout wanted = PluginRollout.getDefaultInstance();
@@ -85,9 +85,9 @@ final class Rollouts implements AutoCloseable {
         private boolean refused;
         private @Nullable ClusterRollout rollout;
 
-        Coming(ServerCallStreamObserver<RollOutProgress> caller) {
+        Request(ServerCallStreamObserver<RollOutProgress> caller) {
             this.caller = caller;
-            // without a handler gRPC throws when there is nobody to tell any more
+            // Without a handler gRPC throws when a message is sent to a client that has gone.
             caller.setOnCancelHandler(() -> {});
         }
 
@@ -116,9 +116,9 @@ final class Rollouts implements AutoCloseable {
         }
 
         private void keep(RollOutRequest part) {
-            if (size > JarReader.GREATEST) {
+            if (size > JarReader.MAX_BYTES) {
                 refuse(Status.INVALID_ARGUMENT
-                        .withDescription("the jar is larger than " + (JarReader.GREATEST >> 20) + " MiB"));
+                        .withDescription("the jar is larger than " + (JarReader.MAX_BYTES >> 20) + " MiB"));
                 return;
             }
             try {
@@ -181,7 +181,7 @@ final class Rollouts implements AutoCloseable {
             Thread.ofVirtual().name("rollout").start(() -> run(coming));
         }
 
-        /** A jar that cannot be read is nobody's: each node says what is wrong with it. */
+        /** The bundle name. An unreadable jar gets a unique name, and each node reports what is wrong with it. */
         private String plugin() {
             try {
                 return jar.equals(NONE) ? wanted.getSymbolicName() : JarReader.read(jar, false).symbolicName();
@@ -214,14 +214,14 @@ final class Rollouts implements AutoCloseable {
                 caller.onError(ConnectedNodes.leadershipLost().asException());
             } else if (notStored.isPresent()) {
                 caller.onError(Status.UNAVAILABLE
-                        .withDescription("the cluster does not remember it for other nodes: " + notStored.get())
+                        .withDescription("the change cannot be stored for nodes that join later: " + notStored.get())
                         .asException());
             } else {
                 caller.onCompleted();
             }
         }
 
-        /** What is to be changed on nodes that are away or come later. Returns why that is not stored. */
+        /** Stores the result for nodes that missed the rollout or join later. Returns the error when storing fails. */
         private Optional<String> store(ClusterRollout ended) throws InterruptedException {
             Optional<Set<String>> digests = ended.result();
             if (digests.isEmpty()) {

@@ -29,10 +29,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whom this node trusts to sign plugins: the certificates in some folders, and those that they issued. Nobody asks for
- * revocations; a certificate that is not to be trusted any more is taken out of the folder.
+ * Verifies the signatures of jars against the certificates in some folders, and those that they issued. Revocation is
+ * not checked: to distrust a certificate, remove it from the folder.
  *
- * @param folders where the certificates lie, PEM or DER
+ * @param folders the folders of the trusted certificates, PEM or DER
  */
 public record SignatureCheck(List<Path> folders) {
 
@@ -42,7 +42,7 @@ public record SignatureCheck(List<Path> folders) {
         folders = List.copyOf(folders);
     }
 
-    /** Why the jar is not to be trusted; empty when somebody whom the node trusts signed every entry. */
+    /** Why the jar is not trusted; empty when one trusted signer has signed every entry. */
     public Optional<String> objection(PluginJar jar) {
         Set<X509Certificate> trusted = certificates();
         if (trusted.isEmpty()) {
@@ -65,7 +65,7 @@ public record SignatureCheck(List<Path> folders) {
         try (JarCopy copy = JarCopy.of(jar); JarFile file = new JarFile(copy.file().toFile(), true)) {
             @Nullable Set<CodeSigner> common = null;
             for (JarEntry entry : Collections.list(file.entries())) {
-                boolean empty = drain(file, entry) == 0; // only then its signers are known
+                boolean empty = drain(file, entry) == 0; // an entry's signers are only known after it was read
                 if (isSignature(entry.getName()) || (entry.isDirectory() && empty)) {
                     continue;
                 }
@@ -93,7 +93,7 @@ public record SignatureCheck(List<Path> folders) {
         return Optional.of("plugins must be signed in this cluster, and " + what);
     }
 
-    /** @param signers those who signed every entry */
+    /** @param signers the signers that have signed every entry */
     private static Optional<String> objection(Set<CodeSigner> signers, Set<X509Certificate> trusted) {
         Optional<String> first = Optional.empty();
         for (CodeSigner signer : signers) {
@@ -103,7 +103,7 @@ public record SignatureCheck(List<Path> folders) {
             }
             first = first.or(() -> objection);
         }
-        return first.or(() -> Optional.of("nobody signed all of its entries"));
+        return first.or(() -> Optional.of("no single signer has signed all of its entries"));
     }
 
     /** The files that make up the signature, which cannot be signed themselves. */

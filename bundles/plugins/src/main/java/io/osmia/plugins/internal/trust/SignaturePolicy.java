@@ -10,18 +10,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether plugins must be signed: when the node's settings or the cluster say so. What the cluster said last is remembered, since
- * a node looks at its plugins before it has the cluster's state, and a worker only hears of it from the leader.
+ * Whether plugins must be signed, by the node's settings or the cluster's. The cluster's last setting is kept in a
+ * file, because a node scans its plugins before it has the cluster's state, and a worker only learns it from the
+ * leader.
  *
- * @param always whether the node's settings say so
- * @param cluster what the cluster says, while this node knows
- * @param memory exists while the cluster has said so
+ * @param always whether the node's settings require signatures
+ * @param cluster the cluster's policy; empty on a node without the cluster's state
+ * @param memory a file that exists while the cluster requires signatures
  */
 public record SignaturePolicy(boolean always, Supplier<Optional<PluginPolicy>> cluster, Path memory) {
 
     private static final Logger LOG = LoggerFactory.getLogger(SignaturePolicy.class);
 
-    /** Not among the plugins: who may put plugins there must not be able to take it away. */
+    /** The file lies outside of the plugin folder, so that write access to that folder is not enough to delete it. */
     public static Path memory(Path stateDir) {
         return stateDir.resolve("worker/plugins-signed");
     }
@@ -36,7 +37,7 @@ public record SignaturePolicy(boolean always, Supplier<Optional<PluginPolicy>> c
         return always || signed;
     }
 
-    /** What the leader says; for a node that has nowhere to look. */
+    /** Records the setting that the leader has sent, on a node without the cluster's state. */
     public void heard(boolean signed) {
         if (cluster.get().isEmpty()) {
             remember(signed);

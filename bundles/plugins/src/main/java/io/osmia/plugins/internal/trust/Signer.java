@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Somebody who signed a jar.
+ * A signer of a jar.
  *
  * @param chain the signer's certificate and those that the jar carries above it, at least one
  */
@@ -45,11 +45,11 @@ public record Signer(List<X509Certificate> chain) {
                 signer.getSignerCertPath().getCertificates().stream().map(X509Certificate.class::cast).toList());
     }
 
-    /** Why the signer is not to be trusted, when these certificates are. */
+    /** Why the signer's chain fails against the trusted certificates; empty when it is valid. */
     public Optional<String> objection(Set<X509Certificate> trusted) {
         X509Certificate own = chain.getFirst();
         String who = "it is signed by " + own.getSubjectX500Principal().getName();
-        // The validation of a path does not ask whether the one at its end has expired.
+        // Path validation does not check whether the trust anchor has expired.
         Set<X509Certificate> current = trusted.stream().filter(Signer::isCurrent).collect(Collectors.toSet());
         if (current.contains(own)) {
             return Optional.empty();
@@ -62,8 +62,8 @@ public record Signer(List<X509Certificate> chain) {
         } catch (GeneralSecurityException e) {
             LOG.debug("plugins: a signer is not trusted", e);
             return Optional.of(who + (isDate(e) || leadsTo(trusted)
-                    ? ", but the certificate, or one that stands for it, has expired or is not valid yet"
-                    : ", whom no certificate in " + TRUST_FOLDER + " stands for"));
+                    ? ", but the certificate, or one of its issuers, has expired or is not valid yet"
+                    : ", who is not trusted by any certificate in " + TRUST_FOLDER));
         }
     }
 

@@ -195,7 +195,7 @@ class FolderChangesTest extends PluginsInFelix {
     void anExecutorWithWorkloadsIsRemovedOnlyByForce() throws Exception {
         install(TestJars.jar("1.0.0", EXECUTOR), false, false);
         worker.workloads = 3;
-        refused("looks after 3 workloads of this node", () -> changes.remove("spread", false, false));
+        refused("manages 3 workloads of this node", () -> changes.remove("spread", false, false));
         assertThat(install(TestJars.jar("1.0.1", EXECUTOR), true, false).workloads()).isEqualTo(3);
         worker.refusals.add("it does not find the workload of task x");
         refused("it does not find the workload of task x",

@@ -58,7 +58,7 @@ class PluginInstallerTest extends PluginsInFelix {
         write(old, TestJars.jar("0.9.0"));
         assertThat(plugins.look()).isEqualTo(Map.of(
                 first, new InstallOutcome.Installed(), old,
-                new InstallOutcome.PassedOver("another jar of the folder stands in front of it")));
+                new InstallOutcome.PassedOver("another jar of the folder takes precedence")));
         assertThat(plugins.look()).as("nothing has changed").isEmpty();
 
         write(second, TestJars.jar("2.0.0", Map.of(PluginHeaders.SPI, "[2.0,3)")));

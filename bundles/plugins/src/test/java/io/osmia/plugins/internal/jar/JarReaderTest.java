@@ -89,7 +89,7 @@ class JarReaderTest {
                 }
             }
         });
-        assertThat(Files.size(file)).isLessThan(JarReader.GREATEST);
+        assertThat(Files.size(file)).isLessThan(JarReader.MAX_BYTES);
         refused(file, "unpacked it is larger than 512 MiB");
     }
 

@@ -44,7 +44,7 @@ class NodePluginsServiceTest {
     private final NodePluginsService leading = new NodePluginsService(
             () -> PluginRules.newBuilder().setSigned(signed.get()).build(), new DesiredInMemory().wishes(),
             Duration.ZERO, Duration.ofMillis(300));
-    private final NodeHands hands = new NodeHands();
+    private final NodeHands receivers = new NodeHands();
     private final PluginOrders orders = new PluginOrders();
     private InProcessLeader leader;
 
@@ -52,8 +52,8 @@ class NodePluginsServiceTest {
     void start() throws Exception {
         leader = new InProcessLeader(leading);
         orders.up(leader.as("worker"));
-        orders.serve(hands, rules -> hands.rules.add(rules.getSigned()));
-        assertThat(hands.rules.poll(10, TimeUnit.SECONDS)).as("it attends").isFalse();
+        orders.serve(receivers, rules -> receivers.rules.add(rules.getSigned()));
+        assertThat(receivers.rules.poll(10, TimeUnit.SECONDS)).as("it attends").isFalse();
     }
 
     @AfterEach
@@ -205,7 +205,7 @@ class NodePluginsServiceTest {
 
     @Test
     void whatTheNodeRefusesIsRefusedWithItsWords() throws Exception {
-        hands.refusal = Status.FAILED_PRECONDITION.withDescription("it does not start");
+        receivers.refusal = Status.FAILED_PRECONDITION.withDescription("it does not start");
         PluginReport report = new Given().say(install()).say(chunk()).end();
         assertThat(report.getRefusal().getReason()).isEqualTo("it does not start");
         assertThat(report.getRefusal().getCode()).isEqualTo(Status.Code.FAILED_PRECONDITION.value());
@@ -213,11 +213,11 @@ class NodePluginsServiceTest {
 
     @Test
     void aNodeMayRefuseBeforeAllOfItHasCome() throws Exception {
-        hands.refusesAtOnce = true;
+        receivers.refusesAtOnce = true;
         Given given = new Given().say(install());
         assertThat(given.answer.get(10, TimeUnit.SECONDS).getRefusal().getReason()).isEqualTo("no room for it");
         assertThat(new Given().say(list("worker")).end().hasList()).isTrue();
-        assertThat(hands.uploads.get()).isEqualTo(1);
+        assertThat(receivers.uploads.get()).isEqualTo(1);
     }
 
     @Test
@@ -225,7 +225,7 @@ class NodePluginsServiceTest {
         Channel viewer = leader.as(InProcessLeader.VIEWER);
         assertThat(new Given(viewer).say(list("worker")).end().hasList()).isTrue();
         assertThatThrownBy(() -> new Given(viewer).say(install()).end()).hasMessageContaining("PERMISSION_DENIED");
-        assertThat(hands.uploads.get()).isZero();
+        assertThat(receivers.uploads.get()).isZero();
     }
 
     @Test
@@ -239,17 +239,17 @@ class NodePluginsServiceTest {
     void aNodeThatGoesAwayMeanwhileIsNamed() throws Exception {
         Given given = new Given().say(to("worker").setRollback(RollbackPluginRequest.getDefaultInstance()));
         given.order.onCompleted();
-        assertThat(hands.rollbacks.poll(10, TimeUnit.SECONDS)).as("the order").isNotNull();
+        assertThat(receivers.rollbacks.poll(10, TimeUnit.SECONDS)).as("the order").isNotNull();
         orders.serveNoMore();
         assertThatThrownBy(() -> given.answer.get(10, TimeUnit.SECONDS))
-                .hasMessageContaining("ABORTED: node worker went away before it said what became of the order");
+                .hasMessageContaining("ABORTED: node worker disconnected before it reported the result");
     }
 
     @Test
     void aNodeComesBackOnANewConnection() throws Exception {
         Channel again = leader.as("worker");
         orders.up(again);
-        assertThat(hands.rules.poll(10, TimeUnit.SECONDS)).isFalse();
+        assertThat(receivers.rules.poll(10, TimeUnit.SECONDS)).isFalse();
         assertThat(new Given().say(list("worker")).end().hasList()).isTrue();
         orders.down(again);
         assertThatThrownBy(() -> {
@@ -262,15 +262,15 @@ class NodePluginsServiceTest {
     @Test
     void whatIsLeftHalfSaidIsDropped() throws Exception {
         Given given = new Given().say(install()).say(chunk());
-        org.awaitility.Awaitility.await().until(() -> hands.bytes.get() == CHUNK);
+        org.awaitility.Awaitility.await().until(() -> receivers.bytes.get() == CHUNK);
         given.order.onError(Status.CANCELLED.asException());
-        assertThat(hands.dropped.poll(10, TimeUnit.SECONDS)).contains("the order was dropped");
+        assertThat(receivers.dropped.poll(10, TimeUnit.SECONDS)).contains("the order was dropped");
     }
 
     @Test
     void nothingPilesUpAtTheLeaderWhenTheNodeIsSlow() throws Exception {
         CompletableFuture<Boolean> taken = new CompletableFuture<>();
-        hands.slow = taken;
+        receivers.slow = taken;
         Given given = new Given().say(install());
         io.grpc.stub.ClientCallStreamObserver<PluginOrder> order =
                 (io.grpc.stub.ClientCallStreamObserver<PluginOrder>) given.order;
@@ -294,26 +294,26 @@ class NodePluginsServiceTest {
         leading.tellRules();
         signed.set(true);
         leading.tellRules();
-        assertThat(hands.rules.poll(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(receivers.rules.poll(10, TimeUnit.SECONDS)).isTrue();
         signed.set(false);
         new Given().say(list("worker")).end();
-        assertThat(List.copyOf(hands.rules)).containsExactly(false);
+        assertThat(List.copyOf(receivers.rules)).containsExactly(false);
     }
 
     @Test
     void ordersOfALeaderThatStepsDownFail() throws Exception {
         Given given = new Given().say(to("worker").setRollback(RollbackPluginRequest.getDefaultInstance()));
         given.order.onCompleted();
-        assertThat(hands.rollbacks.poll(10, TimeUnit.SECONDS)).as("the order").isNotNull();
+        assertThat(receivers.rollbacks.poll(10, TimeUnit.SECONDS)).as("the order").isNotNull();
         leading.close();
         assertThatThrownBy(() -> given.answer.get(10, TimeUnit.SECONDS))
-                .hasMessageContaining("UNAVAILABLE: this manager does not lead any more");
+                .hasMessageContaining("UNAVAILABLE: this manager is no longer the leader");
     }
 
     @Test
     void ordersToALeaderThatHasSteppedDownSayIt() {
         leading.close();
         assertThatThrownBy(() -> new Given().say(list("worker")).end())
-                .hasMessageContaining("UNAVAILABLE: this manager does not lead any more");
+                .hasMessageContaining("UNAVAILABLE: this manager is no longer the leader");
     }
 }

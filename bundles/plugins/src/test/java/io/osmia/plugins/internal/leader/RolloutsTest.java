@@ -68,7 +68,7 @@ class RolloutsTest {
         for (String name : List.of("a", "b", "c")) {
             CompletableFuture<Boolean> attends = new CompletableFuture<>();
             PluginOrders orders = new PluginOrders();
-            orders.serve(new Hands(name), rules -> attends.complete(true));
+            orders.serve(new Receivers(name), rules -> attends.complete(true));
             orders.up(leader.as(name));
             nodes.add(orders);
             attends.get(10, TimeUnit.SECONDS);
@@ -83,11 +83,11 @@ class RolloutsTest {
     }
 
     /** What a node does with its plugins. */
-    private final class Hands extends PluginsGrpc.PluginsImplBase {
+    private final class Receivers extends PluginsGrpc.PluginsImplBase {
 
         private final String node;
 
-        Hands(String node) {
+        Receivers(String node) {
             this.node = node;
         }
 

@@ -119,7 +119,7 @@ class SignatureCheckTest {
         assertThat(objection()).isEqualTo("plugins must be signed in this cluster, and its entry content.txt is not");
         sign("stranger");
         assertThat(objection())
-                .isEqualTo("it is signed by CN=stranger, whom no certificate in conf/plugin-trust stands for");
+                .isEqualTo("it is signed by CN=stranger, who is not trusted by any certificate in conf/plugin-trust");
     }
 
     @Test
@@ -188,7 +188,7 @@ class SignatureCheckTest {
         other.forEach(whole::putIfAbsent);
         whole.put(JarFile.MANIFEST_NAME, (manifest + section).getBytes());
         write(whole);
-        assertThat(objection()).isEqualTo("nobody signed all of its entries");
+        assertThat(objection()).isEqualTo("no single signer has signed all of its entries");
     }
 
     private Map<String, byte[]> entries() throws IOException {
@@ -233,7 +233,7 @@ class SignatureCheckTest {
 
     @Test
     void whatHasExpiredStandsForNobody() throws Exception {
-        String expired = ", but the certificate, or one that stands for it, has expired or is not valid yet";
+        String expired = ", but the certificate, or one of its issuers, has expired or is not valid yet";
         assertThat(objection("late", "root")).isEqualTo("it is signed by CN=late" + expired);
         assertThat(objection("young", "old")).isEqualTo("it is signed by CN=young" + expired);
         assertThat(objection("old", "old")).isEqualTo("it is signed by CN=old" + expired);

@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.LongSupplier;
 
 /**
- * How much of the log is applied to the store, and who waits until it is more. Outlives the single openings of the log.
+ * How much of the log is applied to the store, with futures for callers that wait for more. Outlives restarts of Ratis.
  * Thread-safe.
  */
 public final class AppliedProgress {
@@ -42,13 +42,13 @@ public final class AppliedProgress {
         return indices.await(of);
     }
 
-    /** Fails everybody who still waits, since nothing is applied any more. */
+    /** Fails all waiting futures, because no more entries will be applied. */
     public void end(Throwable why) {
         versions.end(why);
         indices.end(why);
     }
 
-    /** Those who wait until a growing number has reached a value. */
+    /** Futures that complete when a growing number reaches their value. */
     private static final class Waiters {
 
         private final LongSupplier now;
@@ -72,7 +72,7 @@ public final class AppliedProgress {
                 return;
             }
             for (Map.Entry<Long, CompletableFuture<Void>> entry : waiting.headMap(now.getAsLong(), true).entrySet()) {
-                // Not a newer waiter for the same number.
+                // Removes only this future, not a newer one for the same number.
                 waiting.remove(entry.getKey(), entry.getValue());
                 entry.getValue().complete(null);
             }

@@ -1,6 +1,6 @@
 package io.osmia.raft.internal.apply;
 
-/** What an opening of Ratis reports. Called on its threads, with its locks held. */
+/** The events of an instance of Ratis. Called on its threads, with its locks held. */
 public interface RaftEvents {
 
     /** This server leads, and everything in the log has been applied. */

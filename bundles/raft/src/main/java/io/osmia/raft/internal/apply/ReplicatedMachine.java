@@ -37,7 +37,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
-/** The store as the state machine of Ratis. Each opening of Ratis gets a new machine; the store behind it stays. */
+/** The store as the state machine of Ratis. Each instance of Ratis gets a new machine for the same store. */
 public final class ReplicatedMachine extends BaseStateMachine {
 
     private final StoreMachine machine;
@@ -55,7 +55,7 @@ public final class ReplicatedMachine extends BaseStateMachine {
      * @param progress told how much of the log is applied
      * @param checks compares the store with digests in the log
      * @param applied told of entries that this manager has proposed, on the thread that applies the log
-     * @param events told of everything else; must only note it, since Ratis holds locks
+     * @param events receives all other events; must only queue them, because Ratis holds locks
      */
     public ReplicatedMachine(
             StoreMachine machine,
@@ -110,8 +110,8 @@ public final class ReplicatedMachine extends BaseStateMachine {
             return;
         }
         Path file = snapshot.getFile().getPath();
-        // The store has lived on while Ratis was closed, and is as new as any snapshot of this manager; but one that the
-        // leader sent may be newer.
+        // The store survives a restart of Ratis and is at least as new as this manager's own snapshots, but a snapshot
+        // from the leader may be newer.
         if (progress.index() < snapshot.getIndex()) {
             try (InputStream in = new BufferedInputStream(Files.newInputStream(file), 1 << 16)) {
                 machine.restore(snapshots.sealer().snapshotFrom(in));
@@ -174,7 +174,7 @@ public final class ReplicatedMachine extends BaseStateMachine {
     /** Applies the transactions of an entry. Returns false when some were in the store already. */
     private synchronized boolean apply(LogEntry entry) {
         if (detached) {
-            throw new IllegalStateException("this opening of the log is over");
+            throw new IllegalStateException("this instance of Ratis is detached from the store");
         }
         boolean fresh = true;
         for (Transaction transaction : entry.getTransactionsList()) {
@@ -187,10 +187,7 @@ public final class ReplicatedMachine extends BaseStateMachine {
         return fresh;
     }
 
-    /**
-     * From now on this machine applies nothing: the store has one writer, which the machine of the next opening is going to
-     * be.
-     */
+    /** Stops applying entries. The store allows one writer, which will be the machine of the next instance. */
     public synchronized void detach() {
         detached = true;
     }
@@ -199,7 +196,7 @@ public final class ReplicatedMachine extends BaseStateMachine {
         return snapshots.sealer().open(entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer());
     }
 
-    /** Takes no snapshot, as {@link SnapshotTaker} does that; only says up to where there is one. */
+    /** Only returns the index of the latest snapshot; {@link SnapshotTaker} writes snapshots. */
     @Override
     public long takeSnapshot() {
         @Nullable SnapshotInfo latest = getLatestSnapshot();
@@ -224,9 +221,9 @@ public final class ReplicatedMachine extends BaseStateMachine {
     }
 
     /**
-     * Called when Ratis has told the thread that leads to end. That thread may still write to the log, and the keeper, once
-     * it knows, may close the log under it. But it holds the member's lock while it writes, and looks whether it is to end
-     * whenever it takes the lock. So this waits for the lock first.
+     * Reports the loss of leadership once Ratis's leader thread can no longer write, since the event may close the log.
+     * That thread writes only under the member's lock, and checks whether to end whenever it takes the lock; so this
+     * takes the lock first.
      */
     @Override
     public void notifyNotLeader(Collection<TransactionContext> pending) {
@@ -275,7 +272,7 @@ public final class ReplicatedMachine extends BaseStateMachine {
         events.logFailed(cause);
     }
 
-    /** What the proposer hands to Ratis: the bytes for the log, and the entry that waits for their commit. */
+    /** The proposer's message to Ratis: the bytes for the log, and the entry that waits for their commit. */
     public record OwnEntry(PendingEntry pending, ByteString content) implements Message {
 
         @Override

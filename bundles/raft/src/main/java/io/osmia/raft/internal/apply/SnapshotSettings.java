@@ -9,8 +9,8 @@ import io.osmia.wire.swarmkit.RaftConfig;
 import java.util.List;
 
 /**
- * How often snapshots are taken and what stays behind them. The cluster's {@code spec.raft} says so (rule 8.1); the limits of
- * this manager apply while it does not.
+ * The snapshot interval and the retention, from the cluster's {@code spec.raft} (rule 8.1), or from this manager's
+ * limits when that is not set.
  *
  * @param interval applied entries between two snapshots; {@link #NEVER} when only a change of the log key takes one
  * @param keptEntries entries that stay in the log behind a snapshot for slow followers

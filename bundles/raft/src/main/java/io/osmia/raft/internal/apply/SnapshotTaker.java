@@ -52,7 +52,10 @@ public final class SnapshotTaker {
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotTaker.class);
 
-    /** From so many entries on, a start takes longer to apply them than to read half as many objects. */
+    /**
+     * Fewest entries between early snapshots. An early snapshot is taken when there are twice as many new entries as
+     * objects, since a start then reads the snapshot faster than the log.
+     */
     private static final long WORTH_IT = 1_000;
 
     private static final int UNKNOWN = -1;
@@ -73,8 +76,7 @@ public final class SnapshotTaker {
     private @Nullable Thread thread;
 
     /*
-     * Only on the thread that writes, and before it starts: log keys that nothing on disk was sealed with at the last
-     * snapshot.
+     * Log keys that no file used at the last snapshot. Accessed by the snapshot thread, and by open() before that runs.
      */
     private Set<Integer> unused = Set.of();
 
@@ -94,7 +96,7 @@ public final class SnapshotTaker {
         this.timings = timings;
     }
 
-    /** The folder was opened; {@code latest} is the index of its newest snapshot, or negative. */
+    /** Starts over after a start of Ratis; {@code latest} is the index of the newest snapshot, or negative. */
     public synchronized void open(SimpleStateMachineStorage opened, long latest) {
         storage = opened;
         last = Math.max(latest, 0);
@@ -176,8 +178,8 @@ public final class SnapshotTaker {
     }
 
     /**
-     * Forgets former log keys when nothing on disk is sealed with them, at two snapshots in a row: what was being written
-     * when the next key came is on disk by then.
+     * Drops former log keys that no file has used at two snapshots in a row. By the second one, records that were being
+     * written during the key change are on disk.
      */
     private void dropKeys(Path snapshot) {
         SortedSet<Integer> former = sealer.former();
@@ -194,7 +196,7 @@ public final class SnapshotTaker {
         unused = former;
     }
 
-    /** The checksum comes first: a snapshot with its final name always has one. */
+    /** Writes the checksum file before the rename, so a snapshot with its final name always has one. */
     private MD5Hash write(View view, Path file) throws IOException {
         Path temporary = file.resolveSibling("snapshot.tmp");
         MessageDigest md5 = MD5FileUtil.newMD5();

@@ -24,15 +24,12 @@ public final class StateChecks {
     private static final Logger LOG = LoggerFactory.getLogger(StateChecks.class);
 
     /**
-     * Digests that are remembered: so many versions may lie between the one that a comparison names and its own place in the
-     * log.
+     * Number of recent digests to keep. It covers the versions that can be committed between taking a digest and
+     * applying its log entry.
      */
     private static final int REMEMBERED = 2 * Proposer.MOST_IN_FLIGHT;
 
-    /**
-     * Results that are kept: enough that one is still here when other managers ask for it, who do so twice a second, under
-     * any load.
-     */
+    /** Number of results to keep, enough for other managers that poll twice a second under any load. */
     private static final int KEPT = 64;
 
     private final long interval;
@@ -64,12 +61,12 @@ public final class StateChecks {
                 .build();
     }
 
-    /** To be called after each transaction, in order. */
+    /** Records the digest after a transaction; call it for each one, in order. */
     synchronized void transaction(View after) {
         remembered[(int) (after.version() % REMEMBERED)] = of(after);
     }
 
-    /** To be called after each entry: compares when it has a digest, else proposes one when that is due. */
+    /** Handles an applied entry: compares its digest if it has one, otherwise proposes a digest when one is due. */
     public void entry(LogEntry entry) {
         if (entry.hasCheck()) {
             compare(entry.getCheck());

@@ -16,8 +16,8 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 
 /**
- * The files of a raft group. Ratis documents neither their names nor {@link SegmentBytes their bytes}: these two classes have
- * all that this module knows of them.
+ * The files of a raft group. Ratis documents neither their names nor {@link SegmentBytes their bytes}; all knowledge of
+ * them is in these two classes.
  *
  * @param group the group's folder; may be missing
  */
@@ -52,7 +52,7 @@ public record GroupFiles(Path group) {
                 .toList();
     }
 
-    /** Those that are still written to: one, or none. */
+    /** The segments that are still written to: one, or none. */
     public List<Path> openSegments() {
         return files(log(), name -> name.startsWith(OPEN));
     }

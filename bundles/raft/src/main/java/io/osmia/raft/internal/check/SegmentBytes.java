@@ -22,13 +22,13 @@ public final class SegmentBytes {
 
     static final int CHECKSUM_BYTES = 4;
 
-    /** None is shorter: each has a term and a body, both of two bytes at least. */
+    /** Smallest size of an entry: a term and a body of at least two bytes each. */
     private static final int MIN_ENTRY_BYTES = 4;
 
-    /** End of a record when the file ends before the record has said how long it is. */
+    /** Stands for the end of a record whose length field is cut off by the end of the file. */
     private static final int BEHIND_THE_END = Integer.MAX_VALUE;
 
-    /** Each entry begins with its term. This is looked at before the checksum, which takes long over a wrong length. */
+    /** First byte of every entry. It is checked before the checksum, which is slow to compute over a wrong length. */
     private static final byte TERM_TAG = 8;
 
     private static final byte[] HEADER = "RaftLog1".getBytes(StandardCharsets.US_ASCII);
@@ -135,7 +135,7 @@ public final class SegmentBytes {
         return (int) crc.getValue() == ByteBuffer.wrap(bytes).getInt(end - CHECKSUM_BYTES);
     }
 
-    /** Whether the record that begins here would be intact with another length: the one with which it ends there. */
+    /** Whether the record at the offset would be intact if its length field said that it ends at {@code end}. */
     boolean intactWithLengthUpTo(int offset, int end) {
         for (int varint = 1; varint <= 4; varint++) {
             int length = end - CHECKSUM_BYTES - offset - varint;

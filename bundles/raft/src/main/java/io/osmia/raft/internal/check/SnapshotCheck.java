@@ -24,7 +24,7 @@ final class SnapshotCheck {
     }
 
     /**
-     * Checks it.
+     * Verifies the checksum and the key version of the newest snapshot.
      *
      * @return index of the last entry in the newest snapshot; -1 when there is none
      */

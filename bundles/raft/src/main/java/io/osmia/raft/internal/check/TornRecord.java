@@ -1,11 +1,12 @@
 package io.osmia.raft.internal.check;
 
 /**
- * Tells a last record that a crash left half written from one that was whole and has been damaged since.
+ * Distinguishes a last record that a crash left half written from a complete record that was damaged later.
  *
- * <p>A disk writes whole sectors, and the file was filled with zeros beforehand. So a record that was not completely written
- * either reaches to the end of the file, or has a part in some sector that is still zero. A record with a flipped byte has
- * neither, and a record with intact ones behind it was not the last. When in doubt it is damage, and the node does not start.
+ * <p>A disk writes whole sectors, and the file was filled with zeros beforehand. So a record that was not completely
+ * written either reaches to the end of the file, or has a part in some sector that is still zero. A record with a
+ * flipped byte has neither, and a record with intact ones behind it was not the last. When in doubt it is damage, and
+ * the node does not start.
  */
 final class TornRecord {
 

@@ -1,4 +1,4 @@
-/** Reads what Ratis keeps on disk before Ratis does, and changes nothing. */
+/** Verifies the files of Ratis before Ratis opens them. */
 @NullMarked
 package io.osmia.raft.internal.check;
 

@@ -9,12 +9,12 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Checks that this user may read and write what the node keeps in its state directory: another user may have run a node
- * there. Done before anything is opened. Folders of tasks are left out, they may belong to others.
+ * Checks, before anything is opened, that this user may read and write the state directory: another user may have run a
+ * node there. Folders of tasks are skipped, because they may belong to other users.
  */
 public final class AccessCheck {
 
-    /** These are checked with everything in them. */
+    /** Folders that are checked with all their content. */
     private static final List<String> TREES = List.of("raft", "certificates");
 
     private static final List<String> FOLDERS =

@@ -6,8 +6,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether the file system has room for the log. Asked before each write, looks at the disk only now and then: once a second,
- * after each MiB written, and each time while there is too little.
+ * Tracks whether the file system has room for the log. It is asked before each write, but only queries the disk once a
+ * second, after each MiB written, and on every call while space is low.
  */
 public final class FreeSpace {
 
@@ -89,8 +89,8 @@ public final class FreeSpace {
     }
 
     /**
-     * Writes the reserve again when there is plenty of space. To be called now and then, not by a thread that writes to the
-     * log.
+     * Writes the reserve file again when there is enough space. Call it periodically, but not on a thread that writes
+     * the log.
      */
     public void keepReserve() {
         if (reserve.bytes() == 0 || reserve.held() || usable.getAsLong() < required() + reserve.bytes()) {
@@ -102,7 +102,7 @@ public final class FreeSpace {
         }
     }
 
-    /** Notes that so many bytes went into the log. */
+    /** Counts bytes that were written to the log. */
     public synchronized void written(long bytes) {
         writtenSince += bytes;
     }

@@ -5,8 +5,8 @@ import io.osmia.roles.Membership.Member;
 import org.apache.ratis.protocol.RaftPeerId;
 
 /**
- * How a member is called inside raft: raft id in hex, a dot, node id. So the configuration in the log alone says which node
- * a member is, as the member records of rule 8.2.4 do.
+ * A member's name in Ratis: raft id in hex, a dot, node id. So the configuration in the log is enough to map members to
+ * nodes, like the member records of rule 8.2.4.
  */
 public record PeerName(long raftId, String nodeId) {
 

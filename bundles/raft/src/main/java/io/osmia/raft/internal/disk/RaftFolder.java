@@ -18,8 +18,8 @@ public final class RaftFolder {
     }
 
     /**
-     * Removes the folder with all in it. The first step writes a mark, and the last one removes it: as long as it is there,
-     * the removal has to be finished.
+     * Removes the folder with its content. A marker file is written first and deleted last, so an interrupted removal
+     * can be detected.
      */
     public static void wipe(Path stateDir) {
         Path raft = of(stateDir);
@@ -42,7 +42,7 @@ public final class RaftFolder {
     }
 
     /**
-     * Finishes a removal that was interrupted. What is left of the state would be taken for damaged, or for that of a cluster
+     * Finishes an interrupted removal. The remaining files would otherwise look like damaged state, or like a cluster
      * that is still to be founded.
      */
     public static void finishWipe(Path stateDir) {

@@ -27,7 +27,7 @@ public final class ReachedFile {
     /** Guarded by this. */
     private long written = NOTHING;
 
-    /* Only on the thread that notes. */
+    /* Only accessed by the thread that calls note(). */
     private @Nullable Thread writing;
     private long since = System.nanoTime() - EVERY_NANOS;
 
@@ -62,8 +62,8 @@ public final class ReachedFile {
     }
 
     /**
-     * Writes the index into the file when the last time was some seconds ago. Uses a thread of its own, since a disk may
-     * hang. Called by one thread.
+     * Writes the index, at most every few seconds. Uses a thread of its own, because a disk may hang. Called by one
+     * thread.
      */
     public void note(long index) {
         boolean busy = writing != null && writing.isAlive();
@@ -94,7 +94,7 @@ public final class ReachedFile {
             write(index);
             written = index;
         } catch (IOException e) {
-            // No harm but one: when files of the log get lost, that may go unnoticed.
+            // The only consequence is that a later loss of log files may go unnoticed.
             LOG.debug("raft: {} cannot be written: {}", file, e.toString());
         }
     }

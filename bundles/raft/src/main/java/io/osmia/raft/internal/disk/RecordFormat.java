@@ -9,9 +9,8 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 
 /**
- * The header of each record in the log and of each snapshot: the version of the key that it is sealed with, four bytes
- * big-endian; 0 when it is not sealed. Here is what can be said of a record without its key; the rest is in
- * {@link io.osmia.raft.internal.seal.Sealer}.
+ * The header of each log record and each snapshot: the version of its key, four bytes big-endian; 0 when it is not
+ * sealed. This class covers everything that needs no key; {@code Sealer} does the rest.
  */
 public final class RecordFormat {
 
@@ -34,7 +33,7 @@ public final class RecordFormat {
         try {
             entry.writeTo(CodedOutputStream.newInstance(bytes, HEADER_BYTES, bytes.length - HEADER_BYTES));
         } catch (IOException e) {
-            throw new IllegalStateException("an array has no room for its own size", e);
+            throw new IllegalStateException("cannot serialize a message into an array of its size", e);
         }
         return bytes;
     }
@@ -45,7 +44,7 @@ public final class RecordFormat {
         return decodePayload(record.slice(record.position() + HEADER_BYTES, record.remaining() - HEADER_BYTES));
     }
 
-    /** Decodes what is behind the key version, in clear text. */
+    /** Decodes the clear text that follows the key version. */
     public static LogEntry decodePayload(ByteBuffer payload) throws IOException {
         requireFormat(payload.duplicate());
         return LogEntry.parseFrom(payload);

@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A file that does nothing but hold space. What fills a disk stops only when it is full, and not at our threshold: then there
- * would be no space left to log the removals that make room.
+ * A file that only holds disk space. Other programs may fill the disk completely, and deleting this file then makes
+ * room to log the removals that free space.
  */
 final class ReserveFile {
 
@@ -30,14 +30,14 @@ final class ReserveFile {
         return bytes;
     }
 
-    /** Whether there is space to give back. */
+    /** Whether the file exists with its full size. */
     boolean held() {
         return bytes > 0 && file.toFile().length() >= bytes;
     }
 
-    /** Takes the space. */
+    /** Writes the file. */
     void hold() {
-        // file systems that compress would give no space to zeros
+        // Random bytes, because zeros take no space on a compressing file system.
         byte[] block = new byte[BLOCK];
         new Random(bytes).nextBytes(block);
         try (OutputStream out = Files.newOutputStream(file)) {

@@ -3,7 +3,7 @@ package io.osmia.raft.internal.lifecycle;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
-/** Tells a condition that lasts from one that holds for a moment. Used by one thread, which looks now and then. */
+/** Detects that a polled condition has held for a given time. Used by one thread. */
 final class ConditionTimer {
 
     private final long nanos;
@@ -18,8 +18,8 @@ final class ConditionTimer {
     }
 
     /**
-     * Notes whether the condition holds now. Returns true when it has held at each look for too long, and counts anew from
-     * then on.
+     * Records whether the condition holds now. Returns true when it has held at every poll for the whole time, and then
+     * starts again.
      */
     boolean look(boolean now) {
         long at = clock.getAsLong();

@@ -4,24 +4,26 @@ import io.osmia.raft.internal.apply.RaftEvents;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 
-/** A message to the keeper. Each opening of Ratis has a number, and messages of former openings are ignored. */
+/**
+ * An event for the lifecycle thread. Each instance of Ratis has a number, and events of former instances are ignored.
+ */
 public sealed interface LifecycleEvent {
 
-    record LeaderReady(int opening) implements LifecycleEvent {}
+    record LeaderReady(int instance) implements LifecycleEvent {}
 
-    record LeaderLost(int opening) implements LifecycleEvent {}
+    record LeaderLost(int instance) implements LifecycleEvent {}
 
-    record LogFailed(int opening, Throwable cause) implements LifecycleEvent {}
+    record LogFailed(int instance, Throwable cause) implements LifecycleEvent {}
 
-    record EntryFailed(int opening, long term, Throwable cause) implements LifecycleEvent {}
+    record EntryFailed(int instance, long term, Throwable cause) implements LifecycleEvent {}
 
-    record LeaderChanged(int opening) implements LifecycleEvent {}
+    record LeaderChanged(int instance) implements LifecycleEvent {}
 
-    record MembersChanged(int opening, boolean member) implements LifecycleEvent {}
+    record MembersChanged(int instance, boolean member) implements LifecycleEvent {}
 
-    record Ended(int opening) implements LifecycleEvent {}
+    record Ended(int instance) implements LifecycleEvent {}
 
-    /** Open the port for others. */
+    /** A request to open the raft port for other managers. */
     record Connect(CompletableFuture<Void> done) implements LifecycleEvent {}
 
     /** An attempt to move leadership has failed, and this manager still has it. */
@@ -29,10 +31,7 @@ public sealed interface LifecycleEvent {
 
     record Close() implements LifecycleEvent {}
 
-    /**
-     * Turns the events of one opening of Ratis into messages to the keeper. It only queues them: Ratis holds its locks
-     * meanwhile.
-     */
+    /** Queues the events of one instance of Ratis. It does nothing else, because Ratis holds its locks meanwhile. */
     static RaftEvents of(int number, Queue<LifecycleEvent> events) {
         return new RaftEvents() {
             @Override

@@ -7,11 +7,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where the keeper is in the life of the log.
+ * The state of the {@link RatisLifecycle}.
  *
  * @param reason why the log is closed, when it failed or this manager was removed; empty otherwise
- * @param pause time from a failure to the next attempt to open the log. It is kept while the log is open, and short again only
- *     once this manager leads: a log that opens and then fails each time is not opened every second
+ * @param pause time from a failure to the next attempt to open the log. It is only reset once this manager leads, so a
+ *     log that opens and then fails each time is not reopened every second
  */
 record LifecycleState(Phase phase, String reason, Duration pause) {
 
@@ -23,7 +23,7 @@ record LifecycleState(Phase phase, String reason, Duration pause) {
         FAILED,
         /** This manager is no longer a member of the raft group: the log stays closed. */
         REMOVED,
-        /** The keeper's thread ends. */
+        /** The lifecycle thread ends. */
         STOPPED
     }
 
@@ -45,7 +45,7 @@ record LifecycleState(Phase phase, String reason, Duration pause) {
             Set.of(
                     Phase.OPEN, // Ratis has started again
                     Phase.FAILED, // Ratis does not start yet, and the next pause is longer
-                    Phase.REMOVED, // said by a Ratis that has failed and could not be closed
+                    Phase.REMOVED, // reported by a failed instance that could not be closed
                     Phase.STOPPED), // the manager stops
             Phase.REMOVED,
             Set.of(Phase.STOPPED), // the manager stops
@@ -65,7 +65,7 @@ record LifecycleState(Phase phase, String reason, Duration pause) {
     LifecycleState to(Phase next, String why) {
         LifecycleState after = new LifecycleState(next, why, pauseIn(next));
         if (!TRANSITIONS.getOrDefault(phase, Set.of()).contains(next)) {
-            LOG.error("raft: a defect of the keeper: {} cannot become {}", this, after);
+            LOG.error("raft: invalid lifecycle transition from {} to {}", this, after);
             return this;
         }
         return after;
@@ -88,7 +88,7 @@ record LifecycleState(Phase phase, String reason, Duration pause) {
         return phase == Phase.FAILED || phase == Phase.REMOVED;
     }
 
-    /** What is at the bottom of a failure. */
+    /** The message of the root cause. */
     static String reason(Throwable failure) {
         Throwable at = failure;
         while (at.getCause() != null && at.getCause() != at) {

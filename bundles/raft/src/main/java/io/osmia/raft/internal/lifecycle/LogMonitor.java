@@ -7,12 +7,14 @@ import io.osmia.raft.internal.ratis.RatisServer;
 import java.time.Duration;
 
 /**
- * Looks after an open log once a second: does what is due, and finds out when the log no longer works though Ratis reports no
- * failure. Used on the keeper's thread.
+ * Does the periodic work for an open log once a second, and detects failures that Ratis does not report. Used on the
+ * lifecycle thread.
  */
 final class LogMonitor {
 
-    /** Both findings are normal for a moment, while leadership moves or this manager is removed. */
+    /**
+     * How long a finding must last. Both are normal for a moment, while leadership moves or this manager is removed.
+     */
     private static final Duration TOO_LONG = Duration.ofSeconds(5);
 
     enum Finding {
@@ -23,7 +25,7 @@ final class LogMonitor {
         IDLE
     }
 
-    private final RatisInstances openings;
+    private final RatisInstances instances;
     private final OwnLeadership leadership;
     private final FreeSpace space;
     private final AppliedProgress progress;
@@ -32,12 +34,12 @@ final class LogMonitor {
     private final ConditionTimer idle = new ConditionTimer(TOO_LONG, System::nanoTime);
 
     LogMonitor(
-            RatisInstances openings,
+            RatisInstances instances,
             OwnLeadership leadership,
             FreeSpace space,
             AppliedProgress progress,
             ReachedFile reached) {
-        this.openings = openings;
+        this.instances = instances;
         this.leadership = leadership;
         this.space = space;
         this.progress = progress;
@@ -48,7 +50,7 @@ final class LogMonitor {
         leadership.proposer().dismissLate();
         space.keepReserve();
         reached.note(onDisk());
-        RatisServer now = openings.current();
+        RatisServer now = instances.current();
         if (ended.look(now != null && !now.alive())) {
             return Finding.ENDED;
         }
@@ -57,10 +59,10 @@ final class LogMonitor {
 
     /** Index of the newest entry that was applied and is on this member's disk; {@link ReachedFile#NOTHING} when that is not known. */
     long onDisk() {
-        return Math.min(progress.index(), openings.flushedIndex());
+        return Math.min(progress.index(), instances.flushedIndex());
     }
 
-    /** Notes the last entry of all, and waits for that no longer than this. Called when the keeper's thread has ended. */
+    /** Records the last entry on disk, with a time limit. Called after the lifecycle thread has ended. */
     void end(long onDisk, Duration atMost) {
         reached.end(onDisk, atMost);
     }

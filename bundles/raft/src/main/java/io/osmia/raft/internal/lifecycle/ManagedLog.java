@@ -16,29 +16,29 @@ import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftPeer;
 import org.jspecify.annotations.Nullable;
 
-/** The log that a {@link RatisLifecycle} keeps open, as the rest of the manager uses it. Thread-safe. */
+/** The view of the log for the rest of the manager, across restarts of Ratis. Thread-safe. */
 public final class ManagedLog {
 
     private final Supplier<LifecycleState> state;
-    private final RatisInstances openings;
+    private final RatisInstances instances;
     private final OwnLeadership leadership;
     private final RaftPort port;
     private final FreeSpace space;
     private final AppliedProgress progress;
     private final Queue<LifecycleEvent> events;
 
-    private volatile String doubt = "";
+    private volatile String problem = "";
 
     ManagedLog(
             Supplier<LifecycleState> state,
-            RatisInstances openings,
+            RatisInstances instances,
             OwnLeadership leadership,
             RaftPort port,
             FreeSpace space,
             AppliedProgress progress,
             Queue<LifecycleEvent> events) {
         this.state = state;
-        this.openings = openings;
+        this.instances = instances;
         this.leadership = leadership;
         this.port = port;
         this.space = space;
@@ -46,15 +46,15 @@ public final class ManagedLog {
         this.events = events;
     }
 
-    /** The current opening of Ratis; null while there is none. */
+    /** The running instance of Ratis; null while there is none. */
     @Nullable
     public RatisServer server() {
-        return openings.current();
+        return instances.current();
     }
 
     /** Whether the manager stops, or is no longer a member: then the log is not opened any more. */
     boolean closed() {
-        return openings.ended() || state.get().phase() == LifecycleState.Phase.REMOVED;
+        return instances.ended() || state.get().phase() == LifecycleState.Phase.REMOVED;
     }
 
     public Proposer proposer() {
@@ -85,7 +85,7 @@ public final class ManagedLog {
 
     /** The members in the newest configuration of the log; none while it is not open. */
     public List<RaftPeer> members() {
-        return openings.members();
+        return instances.members();
     }
 
     /** Host and port where other members reach this one; empty while it has no port. */
@@ -93,12 +93,12 @@ public final class ManagedLog {
         return port.address();
     }
 
-    /** Whether it has no port for others. */
+    /** Whether this member has no raft port, because it has no other members. */
     public boolean alone() {
         return port.address().isEmpty();
     }
 
-    /** Opens the port for others; done when that is so. Writes wait meanwhile. */
+    /** Opens the raft port; writes wait until the future completes. */
     public CompletableFuture<Void> connect() {
         CompletableFuture<Void> done = new CompletableFuture<>();
         events.add(new LifecycleEvent.Connect(done));
@@ -106,16 +106,15 @@ public final class ManagedLog {
     }
 
     /**
-     * To be called when leadership was to be moved and was not: Ratis has refused writes meanwhile, and may go on to refuse
-     * them.
+     * Reports a failed transfer of leadership. Ratis refused writes during the attempt, and may keep refusing them.
      */
     public void stayed() {
         events.add(new LifecycleEvent.Stayed());
     }
 
-    /** Notes what is wrong with this copy of the state; empty when nothing is. */
-    public void doubt(String why) {
-        doubt = why;
+    /** Sets the problem with this copy of the state; empty for none. */
+    public void problem(String why) {
+        problem = why;
     }
 
     /** Why writes are refused; null when they are taken. */
@@ -124,7 +123,7 @@ public final class ManagedLog {
         LifecycleState now = state.get();
         return switch (now.phase()) {
             case REMOVED -> now.reason();
-            case FAILED -> "the raft log failed: " + now.reason() + "; it is opened again as soon as that is cured";
+            case FAILED -> "the raft log failed: " + now.reason() + "; it is reopened as soon as that is fixed";
             case OPENING, OPEN, STOPPED -> troubleWithoutFailure();
         };
     }
@@ -133,15 +132,15 @@ public final class ManagedLog {
         if (space.low()) {
             return Reason.NO_SPACE.text();
         }
-        if (!doubt.isEmpty()) {
-            return doubt;
+        if (!problem.isEmpty()) {
+            return problem;
         }
         return leaderKnown() ? null : "raft: no leader";
     }
 
-    /** A follower passes writes on to the leader. */
+    /** A known leader is enough, because a follower forwards writes to it. */
     private boolean leaderKnown() {
-        RatisServer now = openings.current();
+        RatisServer now = instances.current();
         try {
             return leads() || (now != null && !now.alone() && now.members().leader() != null);
         } catch (IOException e) {

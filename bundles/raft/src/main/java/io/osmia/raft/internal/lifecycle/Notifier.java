@@ -13,7 +13,9 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells listeners of leadership and membership on a thread of its own, so that they may take their time. */
+/**
+ * Calls the listeners of leadership and membership on a thread of its own, so that slow listeners do not delay raft.
+ */
 public final class Notifier {
 
     private static final Logger LOG = LoggerFactory.getLogger(Notifier.class);
@@ -24,7 +26,7 @@ public final class Notifier {
     private final List<Runnable> membership = new CopyOnWriteArrayList<>();
     private final List<Runnable> removal = new CopyOnWriteArrayList<>();
 
-    /* Only on the thread. */
+    /* Only accessed by the notifier's thread. */
     private OptionalLong told = OptionalLong.empty();
     private boolean removed;
 
@@ -89,11 +91,11 @@ public final class Notifier {
         try {
             thread.execute(task);
         } catch (RejectedExecutionException e) {
-            LOG.debug("raft: closed, nobody is told any more");
+            LOG.debug("raft: closed, listeners are no longer called");
         }
     }
 
-    /** A listener is foreign code: one that fails does not keep the others from being told. */
+    /** A listener that throws must not keep the others from being called. */
     private static void tell(Runnable listener) {
         try {
             listener.run();

@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The leadership of this manager: the terms in which it leads, what it writes into the log then, and whether it still leads.
- * Terms begin and end on the keeper's thread; the rest is for any thread.
+ * This manager's leadership: its terms, its writes to the log, and the confirmation that it still leads. Terms begin
+ * and end on the lifecycle thread; all other methods are thread-safe.
  */
 final class OwnLeadership {
 
@@ -43,7 +43,7 @@ final class OwnLeadership {
 
     private final StoreMachine machine;
     private final Sealer sealer;
-    private final RatisInstances openings;
+    private final RatisInstances instances;
     private final Notifier notifier;
     private final Queue<LifecycleEvent> events;
     private final Duration stepDownTimeout;
@@ -58,12 +58,12 @@ final class OwnLeadership {
             StoreMachine machine,
             FreeSpace space,
             Sealer sealer,
-            RatisInstances openings,
+            RatisInstances instances,
             Notifier notifier,
             Queue<LifecycleEvent> events) {
         this.machine = machine;
         this.sealer = sealer;
-        this.openings = openings;
+        this.instances = instances;
         this.notifier = notifier;
         this.events = events;
         this.stepDownTimeout = config.limits().closeTimeout();
@@ -88,12 +88,12 @@ final class OwnLeadership {
         return checks;
     }
 
-    /** What an opening of Ratis needs of this manager. */
-    RatisServer.Owner owner(int opening) {
+    /** The callbacks for the instance of Ratis with this number. */
+    RatisServer.Owner owner(int instance) {
         return new RatisServer.Owner(
                 (entry, cause) -> {
                     proposer.notAppended(entry);
-                    events.add(new LifecycleEvent.EntryFailed(opening, entry.term(), cause));
+                    events.add(new LifecycleEvent.EntryFailed(instance, entry.term(), cause));
                 },
                 this::readIndex);
     }
@@ -107,9 +107,12 @@ final class OwnLeadership {
         term.await(seconds);
     }
 
-    /** Ratis has won an election. Returns false when it has lost the term again, or when this manager led in it before. */
+    /**
+     * Begins to lead after Ratis has won an election. Returns false when it has lost the term again, or this manager
+     * has led in it before.
+     */
     boolean begin() throws IOException {
-        RatisServer of = openings.current();
+        RatisServer of = instances.current();
         if (of == null) {
             return false;
         }
@@ -145,11 +148,11 @@ final class OwnLeadership {
         }
     }
 
-    /** Polls, because this is the thread that would get the event of the election. */
+    /** Waits for the election by polling, because this thread is the one that would handle its event. */
     private boolean continueAfterElection() throws IOException, InterruptedException {
-        RatisServer now = openings.current();
+        RatisServer now = instances.current();
         long until = System.nanoTime() + ELECTION.toNanos();
-        while (now != null && !openings.ended() && System.nanoTime() - until < 0) {
+        while (now != null && !instances.ended() && System.nanoTime() - until < 0) {
             long elected = now.term();
             if (now.leadsIn(elected) && term.begin(elected)) {
                 proposer.continueIn(elected);
@@ -162,14 +165,17 @@ final class OwnLeadership {
         return false;
     }
 
-    /** Ratis has lost a term, and does not say which: when it is a former one, this manager already leads in a newer one. */
+    /**
+     * Ends the leadership after Ratis has lost a term. The event names no term, so it is ignored if this manager
+     * already leads in a newer one.
+     */
     void lost() {
         if (!leadsIn(term.term())) {
             end(Reason.LOST_LEADERSHIP);
         }
     }
 
-    /** @param reason what writes that were not sent yet are refused with */
+    /** @param reason the refusal for writes that were not sent yet */
     void end(Reason reason) {
         if (leads()) {
             LOG.info("raft: no longer leading in term {}", term.term());
@@ -181,7 +187,7 @@ final class OwnLeadership {
     }
 
     /**
-     * To be called when an entry was not committed, which ends the leadership.
+     * Ends the leadership because an entry was not committed.
      *
      * @return whether the log has failed. It has not when Ratis no longer leads either, or when it is about to hand
      *     leadership over: then it still leads, but takes no entries
@@ -191,35 +197,38 @@ final class OwnLeadership {
             return false;
         }
         end(Reason.LOST_LEADERSHIP);
-        RatisServer now = openings.current();
+        RatisServer now = instances.current();
         return now != null && now.leadsIn(of) && !(cause instanceof LeaderSteppingDownException);
     }
 
     /** Whether Ratis leads while this manager does not: after an entry was refused, it writes only in the next term. */
     boolean idle() {
-        RatisServer now = openings.current();
+        RatisServer now = instances.current();
         return !leads() && now != null && now.members().leads();
     }
 
-    /** Has Ratis give up a term in which this manager writes nothing, so that there is a next one. */
+    /** Makes Ratis step down from a term in which this manager cannot write, so that a new term begins. */
     void stepDownIfIdle() throws IOException {
-        RatisServer now = openings.current();
+        RatisServer now = instances.current();
         if (now != null && idle()) {
             now.members().transfer(null, stepDownTimeout.toMillis());
         }
     }
 
     private void append(PendingEntry entry) {
-        RatisServer to = openings.current();
+        RatisServer to = instances.current();
         if (to == null) {
             events.add(new LifecycleEvent.EntryFailed(
-                    openings.newest(), entry.term(), new IOException("the log is not open")));
+                    instances.newest(), entry.term(), new IOException("the log is not open")));
         } else {
             to.append(entry, sealer.seal(entry.entry()));
         }
     }
 
-    /** Called on the thread that applies the log, which must not wait for Ratis: so another one appends. */
+    /**
+     * Appends a digest of the state on another thread, because the calling thread applies the log and must not wait for
+     * Ratis.
+     */
     private void proposeCheck() {
         long leading = term.term();
         LogEntry check = LogEntry.newBuilder()
@@ -236,7 +245,7 @@ final class OwnLeadership {
      * this manager does not lead, or a majority does not confirm that it does.
      */
     CompletableFuture<Long> readIndex() {
-        RatisServer now = openings.current();
+        RatisServer now = instances.current();
         long leading = term.term();
         if (now == null || leading == 0) {
             return CompletableFuture.failedFuture(new IOException("this manager does not lead"));
@@ -250,14 +259,14 @@ final class OwnLeadership {
     }
 
     private CompletableFuture<Long> askMajority() {
-        RatisServer now = openings.current();
+        RatisServer now = instances.current();
         return now == null
                 ? CompletableFuture.failedFuture(new IOException("the log is not open"))
                 : now.highestTerm();
     }
 
     private boolean leadsIn(long of) {
-        RatisServer now = openings.current();
+        RatisServer now = instances.current();
         return of == term.term() && now != null && now.leadsIn(of);
     }
 }

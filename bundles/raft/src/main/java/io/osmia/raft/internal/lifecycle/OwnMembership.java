@@ -3,28 +3,28 @@ package io.osmia.raft.internal.lifecycle;
 import io.osmia.raft.internal.ratis.RatisServer;
 
 /**
- * Whether this manager is a member of the raft group. One that joins is not a member at first, which must not be taken for a
- * removal. Used on the keeper's thread, and before that starts.
+ * Detects the removal of this manager from the raft group. A joining manager is not a member at first, which must not
+ * count as a removal. Used by the lifecycle thread.
  */
 final class OwnMembership {
 
-    private final RatisInstances openings;
+    private final RatisInstances instances;
     private boolean wasMember;
 
-    OwnMembership(RatisInstances openings) {
-        this.openings = openings;
+    OwnMembership(RatisInstances instances) {
+        this.instances = instances;
     }
 
-    /** To be called when Ratis was opened. */
+    /** Records the membership after a start of Ratis. */
     void opened() {
         wasMember |= isMember();
     }
 
     /**
-     * To be called when a configuration of the group was committed.
+     * Records a committed configuration of the group.
      *
-     * @param member whether this manager is in it. If not, the newest configuration counts: this one may be from the past,
-     *     since a start applies the log once more
+     * @param member whether this manager is in it. If not, the newest configuration counts: this one may be from the
+     *     past, since a start applies the log once more
      * @return whether this manager was a member, and no longer is
      */
     boolean endedWith(boolean member) {
@@ -34,8 +34,8 @@ final class OwnMembership {
     }
 
     private boolean isMember() {
-        RatisServer now = openings.current();
+        RatisServer now = instances.current();
         return now != null
-                && openings.members().stream().anyMatch(peer -> peer.getId().equals(now.members().self()));
+                && instances.members().stream().anyMatch(peer -> peer.getId().equals(now.members().self()));
     }
 }

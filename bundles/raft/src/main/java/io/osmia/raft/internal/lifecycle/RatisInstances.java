@@ -13,8 +13,8 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The openings of Ratis on the raft folder, one after the other, each with a number. They are opened and detached on the
- * keeper's thread, and before that starts; the rest is for any thread.
+ * The successive instances of Ratis on the raft folder, each with a number. The lifecycle thread opens and detaches
+ * them; all other methods are thread-safe.
  */
 final class RatisInstances {
 
@@ -28,14 +28,14 @@ final class RatisInstances {
     private @Nullable RatisServer former;
     private boolean ended;
 
-    /* Only on the keeper's thread, and before it starts. */
+    /* Once the lifecycle thread runs, only it accesses this field. */
     private @Nullable ReplicatedMachine applying;
 
     RatisInstances(RaftConfig config) {
         this.config = config;
     }
 
-    /** The number of the next opening. From now on messages of all former ones are ignored. */
+    /** Returns the number of the next instance. From now on events of all former ones are ignored. */
     int next() {
         return newest.incrementAndGet();
     }
@@ -120,7 +120,7 @@ final class RatisInstances {
         }
     }
 
-    /** From now on messages of the current opening are ignored, and it no longer changes the store. */
+    /** Ignores further events of the current instance, and keeps it from changing the store. */
     void detach() {
         newest.incrementAndGet();
         if (applying != null) {
@@ -128,7 +128,7 @@ final class RatisInstances {
         }
     }
 
-    /** Closes the current one, if there is one. */
+    /** Closes the current instance, if there is one. */
     void close() {
         RatisServer closing;
         synchronized (this) {
@@ -145,12 +145,12 @@ final class RatisInstances {
         return config.limits().closeTimeout();
     }
 
-    /** Whether the former opening is completely closed, and no longer uses the folder. */
+    /** Whether the former instance is completely closed, and no longer uses the folder. */
     synchronized boolean folderIsFree() {
         return former == null || former.closed();
     }
 
-    /** Prevents any further opening; {@link #open} closes the one that is under way. */
+    /** Prevents further instances; {@link #open} closes one that is just starting. */
     synchronized void end() {
         ended = true;
     }

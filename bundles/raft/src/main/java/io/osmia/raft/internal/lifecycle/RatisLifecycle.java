@@ -28,11 +28,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the log open: starts Ratis, closes it when the log fails (disk full, I/O error), and starts it again as soon as that works
- * and there is space. {@link LifecycleState} has the phases of this, and the transitions between them.
+ * Keeps the log open: starts Ratis, closes it when the log fails (disk full, I/O error), and starts it again as soon as
+ * that works and there is space. {@link LifecycleState} has the phases and their transitions.
  *
- * <p>All of it happens on one thread, which is fed by messages: Ratis's own threads hold its locks when they report something, and
- * only leave a message.
+ * <p>All of this happens on one thread, the lifecycle thread. Ratis's threads hold its locks when they report an event,
+ * so they only queue it.
  */
 public final class RatisLifecycle {
 
@@ -48,15 +48,15 @@ public final class RatisLifecycle {
     private final Sealer sealer;
     private final Notifier notifier;
     private final AppliedProgress progress;
-    private final RatisInstances openings;
+    private final RatisInstances instances;
     private final OwnLeadership leadership;
     private final OwnMembership membership;
     private final LogMonitor watch;
     private final ManagedLog log;
     private final LinkedBlockingQueue<LifecycleEvent> events = new LinkedBlockingQueue<>();
-    private final Thread thread = Thread.ofPlatform().name("raft-keeper").daemon().unstarted(this::run);
+    private final Thread thread = Thread.ofPlatform().name("raft-lifecycle").daemon().unstarted(this::run);
 
-    /** Written on the thread, and before it starts. */
+    /** Once the lifecycle thread runs, only it writes this field. */
     private volatile LifecycleState state = LifecycleState.NEW;
 
     public RatisLifecycle(RaftConfig config, StoreMachine machine, Notifier notifier) {
@@ -65,24 +65,24 @@ public final class RatisLifecycle {
         this.notifier = notifier;
         this.directory = new GroupStorage(config);
         this.port = new RaftPort(config);
-        this.openings = new RatisInstances(config);
+        this.instances = new RatisInstances(config);
         this.progress = new AppliedProgress(machine);
         this.space = new FreeSpace(
                 RaftFolder.of(config.stateDir()), config.limits().reservedBytes());
         this.sealer = new Sealer(config.identity().clusterId(), config.logKeys(), config.missingKey());
         this.snapshots = new SnapshotTaker(
-                machine, sealer, space, config.limits(), openings::purge, config.timings());
-        this.leadership = new OwnLeadership(config, machine, space, sealer, openings, notifier, events);
-        this.membership = new OwnMembership(openings);
-        this.watch = new LogMonitor(openings, leadership, space, progress, ReachedFile.of(config.stateDir()));
-        this.log = new ManagedLog(() -> state, openings, leadership, port, space, progress, events);
+                machine, sealer, space, config.limits(), instances::purge, config.timings());
+        this.leadership = new OwnLeadership(config, machine, space, sealer, instances, notifier, events);
+        this.membership = new OwnMembership(instances);
+        this.watch = new LogMonitor(instances, leadership, space, progress, ReachedFile.of(config.stateDir()));
+        this.log = new ManagedLog(() -> state, instances, leadership, port, space, progress, events);
     }
 
     public ManagedLog log() {
         return log;
     }
 
-    /** Opens for the first time. */
+    /** Checks the state on disk, starts Ratis for the first time, and starts the lifecycle thread. */
     public void start() {
         directory.prepare();
         boolean forced = config.start() == RaftConfig.Start.FORCE_NEW;
@@ -92,7 +92,7 @@ public final class RatisLifecycle {
             open();
             if (forced) {
                 dropOthers();
-            } else if (port.use() == RaftPort.Use.NONE && openings.members().size() > 1) {
+            } else if (port.use() == RaftPort.Use.NONE && instances.members().size() > 1) {
                 // The newest configuration in the log names other members; the one that the last run had applied did not.
                 leaveFor(RaftPort.Use.WITH_OTHERS);
                 open();
@@ -105,8 +105,8 @@ public final class RatisLifecycle {
     }
 
     private void dropOthers() throws IOException {
-        RatisServer opened = openings.current();
-        List<RaftPeer> members = openings.members();
+        RatisServer opened = instances.current();
+        List<RaftPeer> members = instances.members();
         if (opened == null || members.size() == 1) {
             return;
         }
@@ -119,7 +119,7 @@ public final class RatisLifecycle {
     }
 
     private void open() throws IOException {
-        int number = openings.next();
+        int number = instances.next();
         ReplicatedMachine ratis = new ReplicatedMachine(
                 machine,
                 snapshots,
@@ -127,10 +127,10 @@ public final class RatisLifecycle {
                 leadership.checks(),
                 leadership.proposer()::applied,
                 LifecycleEvent.of(number, events));
-        RatisServer opened = openings.open(port.transport(), ratis, leadership.owner(number));
+        RatisServer opened = instances.open(port.transport(), ratis, leadership.owner(number));
         port.opened(opened.port());
         membership.opened();
-        opened.dial(openings::members);
+        opened.dial(instances::members);
         state = state.to(Phase.OPEN);
     }
 
@@ -141,7 +141,7 @@ public final class RatisLifecycle {
             } catch (InterruptedException e) {
                 return;
             } catch (Throwable e) {
-                // Top of the thread: without it nothing would ever be opened again.
+                // Catches everything, because only this thread can reopen the log.
                 failed(e);
             }
         }
@@ -149,10 +149,10 @@ public final class RatisLifecycle {
 
     private void failed(Throwable e) {
         try {
-            LOG.error("raft: the keeper failed, the log is opened anew", e);
+            LOG.error("raft: the lifecycle thread failed, the log is reopened", e);
             shut(e);
         } catch (Throwable again) {
-            LOG.error("raft: the keeper failed to close the log, it is tried again", again);
+            LOG.error("raft: the lifecycle thread failed to close the log, it is tried again", again);
         }
     }
 
@@ -174,19 +174,19 @@ public final class RatisLifecycle {
 
     private void handle(LifecycleEvent event) throws IOException, InterruptedException {
         switch (event) {
-            case LifecycleEvent.LeaderReady(int number) when openings.isNewest(number) -> lead();
-            case LifecycleEvent.LeaderLost(int number) when openings.isNewest(number) -> leadership.lost();
-            case LifecycleEvent.LogFailed(int number, Throwable cause) when openings.isNewest(number) -> shut(cause);
-            case LifecycleEvent.EntryFailed(int number, long of, Throwable cause) when openings.isNewest(number) ->
+            case LifecycleEvent.LeaderReady(int number) when instances.isNewest(number) -> lead();
+            case LifecycleEvent.LeaderLost(int number) when instances.isNewest(number) -> leadership.lost();
+            case LifecycleEvent.LogFailed(int number, Throwable cause) when instances.isNewest(number) -> shut(cause);
+            case LifecycleEvent.EntryFailed(int number, long of, Throwable cause) when instances.isNewest(number) ->
                 entryFailed(of, cause);
-            case LifecycleEvent.LeaderChanged(int number) when openings.isNewest(number) -> notifier.membership();
-            case LifecycleEvent.MembersChanged(int number, boolean member) when openings.isNewest(number) ->
+            case LifecycleEvent.LeaderChanged(int number) when instances.isNewest(number) -> notifier.membership();
+            case LifecycleEvent.MembersChanged(int number, boolean member) when instances.isNewest(number) ->
                 membersChanged(member);
-            case LifecycleEvent.Ended(int number) when openings.isNewest(number) -> removed();
+            case LifecycleEvent.Ended(int number) when instances.isNewest(number) -> removed();
             case LifecycleEvent.Connect(CompletableFuture<Void> done) -> connect(done);
             case LifecycleEvent.Stayed() -> leadership.stepDownIfIdle();
             case LifecycleEvent.Close() -> state = state.to(Phase.STOPPED);
-            default -> LOG.debug("raft: {} is of a former opening", event);
+            default -> LOG.debug("raft: {} comes from a former instance of Ratis", event);
         }
     }
 
@@ -212,7 +212,7 @@ public final class RatisLifecycle {
     }
 
     private void membersChanged(boolean member) {
-        RatisServer now = openings.current();
+        RatisServer now = instances.current();
         if (now == null) {
             return;
         }
@@ -220,7 +220,7 @@ public final class RatisLifecycle {
             removed();
             return;
         }
-        Thread.ofVirtual().name("raft-addresses").start(() -> now.dial(openings::members));
+        Thread.ofVirtual().name("raft-addresses").start(() -> now.dial(instances::members));
         notifier.membership();
     }
 
@@ -236,7 +236,7 @@ public final class RatisLifecycle {
     }
 
     private void connect(CompletableFuture<Void> done) throws InterruptedException {
-        RatisServer now = openings.current();
+        RatisServer now = instances.current();
         if (now != null && !now.alone()) {
             done.complete(null);
             return;
@@ -247,7 +247,7 @@ public final class RatisLifecycle {
         }
         LOG.info("raft: opening the port for other managers");
         try {
-            if (openings.members().size() == 1) {
+            if (instances.members().size() == 1) {
                 leadership.keepDuring(() -> {
                     closeFor(RaftPort.Use.SOLE_MEMBER);
                     open();
@@ -294,17 +294,17 @@ public final class RatisLifecycle {
 
     private void closeLog() {
         snapshots.close(config.limits().closeTimeout().toMillis());
-        openings.detach();
-        openings.close();
+        instances.detach();
+        instances.close();
     }
 
     private void reopen() {
-        if (log.closed() || !openings.folderIsFree() || (space.low() && !space.roomForRemovals())) {
+        if (log.closed() || !instances.folderIsFree() || (space.low() && !space.roomForRemovals())) {
             return;
         }
         try {
-            if (openings.current() != null) {
-                // Closing it failed.
+            if (instances.current() != null) {
+                // An earlier attempt to close Ratis failed.
                 leave();
             }
             directory.check();
@@ -321,13 +321,13 @@ public final class RatisLifecycle {
     }
 
     public void close() {
-        openings.end();
+        instances.end();
         Duration atMost = config.limits().closeTimeout();
         sealer.close();
         events.add(new LifecycleEvent.Close());
         try {
             if (thread.isAlive() && !thread.join(atMost)) {
-                LOG.warn("raft: the keeper is still busy after {} s, left behind", atMost.toSeconds());
+                LOG.warn("raft: the lifecycle thread is still busy after {} s, left behind", atMost.toSeconds());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -335,7 +335,7 @@ public final class RatisLifecycle {
         leadership.end(Reason.STOPPED);
         snapshots.close(atMost.toMillis());
         long last = watch.onDisk();
-        openings.close();
+        instances.close();
         watch.end(last, atMost);
         progress.end(new StoreException(Reason.STOPPED));
     }

@@ -76,7 +76,8 @@ public final class ReadIndexBarrier implements ReadBarrier {
         CompletableFuture<Void> reached = log.progress().version(version);
         RatisServer server = log.server();
         if (!reached.isDone() && server != null && !log.leads()) {
-            // Only to be faster, so the answer does not matter: the next entry or heartbeat brings the commit index, too.
+            // Only speeds up the wait, so the answer is ignored: the next entry or heartbeat also brings the commit
+            // index.
             server.leadersCommitIndex();
         }
         return reached.orTimeout(WAIT_MILLIS, TimeUnit.MILLISECONDS);

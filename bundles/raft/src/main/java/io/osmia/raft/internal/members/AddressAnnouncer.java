@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes this member's addresses into the raft configuration when they differ from what is there, and tries again until that
- * has worked. Only a leader can do so; other members ask it to. Runs on one thread of its own.
+ * Writes this member's addresses into the raft configuration when they have changed, and retries until that succeeds.
+ * Only the leader can do so; other members ask it to. Runs on a thread of its own.
  */
 public final class AddressAnnouncer implements AutoCloseable {
 
@@ -26,7 +26,7 @@ public final class AddressAnnouncer implements AutoCloseable {
 
     /**
      * @param due whether this manager leads, and the configuration does not have its addresses
-     * @param announce makes them known, or throws a {@link MembershipException}
+     * @param announce writes the addresses, or throws a {@link MembershipException}
      * @param every time between two checks whether it is due
      */
     public AddressAnnouncer(BooleanSupplier due, Runnable announce, Duration every) {
@@ -46,8 +46,8 @@ public final class AddressAnnouncer implements AutoCloseable {
                 announce.run();
             }
         } catch (RuntimeException e) {
-            // Top of the repeated task: it would not be run again after an exception.
-            LOG.warn("raft: this manager's addresses were not made known: {}", e.getMessage());
+            // An exception would cancel the repeated task.
+            LOG.warn("raft: this manager's addresses were not written to the raft configuration: {}", e.getMessage());
         }
     }
 

@@ -31,8 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Changes the raft group through Ratis: one change after the other, each only if the members are still those that it was made
- * for.
+ * Changes the members of the raft group, one change at a time, and only if the members have not changed since it was
+ * prepared.
  */
 public final class GroupChanges implements MemberChanges {
 
@@ -42,8 +42,8 @@ public final class GroupChanges implements MemberChanges {
     private static final long CHANGE_SECONDS = 25;
 
     /**
-     * A newcomer that has the whole log already, from an attempt that failed, is asked for nothing, so Ratis never learns how
-     * far it is, and the change would not end while the cluster writes nothing. After so long something is written.
+     * Time after which a pending change writes a log entry. A new member that already has the whole log from a failed
+     * attempt is sent nothing, so in an idle cluster Ratis would never learn that it has caught up.
      */
     private static final long QUIET_MILLIS = 2_000;
 
@@ -56,7 +56,7 @@ public final class GroupChanges implements MemberChanges {
     private final ReentrantLock oneAtATime = new ReentrantLock();
 
     /**
-     * @param members as they are known now
+     * @param members supplies the current members
      * @param self this member with the addresses that it has now
      */
     public GroupChanges(ManagedLog log, Supplier<List<Member>> members, Supplier<Member> self) {
@@ -138,10 +138,10 @@ public final class GroupChanges implements MemberChanges {
             return;
         }
         try {
-            Optional<RaftPeerId> heir = heir(server);
-            if (heir.isPresent()) {
-                server.members().standAside();
-                answer(server.members().transfer(heir.get(), atMostMillis), atMostMillis, "leadership");
+            Optional<RaftPeerId> successor = successor(server);
+            if (successor.isPresent()) {
+                server.members().pauseElections();
+                answer(server.members().transfer(successor.get(), atMostMillis), atMostMillis, "leadership");
             }
         } catch (IOException | MembershipException e) {
             LOG.info("raft: leadership was not handed over: {}", e.getMessage());
@@ -156,7 +156,7 @@ public final class GroupChanges implements MemberChanges {
             RatisServer server = server();
             RaftPeerId to = raftId.isPresent()
                     ? PeerName.of(known(raftId.getAsLong())).peerId()
-                    : heir(server).orElseThrow(() -> new MembershipException(
+                    : successor(server).orElseThrow(() -> new MembershipException(
                             Reason.UNREACHABLE, "failed to find longest active peer"));
             answer(server.members().transfer(to, TRANSFER_MILLIS), TRANSFER_MILLIS, "leadership of " + to);
         } catch (IOException e) {
@@ -168,7 +168,7 @@ public final class GroupChanges implements MemberChanges {
     }
 
     /** The follower with the newest log, among those that answer. */
-    private Optional<RaftPeerId> heir(RatisServer server) throws IOException {
+    private Optional<RaftPeerId> successor(RatisServer server) throws IOException {
         Map<RaftPeerId, Long> silence = server.members().silence();
         return server.members().matches().entrySet().stream()
                 .filter(e -> silence.getOrDefault(e.getKey(), Long.MAX_VALUE) <= Members.SILENCE_MILLIS)
@@ -238,7 +238,7 @@ public final class GroupChanges implements MemberChanges {
             throw failed(what, e.getCause());
         } catch (TimeoutException e) {
             throw new MembershipException(
-                    Reason.TIMEOUT, "raft: " + what + ": not done within " + millis + " ms; it may still come about");
+                    Reason.TIMEOUT, "raft: " + what + ": not done within " + millis + " ms; it may still complete");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw failed(what, e);
@@ -263,7 +263,7 @@ public final class GroupChanges implements MemberChanges {
             return cause.getMessage();
         }
         return switch (cause) {
-            case TimeoutException e -> "not done in time; it may still come about";
+            case TimeoutException e -> "not done in time; it may still complete";
             case InterruptedException e -> "interrupted while waiting";
             default -> cause.getClass().getSimpleName();
         };
@@ -291,7 +291,8 @@ public final class GroupChanges implements MemberChanges {
     private <R> R inTurn(Supplier<R> change) {
         try {
             if (!oneAtATime.tryLock(CHANGE_SECONDS, TimeUnit.SECONDS)) {
-                throw new MembershipException(Reason.TIMEOUT, "raft: another change of the managers takes its time");
+                throw new MembershipException(Reason.TIMEOUT,
+                        "raft: another change of the managers is still in progress; try again later");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -52,8 +52,8 @@ public final class Members {
     }
 
     /**
-     * Only the leader hears from all members. A follower hears from the leader alone, so it takes the others for as reachable
-     * as the leader; without the leader it could not do anything with them anyway.
+     * Only the leader hears from all members. A follower hears from the leader alone, so it reports the other followers
+     * as reachable exactly when the leader is.
      */
     private static boolean reachable(RaftPeerId peer, @Nullable RaftPeerId leader, Map<RaftPeerId, Long> silence) {
         RaftPeerId heard = silence.containsKey(peer) || leader == null ? peer : leader;

@@ -22,7 +22,7 @@ final class PeerListChange {
         this.self = self;
     }
 
-    /** Adds a member, or gives it these addresses when it is there already. Another member of the same node goes. */
+    /** Adds a member, or updates its addresses. Removes any other member with the same node id. */
     List<RaftPeer> with(Member newcomer) {
         List<RaftPeer> after = new ArrayList<>();
         RaftPeerId id = PeerName.of(newcomer).peerId();

@@ -7,8 +7,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.apache.ratis.server.raftlog.RaftLog;
 
 /**
- * The thread in which Ratis writes the log. While it has no work, it looks only once a second whether the log is closed, and
- * whoever closes the log waits for it.
+ * Ends the thread in which Ratis writes the log. When idle, that thread only checks once a second whether the log is
+ * closed, which would delay every close.
  */
 public final class LogWriter {
 
@@ -28,14 +28,14 @@ public final class LogWriter {
         work = (Condition) RatisField.QUEUE_NOT_EMPTY.read(queue);
     }
 
-    /** Ends the thread as soon as its log is closed. Returns when it has ended, or whoever closes the log. */
+    /** Ends the thread as soon as its log is closed. Returns when it has ended, or when the closing thread has. */
     void endWith(Thread closer) {
         try {
             while (!ended() && !closer.join(LOOK_EVERY)) {
                 endIfIdle();
             }
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // closing then takes its second
+            Thread.currentThread().interrupt(); // closing then takes up to a second longer
         }
     }
 
@@ -51,7 +51,7 @@ public final class LogWriter {
                 thread.shutdownNow();
             }
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(e); // the other fields were there
+            throw new IllegalStateException(e); // RatisFieldTest ensures that the field exists
         } finally {
             lock.unlock();
         }

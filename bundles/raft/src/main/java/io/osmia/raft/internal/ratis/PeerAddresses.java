@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes Ratis connect to members where they are now. Ratis itself keeps the address at which it first knew a member for as
- * long as it runs, and offers no way to change that.
+ * Makes Ratis connect to the current addresses of members. Ratis keeps the first address of a member for as long as it
+ * runs, and has no interface to change it.
  */
 final class PeerAddresses {
 

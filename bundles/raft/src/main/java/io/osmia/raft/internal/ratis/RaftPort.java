@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Where a manager listens for other members, and where they reach it. */
 public final class RaftPort {
 
-    /** What the port is used for. Ratis can only be given a port when it is opened. */
+    /** The use of the port. Ratis only takes a port when it starts. */
     public enum Use {
         /** There is no port: this manager is the only member. */
         NONE,
@@ -32,7 +32,7 @@ public final class RaftPort {
 
     private final RaftConfig config;
 
-    /* Only on the keeper's thread, and before it starts. */
+    /* Once the lifecycle thread runs, only it accesses these fields. */
     private Use use = Use.NONE;
     private int port;
 
@@ -43,12 +43,12 @@ public final class RaftPort {
         this.config = config;
     }
 
-    /** The port of the last run; 0 when it is not known. */
+    /** Sets the port of the last run; 0 when it is not known. */
     public void was(int former) {
         port = former;
     }
 
-    /** From the next opening on. */
+    /** Sets the use for the next start of Ratis. */
     public void use(Use next) {
         use = next;
     }
@@ -57,7 +57,7 @@ public final class RaftPort {
         return use;
     }
 
-    /** For the next opening; null when it gets no port. */
+    /** The settings for the next start of Ratis; null when it gets no port. */
     public @Nullable Transport transport() throws IOException {
         if (use == Use.NONE) {
             return null;
@@ -71,7 +71,7 @@ public final class RaftPort {
                 listen.port() == 0 ? listen.withPort(freeOr(port)) : listen, credentials, use == Use.SOLE_MEMBER);
     }
 
-    /** When any port is allowed, that of the last run is best: the others know it. */
+    /** Returns the port of the last run if it is free, because the other members know it; otherwise 0. */
     private static int freeOr(int wanted) {
         try (ServerSocket probe = new ServerSocket()) {
             probe.setReuseAddress(true);

@@ -14,7 +14,7 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
-/** All settings of Ratis that matter, in one place. Its defaults are for other uses than a manager's. */
+/** The settings of Ratis. Its defaults are made for other workloads than a manager's. */
 final class RaftSettings {
 
     /** Files small enough that purging, which takes whole segments, follows the snapshots closely. */
@@ -26,10 +26,10 @@ final class RaftSettings {
      */
     private static final SizeInBytes PREALLOCATED = SizeInBytes.valueOf(1L << 20);
 
-    /** Room for the greatest transaction (rule 1.2.3: 1.5 MiB) and what is around it. */
+    /** Room for the largest transaction (rule 1.2.3: 1.5 MiB) and its framing. */
     private static final int GREATEST_ENTRY = 2 << 20;
 
-    /** Room for an entry, or a chunk of a snapshot, and what is around it. */
+    /** Room for an entry or a chunk of a snapshot, and its framing. */
     private static final SizeInBytes GREATEST_MESSAGE = SizeInBytes.valueOf(4L << 20);
 
     /**
@@ -61,7 +61,7 @@ final class RaftSettings {
     }
 
     /**
-     * For a member of several, or one that is to be.
+     * For a member of a group of several, or one that is about to add a second member.
      *
      * @param sole whether it is the only member as yet, and so has nobody to wait for before its first election
      */
@@ -88,14 +88,14 @@ final class RaftSettings {
         RaftServerConfigKeys.Log.Appender.setWaitTimeMin(p, TimeDuration.ZERO);
         RaftServerConfigKeys.Log.Appender.setInstallSnapshotEnabled(p, true);
         RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(p, SizeInBytes.valueOf(1L << 20));
-        // More than a snapshot has chunks: when so many are not answered yet, Ratis waits, and would wait for ever for a
-        // follower that has gone in the middle.
+        // More than the number of chunks of a snapshot. At this limit Ratis waits for answers, and would wait for ever
+        // for a follower that disappears during the transfer.
         GrpcConfigKeys.Server.setInstallSnapshotRequestElementLimit(p, 1024);
         GrpcConfigKeys.Server.setInstallSnapshotRequestTimeout(p, millis(10_000));
         RaftServerConfigKeys.Rpc.setRequestTimeout(p, millis(REQUEST_TIMEOUT));
         RaftServerConfigKeys.Rpc.setSlownessTimeout(p, TimeDuration.valueOf(60, TimeUnit.SECONDS));
-        // A new member that does not answer for so long is not added. It has just started, as a rule on a busy machine, and its
-        // first TLS handshake alone has taken 2.5 s.
+        // Time limit for a new member to answer. It has just started, often on a busy machine, where its first TLS
+        // handshake alone can take 2.5 s.
         RaftServerConfigKeys.setStagingTimeout(p, millis(10_000));
         return p;
     }

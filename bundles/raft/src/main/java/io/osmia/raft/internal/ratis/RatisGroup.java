@@ -21,7 +21,7 @@ import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
-/** One opening of Ratis as a member of its group: who the others are, and requests that concern them. */
+/** The group as one instance of Ratis sees it: the members, and requests to change them or the leader. */
 public final class RatisGroup {
 
     private final RaftServer server;
@@ -116,7 +116,7 @@ public final class RatisGroup {
     }
 
     /** From now on this member does not stand for election. */
-    public void standAside() throws IOException {
+    public void pauseElections() throws IOException {
         server.leaderElectionManagementAsync(
                 LeaderElectionManagementRequest.newPause(asking, self, group, calls.incrementAndGet()));
     }

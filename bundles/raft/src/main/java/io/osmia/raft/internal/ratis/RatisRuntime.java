@@ -10,7 +10,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.ExitUtils;
 import org.apache.ratis.util.ReflectionUtils;
 
-/** Undoes what Ratis does to the whole process, and gives it the class loader that it needs. */
+/** Reverts the process-wide settings that Ratis makes, and gives it the class loader that it needs. */
 final class RatisRuntime {
 
     private static final AtomicBoolean REPORTED = new AtomicBoolean();
@@ -21,7 +21,7 @@ final class RatisRuntime {
      * Ratis ends the process when its port is taken or a thread dies, and takes over the handler for uncaught exceptions. In
      * a framework with other bundles it may do neither.
      */
-    private static void tame() {
+    private static void restoreProcessSettings() {
         Thread.UncaughtExceptionHandler handler = Thread.getDefaultUncaughtExceptionHandler();
         ExitUtils.disableSystemExit();
         ExitUtils.setTerminateOnUncaughtException(false);
@@ -38,7 +38,7 @@ final class RatisRuntime {
                 ReflectionUtils.getClassByName(transport.getName(), transport.getClassLoader());
             }
         } catch (ClassNotFoundException e) {
-            throw new IllegalStateException(e); // its own loader finds it
+            throw new IllegalStateException(e); // a class's own loader always finds it
         }
     }
 
@@ -58,7 +58,7 @@ final class RatisRuntime {
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(RaftServer.class.getClassLoader());
         try {
-            tame();
+            restoreProcessSettings();
             showTransports();
             reportNothing();
             return action.call();

@@ -39,15 +39,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One opening of Ratis on the raft folder, from start to close. */
+/** One instance of Ratis on the raft folder, from start to close. */
 public final class RatisServer {
 
     private static final Logger LOG = LoggerFactory.getLogger(RatisServer.class);
 
-    /** Timeout of one question to another member. One that is well answers in a thousandth of it. */
+    /** Timeout of one request to another member. A healthy member answers in about a millisecond. */
     private static final long PATIENCE_MILLIS = 1_000;
 
-    private static final IOException ALONE = new IOException("without a port nobody else is reached");
+    private static final IOException ALONE = new IOException("a member without a raft port cannot reach others");
 
     private final RaftServer server;
     private final RatisThreads threads;
@@ -80,7 +80,7 @@ public final class RatisServer {
     }
 
     /**
-     * What an opening of Ratis needs of this manager.
+     * The callbacks that an instance of Ratis needs.
      *
      * @param failed told of each entry that was not committed, on any thread, possibly with Ratis's locks held
      * @param readIndex the read index for other members, when this one leads; fails otherwise
@@ -284,7 +284,7 @@ public final class RatisServer {
     /**
      * Connects to members at these addresses from now on. Takes a while when one has moved.
      *
-     * @param members called when it is this call's turn, so that the newest addresses are set last
+     * @param members called under the lock, so that the newest addresses are set last
      */
     public synchronized void dial(Supplier<? extends Collection<RaftPeer>> members) {
         Collection<RaftPeer> now = members.get();
@@ -308,7 +308,7 @@ public final class RatisServer {
         return closed;
     }
 
-    /** Closes, but does not wait longer than this: Ratis itself would wait for a day. */
+    /** Closes Ratis with a time limit; Ratis itself would wait for a day. */
     public void close(Duration atMost) {
         Thread closer = Thread.ofPlatform().name("raft-close").daemon().start(this::closeServer);
         try {

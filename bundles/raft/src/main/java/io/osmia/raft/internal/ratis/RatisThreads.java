@@ -5,12 +5,15 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The threads in which one opening of Ratis leads, follows and stands for election. When Ratis is closed, it tells them to
- * end and does not wait for that: one that stands for election may still write to the folder.
+ * The threads in which one instance of Ratis leads, follows and stands for election. Closing Ratis does not wait for
+ * them, although an election thread may still write to the folder.
  */
 final class RatisThreads {
 
-    /** Looks only once in an election timeout whether it still leads. It writes no file. */
+    /**
+     * Name suffix of the leader's thread. It only checks once per election timeout whether to end, and writes no file,
+     * so it may be interrupted.
+     */
     private static final String LEADS = "-LeaderStateImpl";
 
     private final ThreadGroup group = new ThreadGroup("raft");
@@ -21,12 +24,12 @@ final class RatisThreads {
         this.prefix = member + "@";
     }
 
-    /** The group for Ratis to start its threads in. Threads of pools that others use, too, may get in here and never end. */
+    /** The thread group for Ratis. Threads of shared pools may also be started in it, and never end. */
     ThreadGroup group() {
         return group;
     }
 
-    /** Returns when they have ended, after Ratis was closed. */
+    /** Waits until the threads have ended. Call it after closing Ratis. */
     void join() throws InterruptedException {
         for (List<Thread> left = left(); !left.isEmpty(); left = left()) {
             left.stream().filter(thread -> thread.getName().endsWith(LEADS)).forEach(Thread::interrupt);

@@ -15,9 +15,8 @@ import org.apache.ratis.server.RaftConfiguration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks all members for the newest term they know, until a majority has answered. While the members are being changed, it
- * takes a majority of the former ones as well. Before the question nobody can have been elected in a newer term than the
- * highest of the answers.
+ * Asks all members for their newest term, until a majority has answered; during a change of members, also a majority of
+ * the former ones. No leader of a higher term than the result can have been elected before the poll.
  */
 final class TermPoll {
 

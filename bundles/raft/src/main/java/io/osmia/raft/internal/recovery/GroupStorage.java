@@ -31,7 +31,7 @@ import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The folder {@code raft} of a state directory: checks and prepares it before Ratis opens it. */
+/** Checks and prepares the files of the raft group before Ratis opens them. */
 public final class GroupStorage {
 
     private static final Logger LOG = LoggerFactory.getLogger(GroupStorage.class);
@@ -45,10 +45,10 @@ public final class GroupStorage {
     }
 
     /**
-     * Checks everything that is there, and makes the folder for a new cluster. All that it changes in an existing one is to cut
-     * off a torn last record.
+     * Checks the existing files, or creates the folder for a new member. Cuts off a torn last record, and seals files
+     * that are still in clear text.
      *
-     * @throws StateException when the node must not start from it
+     * @throws StateException when the node must not start from these files
      */
     public void prepare() {
         IdentityFile file = IdentityFile.of(config.stateDir());
@@ -147,8 +147,8 @@ public final class GroupStorage {
     }
 
     /**
-     * After a failed sync the operating system may return bytes from memory that are not on disk, and never write them. So
-     * what is in the open segment is written anew, and synced, before anything builds on it.
+     * Rewrites and syncs the open segment. After a failed sync the operating system may return cached bytes that are
+     * not on disk and that it will never write.
      */
     public void rewriteOpenSegment() throws IOException {
         for (Path segment : files().openSegments()) {
@@ -210,7 +210,10 @@ public final class GroupStorage {
         }
     }
 
-    /** A forced new cluster goes on with the entries that are there, though later ones are missing. But there must be some. */
+    /**
+     * Lets a forced new cluster continue although the last entries are missing. A log without any entry is still
+     * refused.
+     */
     private void giveUpMissing() {
         LogCheck log = new LogCheck(group(), config.logKeys() != null);
         log.run();

@@ -50,7 +50,7 @@ public final class FirstKey {
         return new SecretKeySpec(key, "AES");
     }
 
-    /** Whether there are sealed records: these say which key is in use. */
+    /** Whether sealed records exist; their key version then decides which key is in use. */
     private boolean sealed() {
         try {
             return new SealedWith(group).versions().stream().anyMatch(version -> version != LogKeys.NOT_SEALED);

@@ -32,7 +32,7 @@ final class Gcm {
             Cipher cipher = cipher(Cipher.ENCRYPT_MODE, key, nonce, bound);
             cipher.doFinal(clear, 0, length, out, at + NONCE_BYTES);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("a JDK without AES-GCM, or a key that is none", e);
+            throw new IllegalStateException("a JDK without AES-GCM, or an invalid key", e);
         }
     }
 
@@ -46,7 +46,7 @@ final class Gcm {
         } catch (AEADBadTagException e) {
             throw e;
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("a JDK without AES-GCM, or a key that is none", e);
+            throw new IllegalStateException("a JDK without AES-GCM, or an invalid key", e);
         }
     }
 

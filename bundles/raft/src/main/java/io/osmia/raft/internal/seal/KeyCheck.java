@@ -16,8 +16,8 @@ import java.util.Set;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 
 /**
- * Checks before a start that a manager has the keys for what is on its disk. Later, while the log is applied, it could only
- * wait and try again. Opens one record for each key; that the records are whole has been checked before.
+ * Checks before a start that the manager has the keys for its files; a key missing later would stall the log. Decrypts
+ * one record for each key, and relies on the earlier check of the files' integrity.
  */
 public final class KeyCheck {
 
@@ -79,8 +79,8 @@ public final class KeyCheck {
     }
 
     /**
-     * Whether a key is held. When this manager is alone, others are asked for it once all the same: it may have been one of
-     * several until a moment ago.
+     * Whether this manager holds the key. A single manager still tries to fetch it once, because it may have had other
+     * members until recently.
      */
     private boolean isHeld(Path file, int version, boolean alone) {
         LogKeys keys = config.logKeys();

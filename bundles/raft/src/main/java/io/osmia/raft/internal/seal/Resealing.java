@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Seals what a raft group has on disk in clear text, before Ratis opens it. Each file is replaced in one step: a crash leaves
- * some files sealed and some not, and the next start goes on. When it is done, no record is left in clear text.
+ * Encrypts the clear-text files of a raft group before Ratis opens them. Each file is replaced atomically, so after a
+ * crash the next start continues with the rest.
  */
 public final class Resealing {
 
@@ -44,14 +44,14 @@ public final class Resealing {
         this.group = new GroupFiles(group);
     }
 
-    /** Finishes what a crash has interrupted; to be called before anything looks at the folder. */
+    /** Finishes a replacement that a crash has interrupted. Call it before reading the folder. */
     public void finish() {
         for (Path sealed : GroupFiles.files(group.state(), name -> name.endsWith(SEALED))) {
             replace(sealed);
         }
     }
 
-    /** Seals all that is in clear text, when a log key is in use. To be called after the files have been checked. */
+    /** Seals all clear-text files if a log key is in use. Call it after the files have been checked. */
     public void run(Sealer sealer) {
         if (sealer.current() == LogKeys.NOT_SEALED) {
             return;

@@ -82,10 +82,10 @@ final class SealedInput extends InputStream {
         }
     }
 
-    /** Opens a chunk, which is what is read next. Returns false when it does not open with this key. */
+    /** Decrypts a chunk into the read buffer. Returns false when the key does not fit. */
     private boolean opens(byte[] sealed) {
-        // Whether a full chunk is the last one is part of its associated data: it opens with one of the two values. Both are
-        // for the same place, so this counts once.
+        // The associated data says whether a chunk is the last one, so a full chunk is tried with both values. Both
+        // tries use the same chunk number.
         byte[] bound = chunks.next(false);
         byte @Nullable [] opened = sealed.length == Chunks.SEALED_BYTES ? tryOpen(bound, sealed) : null;
         if (opened == null) {

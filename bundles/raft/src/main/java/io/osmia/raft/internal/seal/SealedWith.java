@@ -41,7 +41,7 @@ public final class SealedWith {
             try (InputStream in = Files.newInputStream(snapshot)) {
                 versions.add(RecordFormat.snapshotKeyVersion(in, true));
             } catch (NoSuchFileException e) {
-                LOG.debug("raft: {} gave way to a newer one", snapshot);
+                LOG.debug("raft: {} was replaced by a newer snapshot", snapshot);
             }
         }
     }

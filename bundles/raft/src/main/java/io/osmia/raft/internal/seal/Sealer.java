@@ -128,7 +128,10 @@ public final class Sealer implements AutoCloseable {
         }
     }
 
-    /** The same of a snapshot whose key version has been read already. */
+    /**
+     * Whether a snapshot is sealed with the key that is held for its version, which has been read from the stream
+     * already.
+     */
     boolean fits(int version, InputStream snapshot) throws IOException {
         return SealedInput.fits(snapshot, held(version), clusterId, version);
     }
@@ -194,7 +197,7 @@ public final class Sealer implements AutoCloseable {
         return content;
     }
 
-    /** Fails all who wait for a key. */
+    /** Fails all calls that wait for a key. */
     @Override
     public void close() {
         closed.countDown();

@@ -7,19 +7,19 @@ import java.util.Map;
 
 /** The result of comparing the managers' copies of the state. */
 enum ComparisonResult {
-    /** All that answered have the same. */
+    /** All members that answered have the same digest. */
     EQUAL,
-    /** Most have what this one has, and some do not. */
+    /** A majority has this member's digest, and some members differ. */
     WITH_THE_MAJORITY,
-    /** Most have something else, and the same. */
+    /** A majority agrees on another digest. */
     IN_THE_MINORITY,
     /** No digest has a majority of the members behind it. */
     NO_MAJORITY;
 
     /**
-     * @param own of this member
-     * @param others of those that answered
-     * @param members how many there are, this one included
+     * @param own this member's digest
+     * @param others the digests of the members that answered
+     * @param members number of members, including this one
      */
     static ComparisonResult of(ByteString own, Collection<ByteString> others, int members) {
         Map<ByteString, Integer> votes = new HashMap<>();

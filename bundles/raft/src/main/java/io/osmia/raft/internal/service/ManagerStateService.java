@@ -90,7 +90,7 @@ public final class ManagerStateService extends ManagerStateGrpc.ManagerStateImpl
         answer(answer, held.build());
     }
 
-    /** Only keeps the key. It is used from the first record on that is sealed with it. */
+    /** Stores the key without using it. It becomes current with the first record that is sealed with it. */
     @Override
     public void installLogKey(InstallLogKeyRequest request, StreamObserver<InstallLogKeyResponse> answer) {
         LogKey key = request.getKey();
@@ -198,7 +198,7 @@ public final class ManagerStateService extends ManagerStateGrpc.ManagerStateImpl
         to.onCompleted();
     }
 
-    /** Sends what is written to it, as fast as the other end takes it. */
+    /** An output stream to the client, with flow control. */
     private static final class Chunked extends OutputStream {
 
         private static final long PAUSE_MILLIS = 100;

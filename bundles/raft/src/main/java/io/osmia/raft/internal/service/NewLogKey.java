@@ -27,7 +27,9 @@ final class NewLogKey {
     private static final Logger LOG = LoggerFactory.getLogger(NewLogKey.class);
     private static final int CALL_SECONDS = 5;
 
-    /** Versions that one term has for itself, so that two leaders never give the same version to two keys. */
+    /**
+     * Each term has its own range of 2^8 key versions, so two leaders never give the same version to different keys.
+     */
     private static final int TERM_BITS = 8;
 
     private final LogKeys keys;

@@ -7,7 +7,7 @@ import io.osmia.transport.Caller;
 import io.osmia.wire.osmia.JoinRequest;
 import java.util.Set;
 
-/** Reads who wants to join, and where it is (rule 8.4.2). */
+/** Reads the identity and the addresses of a joining manager from its request (rule 8.4.2). */
 final class Newcomer {
 
     private static final Set<String> UNSPECIFIED = Set.of("", "0.0.0.0", "::", "0:0:0:0:0:0:0:0");

@@ -89,7 +89,7 @@ public final class StateComparison {
         try {
             compare(compared);
         } catch (RuntimeException e) {
-            // Top of the thread: without it nothing would ever be compared again.
+            // Catches everything, because comparisons end with this thread.
             LOG.warn("raft: the copies at version {} were not compared", compared.own().getVersion(), e);
         }
     }
@@ -112,7 +112,7 @@ public final class StateComparison {
         switch (verdict) {
             case EQUAL -> {
                 if (compared.equal()) {
-                    copy.doubt("");
+                    copy.problem("");
                 }
             }
             case WITH_THE_MAJORITY ->
@@ -122,7 +122,7 @@ public final class StateComparison {
                         + members + " has a majority behind it; compare 'osmia cluster inspect' of each, and restore"
                         + " from a backup";
                 LOG.error("raft: {}", why);
-                copy.doubt(why);
+                copy.problem(why);
             }
             case IN_THE_MINORITY -> stop(version);
         }
@@ -136,7 +136,7 @@ public final class StateComparison {
                 LOG.warn("raft: leadership was not handed over: {}", e.getMessage());
             }
         }
-        copy.astray("this manager's copy of the state at version " + version + " is not what the majority of the"
+        copy.diverged("this manager's copy of the state at version " + version + " is not what the majority of the"
                 + " managers have; it stops. Remove it from the cluster (osmia node demote, node rm), and join it anew"
                 + " with an empty state directory");
     }
@@ -170,7 +170,7 @@ public final class StateComparison {
                     .map(StateCheck::getDigest)
                     .findFirst();
         } catch (StatusRuntimeException e) {
-            LOG.debug("raft: manager {} does not say what its copy of the state adds up to: {}", other.nodeId(), e
+            LOG.debug("raft: manager {} does not report the digest of its state: {}", other.nodeId(), e
                     .getMessage());
             return Optional.empty();
         }

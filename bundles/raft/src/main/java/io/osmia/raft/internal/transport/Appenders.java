@@ -21,8 +21,8 @@ final class Appenders {
     }
 
     /**
-     * Tells the followers at once how much of the log is committed. Otherwise they learn it with the next entry or heartbeat,
-     * and who waits for the newest state would wait a quarter of a second for that.
+     * Sends the commit index to the followers at once. Otherwise a read on a follower would wait up to a quarter of a
+     * second for the next entry or heartbeat.
      */
     void tellCommit() {
         made.forEach(Appender::tellCommit);

@@ -51,7 +51,7 @@ final class HandshakeGate extends ServerTransportFilter implements InternalProto
 
     @Override
     public ChannelHandler newHandler(GrpcHttp2ConnectionHandler grpc) {
-        return new Door(grpc);
+        return new Admission(grpc);
     }
 
     @Override
@@ -60,11 +60,11 @@ final class HandshakeGate extends ServerTransportFilter implements InternalProto
     }
 
     /** The first handler of a connection: closes it, or gives its place to the TLS handshake. */
-    private final class Door extends ChannelHandlerAdapter {
+    private final class Admission extends ChannelHandlerAdapter {
 
         private final GrpcHttp2ConnectionHandler grpc;
 
-        Door(GrpcHttp2ConnectionHandler grpc) {
+        Admission(GrpcHttp2ConnectionHandler grpc) {
             this.grpc = grpc;
         }
 
@@ -82,7 +82,9 @@ final class HandshakeGate extends ServerTransportFilter implements InternalProto
         }
     }
 
-    /** Reports why the TLS handshake has failed. After one that has not, the first message removes it. */
+    /**
+     * Reports why the TLS handshake has failed. After a successful handshake, the first message removes this handler.
+     */
     private final class Failure extends ChannelInboundHandlerAdapter {
 
         private final SocketAddress remote;

@@ -42,7 +42,7 @@ final class ManagerGate extends X509ExtendedTrustManager {
     }
 
     /**
-     * The same for a certificate that was let in before: its times and signatures are not checked again.
+     * Checks cluster, role and exclusion of a certificate, but not its validity period and signatures.
      *
      * @throws CertificateException when its node would not be let in any more
      */

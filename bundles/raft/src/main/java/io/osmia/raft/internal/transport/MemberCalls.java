@@ -20,9 +20,8 @@ import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls between members on the raft port, beside those of Ratis. They are for reads that are never older than what was
- * acknowledged before them (Raft's read index). Ratis has a read index of its own; but a leader that has confirmed one commit
- * index takes it for confirmed for ever, so that one which was cut off goes on answering with its old state.
+ * Osmia's own calls on the raft port, for linearizable reads (Raft's read index). Ratis has a read index too, but its
+ * leader confirms each commit index only once, so a partitioned leader would keep answering with stale state.
  */
 final class MemberCalls {
 

@@ -35,7 +35,7 @@ final class MembersOnly implements ServerInterceptor {
         String service = call.getMethodDescriptor().getServiceName();
         Optional<String> refusal = SERVED.contains(String.valueOf(service))
                 ? refusal(call.getAttributes())
-                : Optional.of("only raft is spoken here");
+                : Optional.of("this port only serves raft");
         if (refusal.isEmpty()) {
             return next.startCall(call, headers);
         }

@@ -20,9 +20,8 @@ import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.server.ServerFactory;
 
 /**
- * The transport of a manager without others: it has nobody to talk to, so it opens no port. The second manager brings
- * {@link io.osmia.raft.internal.transport.TlsTransport}. Ratis makes this one by its class name, hence public with a public
- * constructor.
+ * The transport of a single manager, which opens no port. With a second manager, {@link TlsTransport} replaces it.
+ * Ratis instantiates this class by name, so it and its constructor are public.
  */
 public final class NoTransport implements RpcType, ServerFactory {
 

@@ -26,8 +26,7 @@ import org.apache.ratis.thirdparty.io.netty.channel.ChannelOption;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 
 /**
- * Puts the questions of {@link MemberCalls} to other members, each over one connection that is made when it is first needed.
- * Thread-safe.
+ * Makes the {@link MemberCalls} to other members, over one connection each that is opened on first use. Thread-safe.
  */
 public final class Peers implements AutoCloseable {
 
@@ -110,9 +109,8 @@ public final class Peers implements AutoCloseable {
         }
 
         /**
-         * To be called when there was no answer in time. The connection may be dead without anybody having said so, and then
-         * the next call gets a new one. But one that is still being made is kept, else a slow handshake would begin anew each
-         * time.
+         * Handles a timeout. An established connection may be dead without notice, so it is replaced. A connection that
+         * is still being made is kept, or a slow handshake would never finish.
          */
         private void renew() {
             if (channel.getState(false) == ConnectivityState.READY) {

@@ -27,7 +27,7 @@ public final class TlsTransport implements RpcType {
     private static final String ACCESS = "osmia.raft.access";
 
     /**
-     * Who is let in, and what they are told.
+     * The settings for admitting other members and answering them.
      *
      * @param excluded nodes that are kept out although their certificate is valid
      * @param readIndex the read index of this member, for others that ask

@@ -25,7 +25,7 @@ final class UnresumedTls extends SslContext {
     private final Credentials credentials;
     private final ManagerGate gate;
     private final boolean client;
-    /** Answers what does not depend on a connection. */
+    /** A context for the properties that do not depend on a connection. */
     private final SslContext sample;
 
     private UnresumedTls(Credentials credentials, ManagerGate gate, boolean client) {

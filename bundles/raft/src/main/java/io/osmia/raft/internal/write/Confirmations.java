@@ -12,18 +12,17 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Confirms that this manager still leads. One that was cut off or stopped for a while does not know of its successor, and its
- * state may be old: only a majority of the members can tell. All who ask while a question is under way share the next one.
+ * Confirms with a majority of the members that this manager still leads. A leader that was partitioned or paused does
+ * not know of its successor, and its state may be stale. All callers that arrive during a poll share the next one.
  *
- * <p>A missing answer does not mean that leadership is lost: a member may be busy, or the connection to it is still being
- * made. So the question is repeated as long as this manager leads for all it knows; one that is cut off for good learns that
- * from Ratis within seconds.
+ * <p>A missing answer does not mean that leadership is lost: a member may be busy or still connecting. So the poll is
+ * repeated as long as this manager believes that it leads; Ratis ends that within seconds of a lasting partition.
  */
 public final class Confirmations {
 
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-    /** Waits before the next question, when too few have answered the last one: that may have failed at once. */
+    /** Delays the next poll after a failed one, which may have failed immediately. */
     private static final Executor PAUSE =
             CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
 
@@ -99,11 +98,11 @@ public final class Confirmations {
             }
             question.whenComplete((highest, failure) -> answers.add(() -> answer(of, highest, failure)));
         }
-        // Only once the next question is sent: an answer runs code of the caller, which may take its time.
+        // Answers come after the next poll is sent, because they run the callers' code, which may be slow.
         answers.forEach(Runnable::run);
     }
 
-    /** Takes those who get their answer from the next question. */
+    /** Takes the callers that the next poll answers. */
     private synchronized List<Waiting> next() {
         List<Waiting> served = waiting;
         waiting = new ArrayList<>();

@@ -5,8 +5,8 @@ package io.osmia.raft.internal.write;
 public interface EntryLog {
 
     /**
-     * Appends in the order of the calls, and only while the entry's term is in force. Throws nothing: a failure is reported
-     * to the keeper, and ends the leadership.
+     * Appends in the order of the calls, and only during the entry's term. Does not throw: a failure is reported as an
+     * event, and ends the leadership.
      */
     void append(PendingEntry entry);
 }

@@ -27,8 +27,8 @@ final class EntryQueue {
 
     /**
      * @param mostInFlight entries that are in the log and not yet applied
-     * @param mostTransactions transactions in all entries, from which on there is no room
-     * @param mostBytes bytes in all entries, from which on there is no room; one transaction may exceed them
+     * @param mostTransactions limit for the transactions in all entries
+     * @param mostBytes limit for the bytes in all entries; the last transaction may exceed it
      */
     EntryQueue(int mostInFlight, int mostTransactions, long mostBytes) {
         this.mostInFlight = mostInFlight;

@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An entry on its way into the log, and who waits for it. Takes transactions until it is packed, which the first
- * {@link #entry} does. Thread-safe.
+ * A log entry that is not committed yet, with the callers that wait for it. It takes transactions until the first call
+ * of {@link #entry} packs it. Thread-safe.
  */
 public final class PendingEntry {
 
@@ -41,7 +41,7 @@ public final class PendingEntry {
     private @Nullable StoreException failure;
     private final List<Consumer<@Nullable StoreException>> waiters = new ArrayList<>();
 
-    /** @param term the only one in which it may be appended */
+    /** @param term the only term in which the entry may be appended */
     PendingEntry(long term) {
         this.term = term;
     }
@@ -127,7 +127,7 @@ public final class PendingEntry {
         settle(State.FAILED, why);
     }
 
-    /** Tells this to all who wait now, who then wait no longer. The entry itself goes on, and may be committed. */
+    /** Fails the current waiters with this reason. The entry stays pending and may still be committed. */
     void dismiss(StoreException why) {
         List<Consumer<@Nullable StoreException>> told;
         synchronized (this) {

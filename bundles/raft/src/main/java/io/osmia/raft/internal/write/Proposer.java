@@ -21,13 +21,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one writer of rule 1.2.2: validates transactions in order against the tentative head, which is the committed state and
- * all transactions on their way into the log, and appends them to the log. While {@link #MOST_ENTRIES} entries are in flight,
- * transactions that arrive share the next one (group commit).
+ * The one writer of rule 1.2.2: validates transactions in order against the tentative head, which is the committed
+ * state and all transactions on their way into the log, and appends them to the log. While {@link #MOST_ENTRIES}
+ * entries are in flight, transactions that arrive share the next one (group commit).
  *
- * <p>An answer that rests on the tentative head, a refusal too, is given only when that head is committed. A transaction that
- * changes nothing and has no entry to wait for is answered only when this manager is confirmed to lead still. When an entry
- * fails, all behind it fail, too: they were validated against it.
+ * <p>An answer that depends on the tentative head, also a refusal, is given only when that head is committed. A
+ * transaction that changes nothing and has no entry to wait for is answered only after a majority has confirmed the
+ * leadership. When an entry fails, all later ones fail too, because they were validated against it.
  */
 public final class Proposer {
 
@@ -54,7 +54,7 @@ public final class Proposer {
     private final long waitMillis;
     private final LogTimings timings;
     private final EntryQueue line = new EntryQueue(MOST_ENTRIES, MOST_IN_FLIGHT, MOST_BYTES);
-    /** Fair: a loop that writes a great many transactions, one after the other, would else keep all others waiting. */
+    /** A fair lock, because a loop that writes many transactions in a row would otherwise starve other writers. */
     private final ReentrantLock writer = new ReentrantLock(true);
     private final AtomicInteger sendings = new AtomicInteger();
 
@@ -70,7 +70,10 @@ public final class Proposer {
     private long began = NOBODY;
     private Reason refusal = Reason.LOST_LEADERSHIP;
 
-    /** @param senders runs what appends. Not the threads of the callers: an interrupt there would end Ratis's log */
+    /**
+     * @param senders runs the appends. It must not use the callers' threads, because an interrupt there would close
+     *     Ratis's log
+     */
     public Proposer(
             StoreMachine machine,
             Clock clock,
@@ -90,7 +93,7 @@ public final class Proposer {
         this.timings = timings;
     }
 
-    /** @param answers runs what callers have attached to the answer */
+    /** @param answers completes the returned future, and so runs the caller's dependent actions */
     public <R> CompletableFuture<R> submit(long term, Function<Tx, R> body, Executor answers) {
         Answer<R> answer = new Answer<>(answers);
         boolean low = space.low();
@@ -119,8 +122,8 @@ public final class Proposer {
     }
 
     /**
-     * Takes the writer's lock when there is room. Does not hold it while it waits for room, since whoever makes room may need
-     * it.
+     * Takes the writer's lock once the queue has room. It waits without the lock, because the thread that makes room
+     * may need it.
      */
     private boolean awaitTurn() throws InterruptedException {
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(waitMillis);
@@ -152,8 +155,8 @@ public final class Proposer {
     }
 
     /**
-     * Appends the entries that may be appended. One thread at a time does so, and looks again for those that came meanwhile,
-     * so that no other waits for it.
+     * Appends the entries that are ready. Only one thread does so at a time, and it also takes the entries that arrive
+     * meanwhile, so no other thread waits.
      */
     private void send() {
         if (sendings.getAndIncrement() == 0) {
@@ -174,8 +177,8 @@ public final class Proposer {
     }
 
     /**
-     * Answers a transaction that changes nothing. Its outcome is never unknown: when that of the entry before it is, this
-     * manager has lost leadership.
+     * Answers a transaction that changes nothing. An unknown outcome of the preceding entry is reported as lost
+     * leadership, since this transaction has no effect either way.
      */
     private void answerAfter(@Nullable PendingEntry entry, Answer<?> answer, Runnable give) {
         Consumer<@Nullable StoreException> settled = answer.or(give);
@@ -193,7 +196,7 @@ public final class Proposer {
         }
     }
 
-    /** To be called when an entry is committed and applied; on the thread that applies the log, in order. */
+    /** Completes an entry that is committed and applied. Called in order, on the thread that applies the log. */
     public void applied(PendingEntry entry) {
         if (line.remove(entry)) {
             if (line.waiting()) {
@@ -205,8 +208,8 @@ public final class Proposer {
     }
 
     /**
-     * From now on writes in this term are taken. The whole log has been applied, and nothing is applied meanwhile: so this is
-     * the moment to set the tentative head back to the committed one.
+     * Starts accepting writes in this term. The whole log is applied at this point, so the tentative head is reset to
+     * the committed one.
      */
     public void lead(long term) {
         writer.lock();
@@ -239,10 +242,7 @@ public final class Proposer {
         writer.unlock();
     }
 
-    /**
-     * To be called when an entry has failed, or may have: none that was validated on top of it follows it into the log. On
-     * any thread.
-     */
+    /** Keeps all later entries of the term out of the log, because this entry has failed or may have. Thread-safe. */
     public void notAppended(PendingEntry entry) {
         broken.accumulateAndGet(entry.term(), Math::max);
     }
@@ -267,8 +267,8 @@ public final class Proposer {
     }
 
     /**
-     * Answers those that have waited for their commit for too long; it may still come. To be called now and then: a timer for
-     * each write would cost it two more changes of threads.
+     * Fails the callers that have waited too long for a commit, which may still happen. Called periodically, because a
+     * timer for each write would cost two more thread switches.
      */
     public void dismissLate() {
         for (PendingEntry late : line.olderThan(TimeUnit.MILLISECONDS.toNanos(waitMillis))) {
@@ -285,7 +285,8 @@ public final class Proposer {
     }
 
     /**
-     * The future of one caller. An executor completes it, and not the thread that applies the log or validates transactions.
+     * The future of one caller. An executor completes it, so that the caller's code does not run on the threads that
+     * validate or apply.
      */
     private record Answer<R>(Executor executor, CompletableFuture<R> future) {
 

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The keeper, while Ratis does what it should not. */
+/** The lifecycle, while Ratis does what it should not. */
 class RatisLifecycleTest {
 
     private static final int SECONDS = 60;
@@ -43,7 +43,7 @@ class RatisLifecycleTest {
     private final Notifier notifier = new Notifier();
     private final List<OptionalLong> told = new CopyOnWriteArrayList<>();
 
-    private RatisLifecycle keeper(LogKeys keys, Duration closeTimeout) {
+    private RatisLifecycle lifecycle(LogKeys keys, Duration closeTimeout) {
         RaftLimits limits =
                 new RaftLimits(10_000, 500, 0, Duration.ofSeconds(SECONDS), closeTimeout, 1_000);
         RaftIdentity identity = new RaftIdentity("cluster1", 0x5eed, "node1");
@@ -51,8 +51,8 @@ class RatisLifecycleTest {
         return new RatisLifecycle(config.withLogKeys(keys), new StoreMachine(), notifier);
     }
 
-    private RatisLifecycle keeper() {
-        return keeper(MemoryKeys.first(), Duration.ofSeconds(SECONDS));
+    private RatisLifecycle lifecycle() {
+        return lifecycle(MemoryKeys.first(), Duration.ofSeconds(SECONDS));
     }
 
     @BeforeEach
@@ -77,18 +77,18 @@ class RatisLifecycleTest {
         return await().atMost(Duration.ofSeconds(SECONDS)).pollInterval(Duration.ofMillis(5));
     }
 
-    private static long term(RatisLifecycle keeper) throws Exception {
-        RatisServer server = keeper.log().server();
+    private static long term(RatisLifecycle lifecycle) throws Exception {
+        RatisServer server = lifecycle.log().server();
         return server == null ? 0 : server.term();
     }
 
-    private static boolean ratisLeads(RatisLifecycle keeper) {
-        RatisServer server = keeper.log().server();
+    private static boolean ratisLeads(RatisLifecycle lifecycle) {
+        RatisServer server = lifecycle.log().server();
         return server != null && server.members().leads();
     }
 
-    private static CompletableFuture<String> creating(RatisLifecycle keeper, long term, String id) {
-        return keeper.log().proposer()
+    private static CompletableFuture<String> creating(RatisLifecycle lifecycle, long term, String id) {
+        return lifecycle.log().proposer()
                 .submit(
                         term,
                         tx -> tx.create(Table.NODES, Node.newBuilder().setId(id).build()).getId(),
@@ -106,27 +106,27 @@ class RatisLifecycleTest {
         });
     }
 
-    private static void stepDown(RatisLifecycle keeper) throws Exception {
-        RatisServer server = keeper.log().server();
+    private static void stepDown(RatisLifecycle lifecycle) throws Exception {
+        RatisServer server = lifecycle.log().server();
         assertThat(server).isNotNull();
         long before = server.term();
         server.members().transfer(null, 20_000).get(SECONDS, TimeUnit.SECONDS);
-        soon().until(() -> term(keeper) > before && ratisLeads(keeper));
+        soon().until(() -> term(lifecycle) > before && ratisLeads(lifecycle));
     }
 
     /**
-     * The keeper waits for the writer, which the test holds up, while Ratis is elected twice. Then it hears of all that at
+     * The lifecycle waits for the writer, which the test holds up, while Ratis is elected twice. Then it hears of all that at
      * once.
      */
     @Test
     void whatIsToldLateOfAFormerTermDoesNotEndTheOneInForce() throws Exception {
-        RatisLifecycle keeper = keeper();
-        keeper.start();
+        RatisLifecycle lifecycle = lifecycle();
+        lifecycle.start();
         long first = ledAfter(0);
         CountDownLatch held = new CountDownLatch(1);
         CountDownLatch released = new CountDownLatch(1);
         Thread.ofVirtual()
-                .start(() -> keeper.log().proposer()
+                .start(() -> lifecycle.log().proposer()
                         .submit(
                                 first,
                                 tx -> {
@@ -135,11 +135,11 @@ class RatisLifecycleTest {
                                 },
                                 Runnable::run));
         assertThat(held.await(SECONDS, TimeUnit.SECONDS)).isTrue();
-        stepDown(keeper);
-        stepDown(keeper);
+        stepDown(lifecycle);
+        stepDown(lifecycle);
         released.countDown();
         long third = ledAfter(first + 1);
-        keeper.close();
+        lifecycle.close();
         notifier.close(Duration.ofSeconds(SECONDS));
         OptionalLong nobody = OptionalLong.empty();
         assertThat(told).containsExactly(nobody, OptionalLong.of(first), nobody, OptionalLong.of(third), nobody);
@@ -156,22 +156,22 @@ class RatisLifecycleTest {
     /** As when Ratis began to move its leadership, gave up, and forgot that it had begun. */
     @Test
     void aLeaderThatRefusesWritesAndStaysIsElectedAnew() throws Exception {
-        RatisLifecycle keeper = keeper();
-        keeper.start();
+        RatisLifecycle lifecycle = lifecycle();
+        lifecycle.start();
         long first = ledAfter(0);
         failNextAppend(new CompletionException(new LeaderSteppingDownException("of a test")));
-        CompletableFuture<String> refused = creating(keeper, first, "a");
+        CompletableFuture<String> refused = creating(lifecycle, first, "a");
         soon().until(refused::isDone);
         assertThat(refused).isCompletedExceptionally();
         long next = ledAfter(first);
-        assertThat(creating(keeper, next, "b").get(SECONDS, TimeUnit.SECONDS)).isEqualTo("b");
-        keeper.close();
+        assertThat(creating(lifecycle, next, "b").get(SECONDS, TimeUnit.SECONDS)).isEqualTo("b");
+        lifecycle.close();
     }
 
     @Test
     void aRatisThatEndsWithoutAWordIsOpenedAnew() throws Exception {
         AtomicBoolean failed = new AtomicBoolean();
-        RatisLifecycle keeper = keeper(
+        RatisLifecycle lifecycle = lifecycle(
                 new MemoryKeys(1) {
                     @Override
                     public int current() {
@@ -183,38 +183,38 @@ class RatisLifecycleTest {
                     }
                 },
                 Duration.ofSeconds(SECONDS));
-        keeper.start();
-        RatisServer first = keeper.log().server();
+        lifecycle.start();
+        RatisServer first = lifecycle.log().server();
         soon().until(failed::get);
-        soon().until(() -> keeper.log().server() != null && keeper.log().server() != first);
-        assertThat(creating(keeper, ledAfter(1), "a").get(SECONDS, TimeUnit.SECONDS))
+        soon().until(() -> lifecycle.log().server() != null && lifecycle.log().server() != first);
+        assertThat(creating(lifecycle, ledAfter(1), "a").get(SECONDS, TimeUnit.SECONDS))
                 .isEqualTo("a");
-        keeper.close();
+        lifecycle.close();
     }
 
     @Test
     void anOpeningThatTakesLongerThanClosingMayIsClosedBehindIt() throws Exception {
         CountDownLatch opening = new CountDownLatch(1);
         CountDownLatch released = new CountDownLatch(1);
-        RatisLifecycle keeper = keeper(MemoryKeys.first(), Duration.ofMillis(200));
-        keeper.start();
+        RatisLifecycle lifecycle = lifecycle(MemoryKeys.first(), Duration.ofMillis(200));
+        lifecycle.start();
         long term = ledAfter(0);
         CodeInjectionForTesting.put(STARTING, (local, remote, arguments) -> {
             opening.countDown();
             return awaited(released);
         });
         failNextAppend(new IllegalStateException("of a test"));
-        CompletableFuture<String> failed = creating(keeper, term, "a");
+        CompletableFuture<String> failed = creating(lifecycle, term, "a");
         assertThat(opening.await(SECONDS, TimeUnit.SECONDS)).isTrue();
         assertThat(failed).isCompletedExceptionally();
-        keeper.close();
+        lifecycle.close();
         released.countDown();
         soon().ignoreExceptions().until(this::opensAgain);
     }
 
-    /** Whether the log can be opened again: only when the former keeper has closed it. */
+    /** Whether the log can be opened again: only when the former lifecycle has closed it. */
     private boolean opensAgain() {
-        RatisLifecycle again = keeper();
+        RatisLifecycle again = lifecycle();
         again.start();
         again.close();
         return true;

@@ -17,7 +17,7 @@ class GroupChangesTest {
     @Test
     void whoWaitedInVainSaysForWhatAndHowItEnded() {
         assertThat(said(new TimeoutException()))
-                .isEqualTo("raft: the port for other managers: not done in time; it may still come about");
+                .isEqualTo("raft: the port for other managers: not done in time; it may still complete");
         assertThat(said(new InterruptedException()))
                 .isEqualTo("raft: the port for other managers: interrupted while waiting");
     }

@@ -59,7 +59,7 @@ class StateComparisonFailureTest {
                 (address, name) -> {
                     throw new IllegalStateException("there are no others");
                 },
-                of(StateCopy.class, Map.of("onCheck", this::listen, "doubt", why -> concluded.incrementAndGet())),
+                of(StateCopy.class, Map.of("onCheck", this::listen, "problem", why -> concluded.incrementAndGet())),
                 new Role("self", "cluster1"));
         try {
             listener.get().accept(new Compared(true, CHECK, CHECK));

@@ -79,12 +79,12 @@ class StateComparisonTest {
         }
 
         @Override
-        public void doubt(String why) {
+        public void problem(String why) {
             done.add("doubt: " + why);
         }
 
         @Override
-        public void astray(String why) {
+        public void diverged(String why) {
             done.add("astray: " + why);
         }
     }

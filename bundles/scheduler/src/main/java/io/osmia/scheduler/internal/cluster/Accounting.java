@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which tasks take what of which nodes (rule 4.2): folded from single changes and always equal to what a count from the
- * beginning would give. Used by one thread at a time.
+ * The resources that tasks use on each node (rule 4.2). Updated change by change, and always equal to a full recount.
+ * Used by one thread at a time.
  */
 public final class Accounting {
 
@@ -38,7 +38,7 @@ public final class Accounting {
     /** Most nodes have equal executors. One copy for all saves memory, and stays in the processor's caches. */
     private NodeExecutors shared(NodeExecutors described) {
         if (executors.size() > known.size()) {
-            executors.clear(); // some are of no node any more
+            executors.clear(); // drops descriptions that no node has any more
         }
         return executors.computeIfAbsent(described, first -> first);
     }
@@ -53,7 +53,7 @@ public final class Accounting {
         }
     }
 
-    /** Accounts for a task on the node that it names, and nowhere else. */
+    /** Accounts for the task on its node, replacing an earlier entry of it. */
     public void place(Task task) {
         @Nullable Task former = placed.put(task.getId(), task);
         if (former != null) {
@@ -68,7 +68,7 @@ public final class Accounting {
         changed(state);
     }
 
-    /** Takes a task out; the task as it was accounted for, or null. */
+    /** Removes a task and returns it as it was accounted for, or null. */
     public @Nullable Task remove(String taskId) {
         @Nullable Task task = placed.remove(taskId);
         if (task != null) {
@@ -92,7 +92,7 @@ public final class Accounting {
         return placed.get(taskId);
     }
 
-    /** A way to place tasks that may have to be taken back. */
+    /** Starts placements that can be taken back. */
     public Trial trial() {
         return new Trial(this);
     }
@@ -108,12 +108,12 @@ public final class Accounting {
         rankings.changed(state);
     }
 
-    /** Another number when anything has changed. */
+    /** A counter that grows with each change of a node or its tasks. */
     long changes() {
         return changes;
     }
 
-    /** Those that exist, by id. */
+    /** The existing nodes, ordered by id. */
     Collection<NodeState> nodes() {
         return all;
     }
@@ -124,11 +124,9 @@ public final class Accounting {
         return known.get(id);
     }
 
-    /**
-     * Whether a placed task may have been what others wait for: if constraints looked at the tasks of nodes since the last call.
-     */
-    public boolean takeAttention() {
-        return neighbours.takeAsked();
+    /** Whether an affinity was evaluated since the last call; pending tasks then need a retry after each placement. */
+    public boolean takeAffinityUse() {
+        return neighbours.takeQueried();
     }
 
     /** The nodes with active tasks of the service; some of them may not exist any more. */
@@ -136,12 +134,12 @@ public final class Accounting {
         return hosts.of(serviceId);
     }
 
-    /** The nodes in an order, if it is asked for often enough. */
+    /** The ranking for this key; empty until it has been requested often enough to be worth building. */
     Optional<Ranking> ranking(Ranking.Key key) {
         return rankings.get(key, known.values());
     }
 
-    /** All that is derived, for comparison. */
+    /** The derived values of all nodes, for tests that compare with a recount. */
     SortedMap<String, NodeState.Account> accounts() {
         SortedMap<String, NodeState.Account> accounts = new TreeMap<>();
         nodes.forEach((id, state) -> accounts.put(id, state.account()));

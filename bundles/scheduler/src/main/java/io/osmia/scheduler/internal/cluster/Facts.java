@@ -20,7 +20,7 @@ public final class Facts {
 
     private Facts() {}
 
-    /** What plugins may know of a node. */
+    /** The properties of a node that plugins can read. */
     public static NodeFacts of(Node node) {
         NodeDescription description = node.getDescription();
         return new NodeFacts(
@@ -36,7 +36,7 @@ public final class Facts {
                 amounts(description.getResources()));
     }
 
-    /** An amount of resources. */
+    /** Converts resources to the type of the plugin interface. */
     public static ResourceAmounts amounts(Resources resources) {
         return amounts(resources.getNanoCpus(), resources.getMemoryBytes(), resources.getGenericList());
     }

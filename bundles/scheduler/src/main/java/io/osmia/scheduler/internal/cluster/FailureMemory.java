@@ -12,16 +12,16 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Remembers for a while which services failed on which nodes (rule 4.2.3). Known from events alone. */
+/** Recent failures of services on nodes (rule 4.2.3). Built from commits only, so a new leader starts without any. */
 public final class FailureMemory {
 
     static final Duration WINDOW = Duration.ofMinutes(5);
 
-    /** Times by node, by what failed. */
+    /** Times of failures, by service version and node id. */
     private final Map<FailureKey, Map<String, ArrayDeque<Instant>>> failures = new HashMap<>();
     private @Nullable Instant purged;
 
-    /** A task has ended on a node: that counts if it failed there, and was not ended by a manager (rule 4.2.3). */
+    /** Records the end of a task if it failed on the node; a rejection by a manager does not count (rule 4.2.3). */
     public void ended(String nodeId, Task task, Instant now) {
         TaskState state = task.getStatus().getState();
         boolean failed = state == TaskState.FAILED || state == TaskState.REJECTED;
@@ -34,7 +34,7 @@ public final class FailureMemory {
                 .add(now);
     }
 
-    /** How often in the last five minutes. */
+    /** Number of failures in the last five minutes. */
     public int recent(String nodeId, FailureKey key, Instant now) {
         @Nullable Map<String, ArrayDeque<Instant>> nodes = failures.get(key);
         @Nullable ArrayDeque<Instant> times = nodes == null ? null : nodes.get(nodeId);

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Who has taken which generic resources of a node (rule 4.2.4). Free is what is described and not taken, so a new
- * description needs no bookkeeping, and what is given back but no longer described is gone.
+ * The generic resources that tasks have taken on one node (rule 4.2.4). Free resources are computed as described minus
+ * taken, so a new description of the node needs no further bookkeeping.
  */
 final class GenericAccounting {
 
@@ -39,7 +39,7 @@ final class GenericAccounting {
         }
     }
 
-    /** What is free, in the order of the description. */
+    /** The free resources, in the order of the node's description. */
     List<GenericResource> free() {
         if (described.isEmpty()) {
             return described;
@@ -81,7 +81,7 @@ final class GenericAccounting {
                 || items(free, request.getKind()).size() >= request.getValue();
     }
 
-    /** What a task with these requests gets; nothing is taken yet. */
+    /** Chooses the resources for these requests, without taking them. */
     List<GenericResource> choose(List<GenericResource> requests) {
         if (requests.isEmpty()) {
             return List.of();

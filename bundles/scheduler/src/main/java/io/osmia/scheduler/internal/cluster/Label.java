@@ -19,7 +19,7 @@ public record Label(boolean engine, String name) {
     private static final String NODE = "node.labels.";
     private static final String ENGINE = "engine.labels.";
 
-    /** The label that a key such as {@code node.labels.zone} means; empty when it is none. */
+    /** The label that a key such as {@code node.labels.zone} refers to; empty for other keys. */
     public static Optional<Label> of(String key) {
         if (begins(key, NODE)) {
             return Optional.of(new Label(false, key.substring(NODE.length())));
@@ -53,7 +53,10 @@ public record Label(boolean engine, String name) {
         return labels.getOrDefault(name, "");
     }
 
-    /** Called for each group: a loop takes a fraction of a stream's time. */
+    /**
+     * The values of the labels on a node. A loop, because this runs for each group and a stream is several times
+     * slower.
+     */
     static List<String> values(Collection<Label> labels, NodeFacts node) {
         List<String> values = new ArrayList<>(labels.size());
         for (Label label : labels) {

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * What a node can run.
+ * The executors of a node.
  *
- * @param claims what its executors say that they run
+ * @param claims the tasks that each executor says it can run
  * @param off why executors take no work, by kind
  */
 public record NodeExecutors(List<ExecutorClaims> claims, SortedMap<String, String> off) {

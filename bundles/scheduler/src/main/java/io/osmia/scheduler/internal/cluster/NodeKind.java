@@ -9,8 +9,8 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * The properties that many nodes share. Conditions that look at nothing else have the same answer for all nodes of a kind, so
- * one of them is enough to ask.
+ * The properties that many nodes share. A filter that reads only these gives the same answer for all nodes of a kind,
+ * so it is enough to check one of them.
  *
  * @param engine whether the node has described its engine
  * @param encrypts whether it can encrypt the packets of networks
@@ -28,7 +28,7 @@ record NodeKind(
         boolean encrypts,
         List<String> labels) {
 
-    /** There are few kinds, and many nodes to find one for: so this takes what is quick to read. */
+    /** Hashes only the fields that are cheap to read: kinds are few, but one is looked up for every node. */
     @Override
     public int hashCode() {
         int condition = 31 * state.hashCode() + availability.hashCode();

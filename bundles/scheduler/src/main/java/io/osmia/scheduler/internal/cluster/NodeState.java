@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** One node and what is accounted to it (rule 4.2.1). Used by one thread at a time. */
+/** One node with the resources, ports and task counts accounted to it (rule 4.2.1). Used by one thread at a time. */
 public final class NodeState {
 
     private static final int BYTE = 0xFF;
@@ -25,13 +25,13 @@ public final class NodeState {
     private NodeExecutors executors;
     private boolean known;
 
-    /* Read for each task, while the node as a whole is mostly not in the processor's caches. */
+    /* Copies of fields of the node that each placement reads; the whole node is rarely in the processor's caches. */
     private String id = "";
     private long version;
     private boolean ready;
     private long cpus;
     private long memory;
-    /** The beginning of the id as a number; most ids differ there. */
+    /** The first eight characters of the id as a number, which decides most comparisons of ids. */
     private long idStart;
 
     private final Tally<TakenPort> ports = new Tally<>();
@@ -57,7 +57,7 @@ public final class NodeState {
     }
 
     /**
-     * Takes over a new description; what is reserved stays (rule 4.2.2).
+     * Applies a new version of the node; reservations stay (rule 4.2.2).
      *
      * @param described the executors in it
      */
@@ -77,7 +77,7 @@ public final class NodeState {
         available = null;
     }
 
-    /** Compares as the whole text would, as long as the numbers differ. */
+    /** Packs the start of an id into a number. Two different numbers are ordered like their ids. */
     private static long start(String id) {
         long start = 0;
         boolean plain = true;
@@ -89,13 +89,13 @@ public final class NodeState {
         return start;
     }
 
-    /** Which of two ids comes first. */
+    /** Compares the ids of two nodes. */
     int compareIds(NodeState other) {
         int order = Long.compareUnsigned(idStart, other.idStart);
         return order != 0 ? order : id().compareTo(other.id());
     }
 
-    /** The node is gone; its tasks may outlive it for a moment. */
+    /** Marks the node as removed; its tasks may outlive it for a moment. */
     void forget() {
         known = false;
     }
@@ -105,7 +105,7 @@ public final class NodeState {
         account(task, 1);
     }
 
-    /** Gives back what a task had that was added. */
+    /** Releases the resources of a task that was added. */
     void remove(Task task) {
         account(task, -1);
     }
@@ -130,7 +130,7 @@ public final class NodeState {
         available = null;
     }
 
-    /** Whether it makes no difference which of two forms of a task is accounted for. */
+    /** Whether two versions of a task use the same resources on the same node. */
     static boolean takesTheSame(Task one, Task other) {
         return one.getNodeId().equals(other.getNodeId())
                 && one.getServiceId().equals(other.getServiceId())
@@ -140,12 +140,12 @@ public final class NodeState {
                 && one.getEndpoint().equals(other.getEndpoint());
     }
 
-    /** Whether the task is meant to be there (rule 4.2.1). */
+    /** Whether the task's desired state lets it run (rule 4.2.1). */
     static boolean active(Task task) {
         return task.getDesiredState().getNumber() <= TaskState.COMPLETE.getNumber();
     }
 
-    /** What a task reserves. */
+    /** The resources that a task reserves. */
     public static Resources reservation(Task task) {
         return task.getSpec().getResources().getReservations();
     }
@@ -229,7 +229,7 @@ public final class NodeState {
         return generics.choose(reserved.getGenericList());
     }
 
-    /** What is free. */
+    /** The resources that no task has reserved. */
     public ResourceAmounts available() {
         if (available == null) {
             available = Facts.amounts(freeCpus(), freeMemory(), generics.free());
@@ -237,7 +237,7 @@ public final class NodeState {
         return available;
     }
 
-    /** All that is derived, for comparison. */
+    /** The derived values, for tests that compare with a recount. */
     Account account() {
         return new Account(tasks, activeTasks, hosts.on(this), ports.counts(), available(), known);
     }

@@ -3,8 +3,8 @@ package io.osmia.scheduler.internal.cluster;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Nodes of one kind, the preferred one first. A search tree (a treap) that knows the free resources of its parts, so the first
- * node with enough room is found without a look at the full ones before it.
+ * The nodes of one kind as a treap, the preferred node first. Each subtree knows its largest free resources, so a
+ * search for a node with enough room skips the full ones.
  */
 final class NodeTreap {
 
@@ -19,7 +19,7 @@ final class NodeTreap {
         return root == null;
     }
 
-    /** Any of its nodes; it must have one. */
+    /** Any of the nodes; the treap must not be empty. */
     NodeState sample() {
         if (root == null) {
             throw new IllegalStateException("no node is of this kind");
@@ -69,7 +69,7 @@ final class NodeTreap {
 
     private static @Nullable TreapEntry remove(@Nullable TreapEntry top, TreapEntry place) {
         if (top == null) {
-            throw new IllegalStateException("node " + place.node.id() + " is not on its shelf");
+            throw new IllegalStateException("node " + place.node.id() + " is not in its treap");
         }
         if (top == place) {
             return join(top.before, top.after);
@@ -100,13 +100,13 @@ final class NodeTreap {
         return after;
     }
 
-    /** The first node with enough room that comes after the last one; null for the first of all. */
+    /** The first node after {@code last} with enough free resources; with null the search starts at the beginning. */
     @Nullable
     TreapEntry next(@Nullable TreapEntry last, long cpus, long memory) {
         return next(root, last, false, cpus, memory);
     }
 
-    /** The same, but behind all nodes that are like the last one. */
+    /** Like {@link #next}, but skips the nodes that the strategy cannot tell from {@code last}. */
     @Nullable
     TreapEntry nextUnlike(TreapEntry last, long cpus, long memory) {
         return next(root, last, true, cpus, memory);

@@ -13,30 +13,30 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The nodes in the order that a strategy gives them. Changes of nodes are noted when they happen and sorted in before the next
- * use, so the costs follow the changes and not the number of nodes. Used by one thread at a time.
+ * The nodes in the order of a strategy. Changed nodes are marked, and sorted in before the next use, so the cost
+ * depends on the number of changes and not of nodes. Used by one thread at a time.
  */
 public final class Ranking {
 
-    /** To sort the nodes takes about as long as to look at all of them twice. */
+    /** Requests after which the ranking is built: sorting costs about as much as two scans of all nodes. */
     private static final int WORTH_SORTING = 2;
 
     private final List<Label> labels;
     private final boolean byRoom;
     private final Function<NodeState, TreapEntry> newPlace;
     private final Map<NodeState, TreapEntry> places = new HashMap<>();
-    private final Map<NodeKind, NodeTreap> shelves = new LinkedHashMap<>();
+    private final Map<NodeKind, NodeTreap> treaps = new LinkedHashMap<>();
     private final ArrayDeque<TreapEntry> stale = new ArrayDeque<>();
     private int asked;
 
     /**
-     * What determines the order.
+     * Identifies a ranking.
      *
      * @param strategy number of the strategy
      * @param byRoom whether the strategy chooses among nodes of equal rank by their free resources
      * @param labels the labels by which nodes are told apart: those that the placement mentions
-     * @param serviceId the service whose tasks count; empty for the order of nodes that have none of a service's tasks, which is
-     *     the same for all services
+     * @param serviceId the service whose tasks count; empty for the order of nodes that have none of a service's tasks,
+     *     which is the same for all services
      */
     public record Key(long strategy, boolean byRoom, Set<Label> labels, String serviceId) {}
 
@@ -50,7 +50,7 @@ public final class Ranking {
         return byRoom;
     }
 
-    /** Whether it has been asked for often enough to be used. */
+    /** Counts a request, and returns whether the ranking is built by now. */
     boolean ask(Collection<NodeState> nodes) {
         if (asked < WORTH_SORTING && ++asked == WORTH_SORTING) {
             nodes.forEach(this::changed);
@@ -70,9 +70,9 @@ public final class Ranking {
     }
 
     /**
-     * Sorts in what has changed.
+     * Sorts in the nodes that have changed.
      *
-     * @param rank calls the strategy. When it throws, the node stays noted, and nothing is lost
+     * @param rank calls the strategy; when it throws, the node stays marked for the next call
      */
     void refresh(ToLongFunction<NodeState> rank) {
         while (!stale.isEmpty()) {
@@ -81,7 +81,7 @@ public final class Ranking {
             long now = known ? rank.applyAsLong(place.node) : 0;
             stale.remove();
             place.stale = false;
-            @Nullable NodeTreap former = place.shelf;
+            @Nullable NodeTreap former = place.treap;
             if (former != null) {
                 former.remove(place);
             }
@@ -89,30 +89,30 @@ public final class Ranking {
                 place.rank = now;
                 place.cpus = place.node.freeCpus();
                 place.memory = place.node.freeMemory();
-                shelf(place).add(place);
+                treap(place).add(place);
             } else {
                 places.remove(place.node);
             }
             if (former != null && former.isEmpty()) {
-                shelves.remove(former.kind);
+                treaps.remove(former.kind);
             }
         }
     }
 
-    /** Where the node belongs: mostly where it was, as only its load has changed. */
-    private NodeTreap shelf(TreapEntry place) {
+    /** The treap for the node's kind. It is only looked up again when the node itself has changed, not its load. */
+    private NodeTreap treap(TreapEntry place) {
         Node described = place.node.node();
-        @Nullable NodeTreap shelf = place.shelf;
-        if (shelf == null || place.described != described) {
-            shelf = shelves.computeIfAbsent(NodeKind.of(place.node, labels), NodeTreap::new);
-            place.shelf = shelf;
+        @Nullable NodeTreap treap = place.treap;
+        if (treap == null || place.described != described) {
+            treap = treaps.computeIfAbsent(NodeKind.of(place.node, labels), NodeTreap::new);
+            place.treap = treap;
             place.described = described;
         }
-        return shelf;
+        return treap;
     }
 
-    /** One for each kind of nodes. */
-    Collection<NodeTreap> shelves() {
-        return shelves.values();
+    /** One treap for each kind of node. */
+    Collection<NodeTreap> treaps() {
+        return treaps.values();
     }
 }

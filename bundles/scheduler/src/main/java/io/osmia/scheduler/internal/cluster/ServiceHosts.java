@@ -8,14 +8,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How many active tasks of a service which nodes have. There may be a million services with one task each: a single node takes
- * no map that can grow. Used by one thread at a time.
+ * The number of active tasks of each service on each node. A service on a single node gets a compact immutable map,
+ * because there may be a million of them. Used by one thread at a time.
  */
 final class ServiceHosts {
 
     private final Map<String, Map<NodeState, Integer>> services = new HashMap<>();
 
-    /** Some of the nodes may not exist any more. */
+    /** The nodes with active tasks of the service, including removed nodes. */
     Set<NodeState> of(String serviceId) {
         return Collections.unmodifiableSet(services.getOrDefault(serviceId, Map.of()).keySet());
     }
@@ -29,7 +29,7 @@ final class ServiceHosts {
     void change(String serviceId, NodeState node, int by) {
         @Nullable Map<NodeState, Integer> nodes = services.putIfAbsent(serviceId, Map.of(node, by));
         if (nodes == null) {
-            return; // the first task of its service, as most are when there are many services
+            return; // the service's first task, the common case in clusters with many services
         }
         int count = nodes.getOrDefault(node, 0) + by;
         if (nodes.size() > 1 || (nodes.size() == 1 && !nodes.containsKey(node))) {
@@ -54,7 +54,7 @@ final class ServiceHosts {
         }
     }
 
-    /** The services on one node, for comparison. */
+    /** The task counts of one node by service, for tests. */
     Map<String, Integer> on(NodeState node) {
         Map<String, Integer> counts = new HashMap<>();
         services.forEach((service, nodes) -> {

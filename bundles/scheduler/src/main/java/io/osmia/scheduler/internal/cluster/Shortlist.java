@@ -14,16 +14,16 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the nodes that matter to a group of tasks: among them are the best ones that may get a task, as many as there are tasks,
- * for each branch of the preferences (rule 4.4.2). Looks at few others, unless nearly all nodes matter.
+ * Narrows the nodes for a group of tasks. For each branch of the preferences (rule 4.4.2), the result contains the best
+ * suitable nodes, as many as there are tasks.
  *
  * @param most how many tasks there are
  * @param preferences labels over whose values the tasks are spread
  * @param labels all labels that the conditions and preferences look at; the nodes must be ranked with them
- * @param kind the conditions that have the same answer for all nodes of a kind
- * @param node the other conditions
- * @param cpus what one task needs, in billionths of a processor
- * @param memory what one task needs, in bytes
+ * @param kind the filters that give the same answer for all nodes of a kind
+ * @param node the other filters
+ * @param cpus reservation of one task, in billionths of a processor
+ * @param memory reservation of one task, in bytes
  */
 public record Shortlist(
         int most,
@@ -34,20 +34,20 @@ public record Shortlist(
         long cpus,
         long memory) {
 
-    /** When it would have more than this part of the nodes, a look at each of them is quicker. */
+    /** When the list would exceed one in this many nodes, scanning all nodes is faster. */
     private static final int PART = 4;
 
     /**
-     * The nodes, or all that exist.
+     * The shortlist, or all nodes when narrowing does not pay.
      *
-     * @param ranking the nodes in the order of the strategy
-     * @param rank the rank of a node there
-     * @param others nodes for which another rank counts
+     * @param ranking computes the rank of a node for that ranking
+     * @param rank computes the rank of a node for that ranking
+     * @param others nodes whose rank for this group differs from the ranking; they are always included
      */
     public Collection<NodeState> of(
             Trial trial, Ranking ranking, ToLongFunction<NodeState> rank, Set<NodeState> others) {
-        int bearable = trial.nodes().size() / PART;
-        if (most + others.size() > bearable) {
+        int maxNodes = trial.nodes().size() / PART;
+        if (most + others.size() > maxNodes) {
             return trial.nodes();
         }
         ranking.refresh(rank);
@@ -59,7 +59,7 @@ public record Shortlist(
         }
         Set<NodeState> found = new LinkedHashSet<>();
         for (List<NodeTreap> branch : preferences.isEmpty() ? List.of(suitable(ranking)) : branches(ranking, found)) {
-            if (!best(branch, others, found, bearable)) {
+            if (!best(branch, others, found, maxNodes)) {
                 return trial.nodes();
             }
         }
@@ -71,11 +71,13 @@ public record Shortlist(
         return found;
     }
 
-    /** The best node, if the first one of each shelf may get the task: most services have a single task, anywhere. */
+    /**
+     * Shortcut for a single task: the best of the first nodes of all treaps. Null when one of those fails a filter.
+     */
     private @Nullable NodeState best(Ranking ranking) {
         @Nullable TreapEntry best = null;
-        for (NodeTreap shelf : ranking.shelves()) {
-            @Nullable TreapEntry first = kind.test(shelf.sample()) ? shelf.next(null, cpus, memory) : null;
+        for (NodeTreap treap : ranking.treaps()) {
+            @Nullable TreapEntry first = kind.test(treap.sample()) ? treap.next(null, cpus, memory) : null;
             if (first != null && !node.test(first.node)) {
                 return null;
             }
@@ -86,44 +88,44 @@ public record Shortlist(
 
     private List<NodeTreap> suitable(Ranking ranking) {
         List<NodeTreap> suitable = new ArrayList<>();
-        for (NodeTreap shelf : ranking.shelves()) {
-            if (kind.test(shelf.sample())) {
-                suitable.add(shelf);
+        for (NodeTreap treap : ranking.treaps()) {
+            if (kind.test(treap.sample())) {
+                suitable.add(treap);
             }
         }
         return suitable;
     }
 
-    /** The shelves with suitable kinds, by the values of the preferences. */
+    /** The treaps of suitable kinds, grouped by the values of the preferences. */
     private Collection<List<NodeTreap>> branches(Ranking ranking, Set<NodeState> found) {
         Map<List<String>, List<NodeTreap>> branches = new LinkedHashMap<>();
-        for (NodeTreap shelf : ranking.shelves()) {
-            NodeState sample = shelf.sample();
+        for (NodeTreap treap : ranking.treaps()) {
+            NodeState sample = treap.sample();
             // a branch counts even if none of its nodes may get a task
             found.add(sample);
             if (kind.test(sample)) {
                 branches.computeIfAbsent(Label.values(preferences, sample.facts()), any -> new ArrayList<>())
-                        .add(shelf);
+                        .add(treap);
             }
         }
         return branches.values();
     }
 
     /**
-     * Adds the best nodes of a branch; false when that takes too long. If the strategy chooses among equal ranks by room, any
-     * room of the last rank may be its choice: so each of them gets as many nodes as there are tasks.
+     * Adds the best nodes of a branch; false when that takes too many steps. A packing strategy may choose any amount
+     * of free resources within the last rank, so each such amount contributes as many nodes as there are tasks.
      */
-    private boolean best(List<NodeTreap> shelves, Set<NodeState> others, Set<NodeState> found, int bearable) {
-        PriorityQueue<TreapEntry> first = new PriorityQueue<>(Math.max(1, shelves.size()));
-        for (NodeTreap shelf : shelves) {
-            add(first, shelf.next(null, cpus, memory));
+    private boolean best(List<NodeTreap> treaps, Set<NodeState> others, Set<NodeState> found, int maxNodes) {
+        PriorityQueue<TreapEntry> first = new PriorityQueue<>(Math.max(1, treaps.size()));
+        for (NodeTreap treap : treaps) {
+            add(first, treap.next(null, cpus, memory));
         }
         int left = most;
         int looked = 0;
         @Nullable TreapEntry last = null;
         int likeLast = 0;
         while (!first.isEmpty() && (left > 0 || (last != null && last.byRoom && first.element().rank == last.rank))) {
-            if (looked++ > bearable || found.size() > bearable) {
+            if (looked++ > maxNodes || found.size() > maxNodes) {
                 return false;
             }
             TreapEntry best = first.remove();
@@ -135,8 +137,8 @@ public record Shortlist(
                 likeLast = ++taken;
             }
             if (left > 0 || best.byRoom) {
-                NodeTreap shelf = Objects.requireNonNull(best.shelf);
-                add(first, taken < most ? shelf.next(best, cpus, memory) : shelf.nextUnlike(best, cpus, memory));
+                NodeTreap treap = Objects.requireNonNull(best.treap);
+                add(first, taken < most ? treap.next(best, cpus, memory) : treap.nextUnlike(best, cpus, memory));
             }
         }
         return true;

@@ -3,7 +3,7 @@ package io.osmia.scheduler.internal.cluster;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Counts things; what is counted zero is forgotten, so equal counts are equal objects. Never iterated in hash order. */
+/** Counts by key. A count of zero is removed, so equal counts give equal maps. Never iterated in hash order. */
 final class Tally<K> {
 
     private final Map<K, Long> counts = new HashMap<>();

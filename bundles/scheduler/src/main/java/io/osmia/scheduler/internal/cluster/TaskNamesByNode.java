@@ -8,13 +8,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The services and images of the tasks of each node. Few clusters have constraints that ask for them: nothing is counted before
- * the first question. Used by one thread at a time.
+ * The service names and images of the tasks on each node, for affinities. Few clusters use affinities, so counting only
+ * starts with the first query. Used by one thread at a time.
  */
 final class TaskNamesByNode {
 
     private final Collection<Task> placed;
-    /** By id of the node; null before the first question. */
+    /** By node id; null before the first query. */
     private @Nullable Map<String, Names> nodes;
     private boolean asked;
 
@@ -52,7 +52,7 @@ final class TaskNamesByNode {
         }
     }
 
-    /** What a node has. */
+    /** The service names and images of the node's active tasks. */
     NodeTasks of(String nodeId) {
         asked = true;
         if (nodes == null) {
@@ -69,8 +69,8 @@ final class TaskNamesByNode {
         return names.tasks;
     }
 
-    /** Whether anybody has asked since the last call of this method. */
-    boolean takeAsked() {
+    /** Whether {@link #of} was called since the last call of this method. */
+    boolean takeQueried() {
         boolean was = asked;
         asked = false;
         return was;

@@ -3,9 +3,7 @@ package io.osmia.scheduler.internal.cluster;
 import io.osmia.wire.swarmkit.Node;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The place of a node in a {@link Ranking}: on a {@link NodeTreap}, by its rank. It shows the node as it was when it was put there.
- */
+/** A node in a {@link NodeTreap}, with the rank and the free resources that it had when it was inserted. */
 final class TreapEntry implements Comparable<TreapEntry> {
 
     private static final int SPREADS_BITS = 0x9E3779B9;
@@ -14,22 +12,22 @@ final class TreapEntry implements Comparable<TreapEntry> {
     /** Whether nodes of equal rank are sorted by their free resources, so that equal ones stand together. */
     final boolean byRoom;
 
-    /** Keeps the tree of the shelf balanced; the same in each run. */
+    /** The heap priority that balances the treap; derived from the node id, so it is the same in each run. */
     final int weight;
 
     @Nullable
-    NodeTreap shelf;
-    /** The form of the node for which the shelf was chosen. */
+    NodeTreap treap;
+    /** The version of the node for which the treap was chosen. */
     @Nullable
     Node described;
-    /** Whether the node has changed since. */
+    /** Whether the node has changed since it was inserted. */
     boolean stale;
 
     long rank;
     long cpus;
     long memory;
 
-    /* The tree: what comes before and after this node, and the most that one node of this part of the tree has free. */
+    /* The two subtrees, and the largest free resources of any node in this subtree. */
     @Nullable
     TreapEntry before;
     @Nullable
@@ -49,7 +47,7 @@ final class TreapEntry implements Comparable<TreapEntry> {
         return compareTo(other) < 0;
     }
 
-    /** The preferred one first. */
+    /** Orders the preferred node first. */
     @Override
     public int compareTo(TreapEntry other) {
         if (isLike(other)) {
@@ -70,7 +68,7 @@ final class TreapEntry implements Comparable<TreapEntry> {
         return cpus >= neededCpus && memory >= neededMemory;
     }
 
-    /** To be called when what hangs below this place has changed. */
+    /** Recomputes the largest free resources of this subtree, after a child has changed. */
     void measure() {
         mostCpus = Math.max(cpus, Math.max(cpus(before), cpus(after)));
         mostMemory = Math.max(memory, Math.max(memory(before), memory(after)));

@@ -9,8 +9,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Places tasks in the accounting before it is certain that they stay there, and takes them back if they do not. That costs as
- * much as the tasks and not as the nodes. Used by one thread at a time.
+ * Places tasks in the accounting tentatively, and can take them back. The cost depends on the number of tasks, not of
+ * nodes. Used by one thread at a time.
  */
 public final class Trial {
 
@@ -45,37 +45,37 @@ public final class Trial {
     private void shrink(int size) {
         while (placed.size() > size) {
             Task last = placed.removeLast();
-            // others may have moved it on since
+            // A commit may have replaced the task's entry since.
             if (accounting.get(last.getId()) == last) {
                 accounting.remove(last.getId());
             }
         }
     }
 
-    /** Remembers how far the trial is. */
+    /** Marks the current position, for a partial undo. */
     public Mark mark() {
         return new Mark();
     }
 
-    /** A moment of the trial to which it can go back. */
+    /** A position to which the trial can return. */
     public final class Mark {
 
         private int size = placed.size();
 
         private Mark() {}
 
-        /** Remembers the present moment instead. */
+        /** Moves the mark to the current position. */
         public void move() {
             size = placed.size();
         }
 
-        /** Takes back what was placed since. */
+        /** Takes back the tasks that were placed after the mark. */
         public void restore() {
             shrink(size);
         }
     }
 
-    /** All tasks stay. */
+    /** Makes all placements permanent. */
     public void keep() {
         placed.clear();
     }
@@ -85,12 +85,12 @@ public final class Trial {
         return accounting.hosts(serviceId);
     }
 
-    /** The nodes in an order, if it is asked for often enough. */
+    /** See {@link Accounting#ranking}. */
     public Optional<Ranking> ranking(Ranking.Key key) {
         return accounting.ranking(key);
     }
 
-    /** Another number when any node or its load has changed. */
+    /** A counter that grows with each change of a node or its tasks. */
     public long changes() {
         return accounting.changes();
     }

@@ -1,4 +1,4 @@
-/** What the scheduler knows of nodes and what runs on them. */
+/** The scheduler's accounting of nodes and their tasks, and rankings of nodes. */
 @NullMarked
 package io.osmia.scheduler.internal.cluster;
 

@@ -50,7 +50,7 @@ record ExecutorFilter(String what, ExecutorNeed need) implements Filter {
         return text.toString();
     }
 
-    /** The nodes by what they say of an executor that could run it if it were on. */
+    /** Groups the nodes by the reason why an executor that could run the task is off. */
     private Map<String, List<NodeState>> reasons(List<NodeState> failing) {
         Map<String, List<NodeState>> reasons = new LinkedHashMap<>();
         for (NodeState node : failing) {

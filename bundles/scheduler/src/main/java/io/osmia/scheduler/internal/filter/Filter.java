@@ -6,15 +6,15 @@ import io.osmia.wire.swarmkit.Task;
 import java.util.List;
 import java.util.Set;
 
-/** A condition that a node must meet to get a task of a group; made for the group. */
+/** A condition that a node must meet to get a task. Each group of tasks gets its own instances. */
 public interface Filter {
 
-    /** Its name, for programs. */
+    /** The name in an {@link io.osmia.scheduler.Objection}. */
     String name();
 
     boolean passes(NodeState node);
 
-    /** What users read when these nodes, at least one, met all earlier conditions but not this one. */
+    /** The summary for users about these nodes, at least one, which pass all earlier filters and fail this one. */
     String explain(List<NodeState> failing);
 
     /**
@@ -26,21 +26,21 @@ public interface Filter {
         return List.of(explain(List.of(failing)).replace(" on 1 node", ""));
     }
 
-    /** Whether a task of the group that the node gets may change the answer. */
+    /** Whether placing a task of the group may change the answer. */
     default boolean changing() {
         return false;
     }
 
-    /** What the answer depends on, for equal filters. */
+    /** The inputs that the answer of a filter depends on. */
     enum Scope {
         /**
-         * Only on the properties that many nodes share: state, role, platform, engine, executors and labels. It is enough to
-         * ask for one of them.
+         * Only the properties that many nodes share: state, role, platform, engine, executors and labels. It is enough
+         * to check one node of each kind.
          */
         KIND,
-        /** Only on the node and what is accounted to it. The answer is the same until these change. */
+        /** Only the node and its accounted tasks. */
         NODE,
-        /** Perhaps also on something else. */
+        /** Other inputs too, so the answer must not be cached. */
         ANYTHING
     }
 
@@ -48,7 +48,7 @@ public interface Filter {
         return Scope.ANYTHING;
     }
 
-    /** The labels of nodes that it looks at. */
+    /** The node labels that the filter reads. */
     default Set<Label> labels() {
         return Set.of();
     }

@@ -27,10 +27,12 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** The conditions for a group of equal tasks, in the order of rule 4.3; what is not asked for is left out. */
+/**
+ * The filters for a group of equal tasks, in the order of rule 4.3. Filters that the task does not need are left out.
+ */
 public final class Pipeline {
 
-    /** Also a node that has less than nothing left is good enough. */
+    /** The reservation of a task that reserves nothing: it also fits an overcommitted node. */
     private static final Resources ANY_ROOM =
             Resources.newBuilder().setNanoCpus(Long.MIN_VALUE).setMemoryBytes(Long.MIN_VALUE).build();
 
@@ -48,12 +50,12 @@ public final class Pipeline {
     }
 
     /**
-     * The conditions of a task.
+     * The filters for a task.
      *
      * @param compiler holds the plugins, whose own filters come last
-     * @param containment says which of them are not to be asked
+     * @param containment tells which filters of plugins are set aside
      * @param candidates a node as filters of plugins see it
-     * @param tracker of the attempt that this belongs to
+     * @param tracker tracks the calls of plugins
      */
     public static Pipeline of(
             Task task,
@@ -101,7 +103,7 @@ public final class Pipeline {
         }
     }
 
-    /** The same with a further condition. */
+    /** This pipeline with one more filter at its end. */
     public Pipeline and(Filter last) {
         List<Filter> all = new ArrayList<>(filters);
         all.add(last);
@@ -109,16 +111,16 @@ public final class Pipeline {
     }
 
     /**
-     * The conditions to try one after the other: first with all preferences among the constraints, then with fewer, at last
-     * without them.
+     * The pipelines to try in order: the first demands all soft constraints, each further one allows one more miss, and
+     * the last ignores them.
      */
     public List<Pipeline> relaxed(Constraints constraints, Function<NodeState, Candidate> candidates,
             CallTracker tracker) {
-        if (constraints.wishes().isEmpty()) {
+        if (constraints.softTests().isEmpty()) {
             return List.of(this);
         }
         List<Pipeline> relaxed = new ArrayList<>();
-        for (int missed = 0; missed < constraints.wishes().size(); missed++) {
+        for (int missed = 0; missed < constraints.softTests().size(); missed++) {
             relaxed.add(and(new PreferenceFilter(constraints, missed, candidates, tracker)));
         }
         relaxed.add(this);
@@ -140,12 +142,12 @@ public final class Pipeline {
         return false;
     }
 
-    /** Whether a node that passed may get another one, after it or others got some. */
+    /** Whether a node that passed before still passes after more tasks were placed. */
     public boolean stillPasses(NodeState node) {
         return all(changing, node);
     }
 
-    /** Called for each task: a loop takes a fraction of a stream's time. */
+    /** A loop, because this runs for each task and a stream is several times slower. */
     private static boolean all(List<Filter> filters, NodeState node) {
         for (Filter filter : filters) {
             if (!filter.passes(node)) {
@@ -155,7 +157,7 @@ public final class Pipeline {
         return true;
     }
 
-    /** A search for the nodes that matter to some tasks of the group. */
+    /** The search that narrows the nodes for this number of tasks. */
     public Shortlist shortlist(Task task, int most) {
         List<Label> preferences = Label.preferences(task.getSpec().getPlacement());
         Set<Label> labels = new LinkedHashSet<>(preferences);
@@ -179,7 +181,7 @@ public final class Pipeline {
                 room.getMemoryBytes());
     }
 
-    /** Whether equal conditions have equal answers until a node or its load changes. */
+    /** Whether the answers may be cached until a node or its load changes. */
     boolean dependsOnNodesAlone() {
         return filters.stream().noneMatch(filter -> filter.scope() == Scope.ANYTHING);
     }

@@ -17,7 +17,7 @@ record PreferenceFilter(Constraints constraints, int most, Function<NodeState, C
         implements Filter {
 
     /** Number of recent failures of a service from which on a node is avoided for it (rule 4.2.3). */
-    private static final int DOUBTFUL = 5;
+    private static final int FAILURE_LIMIT = 5;
 
     @Override
     public String name() {
@@ -26,7 +26,7 @@ record PreferenceFilter(Constraints constraints, int most, Function<NodeState, C
 
     @Override
     public boolean passes(NodeState node) {
-        return constraints.missed(node, tracker) <= most && candidates.apply(node).recentFailures() < DOUBTFUL;
+        return constraints.missed(node, tracker) <= most && candidates.apply(node).recentFailures() < FAILURE_LIMIT;
     }
 
     @Override

@@ -7,12 +7,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers during a decision why no node takes certain tasks. Many groups may wait for the same, and to find out why takes a
- * look at all nodes. Used by one thread at a time.
+ * Caches, within one scheduling round, why no node passes a list of filters. Many groups may wait for the same reason,
+ * and finding it takes a scan of all nodes. Used by one thread at a time.
  */
 public final class RefusalCache {
 
-    /** By conditions. */
+    /** The summary for each list of filters. */
     private final Map<List<Filter>, String> reasons = new HashMap<>();
     private long changes;
 
@@ -27,7 +27,7 @@ public final class RefusalCache {
         return !reasons.isEmpty() && reasons.containsKey(conditions.filters());
     }
 
-    /** The reasons why nobody takes the tasks; empty when there are no nodes, or one of them meets the conditions. */
+    /** The summary of why no node passes; empty when there are no nodes or one of them passes. */
     public String explain(Trial trial, Pipeline conditions) {
         update(trial);
         @Nullable String known = reasons.get(conditions.filters());

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What the task reserves must be free (rule 4.3, 2). */
+/** The resources that the task reserves must be free (rule 4.3, 2). */
 record ResourceFilter(Resources reservation) implements Filter {
 
     private static final int NANO_DIGITS = 9;

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A plugin's condition; runs after the built-in ones. */
+/** Calls the {@link NodeFilter} of a plugin; runs after the built-in filters. */
 record VetoFilter(
         InstalledPlugin<NodeFilter> filter,
         TaskGroup group,

@@ -18,9 +18,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * For each cluster volume that the task mounts there must be one that the node can have (rule 4.6); this also chooses them.
- * What one task gets changes the answer for all nodes, so tasks with such volumes are placed one by one, each with a new
- * filter.
+ * Each cluster mount of the task needs a volume that the node can use (rule 4.6); the filter also chooses these
+ * volumes. A volume given to one task changes the answer for all nodes, so such tasks are placed one by one, each with
+ * a new filter.
  */
 public final class VolumeFilter implements Filter {
 
@@ -34,7 +34,7 @@ public final class VolumeFilter implements Filter {
         READ_ONLY("can only be mounted with readonly"),
         USED("is used by another task"),
         ELSEWHERE("is used by a task on another node"),
-        NO_DRIVER("has a driver that is not there"),
+        NO_DRIVER("needs a driver that the node does not have"),
         FAR("cannot be reached from there"),
         FULL("has a driver that takes no more volumes there");
 
@@ -77,7 +77,7 @@ public final class VolumeFilter implements Filter {
         return List.of(cause(failing));
     }
 
-    /** Of the first mount for which the node has no volume. */
+    /** The reason for the first mount for which the node has no volume. */
     private String cause(NodeState node) {
         for (Mount mount : mounts) {
             List<Volume> candidates = candidates(mount.getSource());
@@ -135,7 +135,7 @@ public final class VolumeFilter implements Filter {
                         .toList());
     }
 
-    /** Rule 4.6.2. */
+    /** Why the node cannot use the volume for this mount (rule 4.6.2); empty when it can. */
     private Optional<Hindrance> hindrance(Volume volume, Mount mount, NodeState node) {
         List<Task> others = users.computeIfAbsent(volume.getId(), id -> use.users(id, taskId));
         return state(volume)
@@ -182,7 +182,9 @@ public final class VolumeFilter implements Filter {
                         .anyMatch(mount -> mount.getTarget().equals(attachment.getTarget()) && !mount.getReadonly()));
     }
 
-    /** Whether the node has the driver of the volume, and that one can reach it. */
+    /**
+     * Checks that the node has the volume's driver, lies in its topology, and is below the driver's limit of volumes.
+     */
     private Optional<Hindrance> distance(Volume volume, NodeState node) {
         List<NodeCSIInfo> drivers = node.node().getDescription().getCsiInfoList().stream()
                 .filter(driver -> driver.getPluginName().equals(volume.getSpec().getDriver().getName()))

@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Which tasks use which volumes: those of the store, and those that got theirs in the present look of the scheduler.
+ * Which tasks use which volumes, according to the store and to the current scheduling round.
  *
- * @param given the latter
+ * @param given the tasks that got volumes in this round
  */
 public record VolumeUse(View view, List<Task> given) {
 
@@ -26,16 +26,16 @@ public record VolumeUse(View view, List<Task> given) {
         return new VolumeUse(view, List.of());
     }
 
-    /** With these tasks as well; those without volumes do not matter. */
+    /** Adds tasks of this round; tasks without volumes are ignored. */
     public VolumeUse with(Stream<Task> tasks) {
         List<Task> added = tasks.filter(task -> task.getVolumesCount() > 0).toList();
         return added.isEmpty() ? this : new VolumeUse(view, Stream.concat(given.stream(), added.stream()).toList());
     }
 
-    /** The condition that the cluster volumes of such a task make; empty when it has none. */
+    /** The filter for the task's cluster volumes; empty when it has none. */
     public Optional<VolumeFilter> filter(Task task) {
         if (task.getSpec().getContainer().getMountsCount() == 0) {
-            return Optional.empty(); // asked for each group
+            return Optional.empty(); // fast path, since this runs for each group
         }
         List<Mount> mounts = task.getSpec().getContainer().getMountsList().stream()
                 .filter(mount -> mount.getType() == Mount.Type.CLUSTER)

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.function.Predicate;
 
-/** The best few of many nodes; asks whether a node may be used only when it would be among them (rule 4.4.3). */
+/** Keeps the best n of many nodes. The filters only run for a node that ranks among them (rule 4.4.3). */
 final class BestNodes {
 
     /** A node and how the strategy sees it at the moment. */
@@ -38,7 +38,7 @@ final class BestNodes {
         }
     }
 
-    /** All that were kept. */
+    /** The kept nodes, the best first. */
     List<NodeState> nodes() {
         List<Ranked> sorted = new ArrayList<>(kept);
         sorted.sort(order);

@@ -37,7 +37,7 @@ final class Branch {
         best = nodes;
     }
 
-    /** Active tasks of the service below, on usable nodes or not. */
+    /** Active tasks of the service in this branch, also on unsuitable nodes. */
     long tasks() {
         return tasks;
     }

@@ -29,10 +29,10 @@ public final class GroupPlacement {
 
     /**
      * @param trial gets the tasks
-     * @param nodes where to look: all, or at least all that matter
-     * @param order total
+     * @param nodes all nodes, or a shortlist
+     * @param order a total order, the preferred node first
      * @param candidates a node as the strategy sees it now
-     * @param assigned a task as it is stored once it has its node
+     * @param assigned builds the task as it is stored with its node
      */
     public GroupPlacement(
             Trial trial,
@@ -59,7 +59,7 @@ public final class GroupPlacement {
         return List.copyOf(placed);
     }
 
-    /** There is nothing to compare, as for most services with a single task. */
+    /** Places tasks on the only candidate without calling the strategy; the usual case for a single task. */
     private void placeOn(NodeState only, List<Task> tasks) {
         for (Task task : tasks) {
             if (!(placed.isEmpty() ? pipeline.passes(only) : pipeline.stillPasses(only))) {
@@ -89,7 +89,7 @@ public final class GroupPlacement {
         return root;
     }
 
-    /** Places up to {@code most} tasks below the branch; how many. */
+    /** Places up to {@code most} tasks in the branch, and returns their number. */
     private long place(Branch branch, Iterator<Task> tasks, long most) {
         @Nullable BestNodes best = branch.best();
         if (best != null) {
@@ -97,7 +97,7 @@ public final class GroupPlacement {
         }
         List<Branch> open = new ArrayList<>(branch.branches());
         long done = 0;
-        // ends: a round that leaves tasks over has filled at least one branch
+        // Terminates, because a round that leaves tasks over closes at least one full branch.
         while (done < most && !open.isEmpty()) {
             Map<Branch, Long> shares = Branch.shares(open, most - done);
             for (Branch each : List.copyOf(open)) {
@@ -113,7 +113,7 @@ public final class GroupPlacement {
         return done;
     }
 
-    /** Rule 4.4.5: each task goes to the node that is the best one after the task before. */
+    /** Gives each task to the best node, which is ranked again afterwards (rule 4.4.5). */
     private long placeOnNodes(List<NodeState> nodes, Iterator<Task> tasks, long most) {
         NodeQueue open = new NodeQueue(Comparator.comparing(BestNodes.Ranked::candidate, order));
         nodes.forEach(node -> open.add(ranked(node)));

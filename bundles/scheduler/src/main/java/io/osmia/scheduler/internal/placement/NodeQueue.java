@@ -8,13 +8,13 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Nodes that may get the next task, the best one first. Where tasks are spread, a node that got one comes back behind all
- * others: that takes a single comparison.
+ * The nodes that may get the next task, the best first. With spreading, a node that got a task usually ranks last, and
+ * appending it takes one comparison.
  */
 final class NodeQueue {
 
     private final Comparator<Ranked> order;
-    /** Nodes that came in their order. */
+    /** The nodes that were added in sorted order. */
     private final Deque<Ranked> inOrder = new ArrayDeque<>();
     private final PriorityQueue<Ranked> others;
 

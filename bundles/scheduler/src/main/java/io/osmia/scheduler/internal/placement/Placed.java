@@ -7,7 +7,7 @@ import io.osmia.wire.swarmkit.Task;
  * A task that found its node.
  *
  * @param task as it will be stored
- * @param nodeVersion version of the node that the choice rests on
+ * @param nodeVersion version of the node when it was chosen
  */
 public record Placed(Task task, long nodeVersion) {
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Compiles constraints once for one set of plugins. Any thread may use it; no plugin is called under a lock. */
 public final class ConstraintCompiler {
 
-    /** Far more than a cluster has different placements; beyond it memory counts more than time. */
+    /** Size limit of the cache, far above the number of different placements in a cluster. */
     private static final int REMEMBERED = 10_000;
 
     /** Keys of properties that many nodes share (rule 3.10), besides labels. */
@@ -46,7 +46,7 @@ public final class ConstraintCompiler {
         return plugins;
     }
 
-    /** The constraints; none when one of the expressions cannot be read. */
+    /** Compiles the expressions. If one cannot be parsed, the result accepts every node (rule 3.10). */
     public Constraints compile(List<String> expressions, CallTracker tracker) {
         if (expressions.isEmpty()) {
             return Constraints.NONE;
@@ -66,7 +66,7 @@ public final class ConstraintCompiler {
 
     private Constraints compileAll(List<String> expressions, CallTracker tracker) {
         List<Constraints.Test> tests = new ArrayList<>();
-        List<Constraints.Test> wishes = new ArrayList<>();
+        List<Constraints.Test> softTests = new ArrayList<>();
         boolean common = true;
         Set<Label> labels = new LinkedHashSet<>();
         for (String text : expressions) {
@@ -77,7 +77,7 @@ public final class ConstraintCompiler {
                 return Constraints.NONE;
             }
             if (expression.soft()) {
-                wishes.add(compileOne(expression, tracker));
+                softTests.add(compileOne(expression, tracker));
                 continue;
             }
             tests.add(compileOne(expression, tracker));
@@ -85,10 +85,10 @@ public final class ConstraintCompiler {
             label.ifPresent(labels::add);
             common &= label.isPresent() || SHARED.contains(expression.key().toLowerCase(Locale.ROOT));
         }
-        return new Constraints(tests, common, labels, wishes);
+        return new Constraints(tests, common, labels, softTests);
     }
 
-    /** What is wrong with a constraint, if it cannot be read or its evaluator refuses it; a failure of the evaluator is no answer. */
+    /** Why a constraint cannot be parsed, or its evaluator refuses it. Empty too when the evaluator fails. */
     public Optional<String> objection(String constraint, CallTracker tracker) {
         try {
             ConstraintExpression expression = ConstraintExpression.parse(constraint);

@@ -15,14 +15,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The constraints of a placement, ready to be asked.
+ * The compiled constraints of a placement.
  *
  * @param tests one for each expression that must hold
  * @param common whether they look at nothing else than role, platform and labels of a node, which many nodes share
  * @param labels the labels that they look at
- * @param wishes one for each preference
+ * @param softTests one for each soft constraint
  */
-public record Constraints(List<Test> tests, boolean common, Set<Label> labels, List<Test> wishes) {
+public record Constraints(List<Test> tests, boolean common, Set<Label> labels, List<Test> softTests) {
 
     /** Holds for every node. */
     public static final Constraints NONE = new Constraints(List.of(), true, Set.of(), List.of());
@@ -30,20 +30,20 @@ public record Constraints(List<Test> tests, boolean common, Set<Label> labels, L
     public Constraints {
         tests = List.copyOf(tests);
         labels = Set.copyOf(labels);
-        wishes = List.copyOf(wishes);
+        softTests = List.copyOf(softTests);
     }
 
-    /** Judges a node by itself, whatever tasks it has. */
+    /** Evaluates the constraints without regard to the node's tasks. */
     public Match check(NodeFacts node, CallTracker tracker) {
         return check(node, null, tracker);
     }
 
-    /** Judges a node as a place for another task. */
+    /** Evaluates the constraints, including affinities to the node's tasks. */
     public Match check(NodeState node, CallTracker tracker) {
         return check(node.facts(), node, tracker);
     }
 
-    /** A miss that is certain outweighs what nobody can tell. */
+    /** A violated constraint takes precedence over one that cannot be evaluated. */
     private Match check(NodeFacts node, @Nullable NodeState place, CallTracker tracker) {
         Match match = Match.YES;
         for (Test test : tests) {
@@ -66,8 +66,8 @@ public record Constraints(List<Test> tests, boolean common, Set<Label> labels, L
     /** How many of the preferences the node does not satisfy. */
     public int missed(NodeState node, CallTracker tracker) {
         int missed = 0;
-        for (Test wish : wishes) {
-            missed += wish.check(node.facts(), node, tracker) == Match.YES ? 0 : 1;
+        for (Test softTest : softTests) {
+            missed += softTest.check(node.facts(), node, tracker) == Match.YES ? 0 : 1;
         }
         return missed;
     }
@@ -78,7 +78,7 @@ public record Constraints(List<Test> tests, boolean common, Set<Label> labels, L
                 .anyMatch(test -> test instanceof Compiled one && one.predicate() instanceof AffinityPredicate);
     }
 
-    /** Why an expression can be judged by nobody now; empty when all can. */
+    /** Why one of the expressions cannot be evaluated; empty when all can. */
     public Optional<String> obstacle() {
         return tests.stream().flatMap(test -> test.obstacle().stream()).findFirst();
     }
@@ -95,7 +95,7 @@ public record Constraints(List<Test> tests, boolean common, Set<Label> labels, L
         Optional<String> reason(NodeState node, CallTracker tracker);
     }
 
-    /** An expression that an evaluator gave a meaning. */
+    /** An expression that its evaluator has compiled. */
     record Compiled(ConstraintExpression expression, NodePredicate predicate, InstalledPlugin<?> owner,
             BlockedEvaluators blocked) implements Test {
 

@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A strategy's order of candidates, made total by the node's id (rule 12.6). What the strategy does wrong becomes a
- * {@link PluginFault}.
+ * A strategy's order of candidates, made total by the node id (rule 12.6). Exceptions, contradictions and overruns of
+ * the strategy become a {@link PluginFault}.
  */
 public final class GuardedOrder implements Comparator<Candidate> {
 
@@ -64,9 +64,9 @@ public final class GuardedOrder implements Comparator<Candidate> {
     }
 
     /**
-     * Runs what compares candidates. Sorting notices by itself when an order contradicts itself.
+     * Runs work that sorts with this order. Java's sort detects some orders that contradict themselves.
      *
-     * @throws PluginFault when it does
+     * @throws PluginFault when the order contradicts itself or takes too long
      */
     public <R> R guard(Supplier<R> placement) {
         R result;

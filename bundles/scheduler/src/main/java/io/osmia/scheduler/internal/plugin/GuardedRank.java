@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
-/** A strategy's ranks of candidates. What the strategy does wrong becomes a {@link PluginFault}. */
+/** A strategy's ranks of candidates. Exceptions and overruns of the strategy become a {@link PluginFault}. */
 public final class GuardedRank implements ToLongFunction<Candidate> {
 
     private final InstalledPlugin<SchedulingStrategy> strategy;

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The plugins at one moment; of several versions of one name only the one to use.
+ * A snapshot of the installed placement plugins, with only the preferred version of each name.
  *
  * @param strategies by name
  * @param evaluators by key or prefix, lower case
@@ -38,7 +38,7 @@ public record PluginSet(
         return Optional.ofNullable(strategies.get(name));
     }
 
-    /** Who gives meaning to the key: whoever names it in full, else the owner of its longest prefix. */
+    /** The evaluator of a key: the one that registered the exact key, otherwise the one with its longest prefix. */
     public Optional<InstalledPlugin<ConstraintEvaluator>> owner(String key) {
         String name = key.toLowerCase(Locale.ROOT);
         @Nullable InstalledPlugin<ConstraintEvaluator> owner = evaluators.get(name);

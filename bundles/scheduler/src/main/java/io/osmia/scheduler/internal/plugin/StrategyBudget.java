@@ -7,10 +7,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Supplier;
 
-/** The time that a strategy may take for a group. Many calls may take longer than a few. */
+/** The time limit of a strategy for one group, which grows with the number of calls. */
 final class StrategyBudget {
 
-    /** What a group may take, for each 100,000 calls begun. */
+    /** Time allowed for each started 100,000 calls. */
     private static final Duration LIMIT = Duration.ofSeconds(2);
 
     private static final int CALLS = 100_000;
@@ -28,7 +28,7 @@ final class StrategyBudget {
     }
 
     /**
-     * Counts a call, and looks at the time now and then.
+     * Counts a call and returns the count. Reads the clock only every few calls.
      *
      * @throws PluginFault when the strategy took too long
      */
@@ -41,7 +41,7 @@ final class StrategyBudget {
     }
 
     /**
-     * Looks at the time, which is to be done after the last call.
+     * Checks the time limit; must also be called after the last call.
      *
      * @throws PluginFault when the strategy took too long
      */

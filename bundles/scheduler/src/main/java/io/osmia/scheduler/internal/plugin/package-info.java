@@ -1,4 +1,4 @@
-/** The installed placement plugins, and calls into them that cannot hurt. */
+/** The installed placement plugins, and the checks of their answers. */
 @NullMarked
 package io.osmia.scheduler.internal.plugin;
 
