@@ -107,6 +107,7 @@
 
     <!-- Other libraries. The three Bouncy Castle jars always move together. -->
     <bouncycastle.version>1.86</bouncycastle.version>
+    <cron-utils.version>9.2.1</cron-utils.version>
     <docker-java.version>3.7.1</docker-java.version>
     <jline.version>3.30.16</jline.version>
     <!-- Kotlin is the one that OkHttp and Okio were built with; all three are inside one bundle. -->
@@ -250,6 +251,9 @@
 
       <!-- inside strategies/expression -->
       <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>${re2j.version}</version></dependency>
+      <!-- inside bundles/orchestrator -->
+      <dependency><groupId>com.cronutils</groupId><artifactId>cron-utils</artifactId><version>${cron-utils.version}</version></dependency>
+
       <!-- inside bundles/metrics -->
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-config</artifactId><version>${prometheus.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId><version>${prometheus.version}</version></dependency>

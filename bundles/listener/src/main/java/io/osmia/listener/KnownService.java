@@ -5,6 +5,7 @@ import io.grpc.ServiceDescriptor;
 import io.grpc.Status;
 import io.osmia.wire.osmia.ClientCertificatesGrpc;
 import io.osmia.wire.osmia.ConvergenceGrpc;
+import io.osmia.wire.osmia.JobsGrpc;
 import io.osmia.wire.osmia.ManagerStateGrpc;
 import io.osmia.wire.osmia.ManagersGrpc;
 import io.osmia.wire.osmia.NodeNetworksGrpc;
@@ -61,6 +62,7 @@ record KnownService(
                     KnownService::unavailable),
             led(ManagersGrpc.SERVICE_NAME, ManagersGrpc::getServiceDescriptor, KnownService::unavailable),
             led(NodesGrpc.SERVICE_NAME, NodesGrpc::getServiceDescriptor, KnownService::unavailable),
+            led(JobsGrpc.SERVICE_NAME, JobsGrpc::getServiceDescriptor, KnownService::unavailable),
             led(VolumesGrpc.SERVICE_NAME, VolumesGrpc::getServiceDescriptor, KnownService::unavailable),
             led(RegistriesGrpc.SERVICE_NAME, RegistriesGrpc::getServiceDescriptor, KnownService::unavailable),
             led(TrialsGrpc.SERVICE_NAME, TrialsGrpc::getServiceDescriptor, KnownService::unavailable),

@@ -30,14 +30,15 @@ class ClientRightsTest {
             CONTROL + "ListNodes", CONTROL + "GetService", CONTROL + "ListSecrets", "osmia.v1.Nodes/ListEvidence",
             "osmia.v1.Placements/ListObjections", "osmia.v1.TaskLogs/ReadLogs", "docker.swarmkit.v1.Logs/SubscribeLogs",
             "osmia.v1.Plugins/ListPlugins", "docker.swarmkit.v1.Watch/Watch", CONTROL + "ListClusters",
-            "osmia.v1.ManagerState/GetManagerStatus", "grpc.health.v1.Health/Check",
+            "osmia.v1.Jobs/ListJobRuns", "osmia.v1.ManagerState/GetManagerStatus", "grpc.health.v1.Health/Check",
             "osmia.v1.Convergence/WatchConvergence");
 
     private static final List<String> CHANGES = List.of(
             CONTROL + "CreateService", CONTROL + "UpdateNode", "osmia.v1.Audit/ListAuditRecords",
             "osmia.v1.Plugins/InstallPlugin", "osmia.v1.NodePlugins/RollOut",
             "osmia.v1.TaskExecs/Exec", "osmia.v1.Managers/TransferLeadership",
-            "osmia.v1.Registries/Login", "osmia.v1.Registries/ResolveImage", "osmia.v1.Trials/Run");
+            "osmia.v1.Jobs/RunJob", "osmia.v1.Registries/Login", "osmia.v1.Registries/ResolveImage",
+            "osmia.v1.Trials/Run");
 
     /** Among managers, of nodes, and what gives out keys. */
     private static final List<String> OTHERS = List.of(

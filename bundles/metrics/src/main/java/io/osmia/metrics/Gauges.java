@@ -1,10 +1,12 @@
 package io.osmia.metrics;
 
+import static io.osmia.store.ServiceRecords.JOB_RUNS;
 import io.osmia.roles.WorkerRole;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.swarmkit.NodeStatus;
+import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.TaskState;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
@@ -43,7 +45,8 @@ final class Gauges {
                 count("services", Table.SERVICES, state),
                 count("networks", Table.NETWORKS, state),
                 count("secrets", Table.SECRETS, state),
-                count("configs", Table.CONFIGS, state)));
+                count("configs", Table.CONFIGS, state),
+                lastSuccesses(state)));
         all.addAll(more);
         return new MetricSnapshots(all);
     }
@@ -68,6 +71,23 @@ final class Gauges {
     private static MetricSnapshot tasks(Optional<View> state) {
         return byState("swarm_manager_tasks_total", "Tasks of the cluster by state", TaskState.values(),
                 each -> state.map(view -> view.find(Table.TASKS, By.observed(each)).size()).orElse(0));
+    }
+
+    /** A job that has never succeeded has the value 0, so that an alert on the age finds it too. */
+    private static MetricSnapshot lastSuccesses(Optional<View> state) {
+        GaugeSnapshot.Builder gauge = GaugeSnapshot.builder()
+                .name("osmia_job_last_success_timestamp_seconds")
+                .help("End of the last successful run of a periodic job");
+        state.ifPresent(view -> JOB_RUNS.serviceIds(view).forEach(id -> {
+            Service job = view.get(Table.SERVICES, id);
+            if (job != null) {
+                gauge.dataPoint(GaugeDataPointSnapshot.builder()
+                        .labels(Labels.of("service", job.getSpec().getAnnotations().getName()))
+                        .value(JOB_RUNS.get(view, id).getLastSuccess().getSeconds())
+                        .build());
+            }
+        }));
+        return gauge.build();
     }
 
     private static MetricSnapshot count(String objects, Table<?> table, Optional<View> state) {

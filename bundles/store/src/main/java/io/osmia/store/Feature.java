@@ -4,6 +4,7 @@ import io.osmia.wire.DockerSocket;
 import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.PredefinedNetworks;
 import io.osmia.wire.RegistryAuth;
+import io.osmia.wire.ScheduleLabels;
 import io.osmia.wire.VolumeKeys;
 import io.osmia.wire.swarmkit.ClusterSpec;
 import io.osmia.wire.swarmkit.PortConfig;
@@ -23,6 +24,7 @@ import java.util.Set;
  */
 public enum Feature {
     DOCKER_SOCKET(3, "a Docker socket with swarm routes in a task"),
+    PERIODIC_JOB(3, "a job with a schedule"),
     REGISTRY_LOGIN(2, "a stored login to a registry"),
     ADOPTED_STORAGE(2, "a volume with existing storage"),
     PREDEFINED_NETWORK(2, "the network host or bridge"),
@@ -54,6 +56,9 @@ public enum Feature {
         Set<Feature> used = EnumSet.noneOf(Feature.class);
         if (DockerSocket.of(spec).isServed()) {
             used.add(DOCKER_SOCKET);
+        }
+        if (ScheduleLabels.isPeriodic(spec)) {
+            used.add(PERIODIC_JOB);
         }
         if (NetworkUse.named(spec).stream().anyMatch(network -> PredefinedNetworks.is(network.getTarget()))) {
             used.add(PREDEFINED_NETWORK);

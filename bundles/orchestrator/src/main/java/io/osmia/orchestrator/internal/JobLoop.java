@@ -12,11 +12,12 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
-/** Runs the {@link JobOrchestrator} while this manager leads. */
+/** Runs the {@link JobOrchestrator} and the {@link JobTimer} while this manager leads. */
 @Component(service = {})
 public final class JobLoop {
 
     private final StoreLoop loop;
+    private final StoreLoop timer;
     private final AutoCloseable listening;
 
     @Activate
@@ -32,10 +33,13 @@ public final class JobLoop {
                 new Reconciliation(store, leadership.term(), orchestrator));
         listening = rules.onChange(() -> loop.post(orchestrator::placementChanged));
         loop.start();
+        timer = new StoreLoop("job-timer", store, clock,
+                new Reconciliation(store, leadership.term(), new JobTimer(clock))).start();
     }
 
     @Deactivate
     void deactivate() throws Exception {
+        timer.close();
         listening.close();
         loop.close();
     }

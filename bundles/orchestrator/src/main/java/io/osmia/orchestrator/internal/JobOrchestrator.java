@@ -1,13 +1,22 @@
 package io.osmia.orchestrator.internal;
 
 import io.osmia.orchestrator.JobIteration;
+import io.osmia.orchestrator.periodic.PeriodicJob;
 import io.osmia.roles.Ids;
 import io.osmia.store.By;
+import io.osmia.store.Change;
+import io.osmia.store.Commit;
+import io.osmia.store.ServiceRecords;
 import io.osmia.store.Table;
+import io.osmia.store.Tx;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
+import io.osmia.store.loop.Result;
 import io.osmia.wire.Rejections;
+import io.osmia.wire.ScheduleLabels;
+import io.osmia.wire.osmia.JobRun;
 import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.Resource;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
@@ -16,9 +25,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Runs the tasks of jobs until each has completed once (rule 3.3). */
 public final class JobOrchestrator extends ServiceOrchestrator {
+
+    /** Collected by {@link #plan} during one decision. */
+    private final List<EndRun> endedRuns = new ArrayList<>();
 
     public JobOrchestrator(Ids ids, PlacementCheck placement, Duration oldTaskTimeout) {
         super(ids, placement, oldTaskTimeout);
@@ -31,7 +45,38 @@ public final class JobOrchestrator extends ServiceOrchestrator {
 
     @Override
     Plan plan(View view, Service service) {
-        return JobPlan.of(view, service, restarts.rules(), placement);
+        JobPlan plan = JobPlan.of(view, service, restarts.rules(), placement);
+        if (ScheduleLabels.isPeriodic(service.getSpec())) {
+            long iteration = service.getJobStatus().getJobIteration().getIndex();
+            plan.result().ifPresent(result -> endedRuns.add(new EndRun(service.getId(), iteration, result)));
+        }
+        return plan.plan();
+    }
+
+    @Override
+    public Set<Table<?>> tables() {
+        return Set.of(Table.CLUSTERS, Table.NODES, Table.SERVICES, Table.TASKS, Table.RESOURCES);
+    }
+
+    /** The start of a run and its end at the time limit change no spec. */
+    @Override
+    public void commit(Commit commit, Instant now) {
+        super.commit(commit, now);
+        for (Change<?> change : commit.changes()) {
+            if (change.object() instanceof Resource resource) {
+                ServiceRecords.JOB_RUNS.serviceId(resource).ifPresent(this::mark);
+            } else if (change.object() instanceof Service job && change.former() instanceof Service former
+                    && !job.getJobStatus().equals(former.getJobStatus())) {
+                mark(job.getId());
+            }
+        }
+    }
+
+    @Override
+    public Result decide(View view, Instant now) {
+        endedRuns.clear();
+        Result result = super.decide(view, now);
+        return new Result(Stream.<Edit>concat(result.edits().stream(), endedRuns.stream()).toList(), result.more());
     }
 
     /** Plans the job again, since the ended task may have held up a new one. */
@@ -71,6 +116,9 @@ public final class JobOrchestrator extends ServiceOrchestrator {
                         there.stream().filter(task -> task.getServiceId().equals(id)).toList();
                 Plan plan = JobPlan.of(view, service, restarts.rules(), placement, node, own);
                 edits.addAll(edits(view, service, plan, now));
+                if (ScheduleLabels.isPeriodic(service.getSpec()) && PeriodicJob.isRunning(view, service)) {
+                    mark(id); // the run may have waited for this node alone
+                }
             }
         }
         return edits;
@@ -87,8 +135,21 @@ public final class JobOrchestrator extends ServiceOrchestrator {
         }
         boolean stays = service.getSpec().hasReplicatedJob()
                 || GlobalPlan.mayHave(view.get(Table.NODES, task.getNodeId()), service, placement);
-        return stays
+        return stays && PeriodicJob.isRunning(view, service)
                 ? restarts.restart(view, service, task, now)
                 : List.of(new TaskEdits.Desire(task.getId(), TaskState.SHUTDOWN));
+    }
+
+    private record EndRun(String serviceId, long iteration, JobRun.Result result) implements Edit {
+
+        @Override
+        public void apply(Tx tx) {
+            PeriodicJob.of(tx, serviceId).ifPresent(job -> job.end(iteration, result));
+        }
+
+        @Override
+        public String describe() {
+            return "end of run " + iteration + " of job " + serviceId;
+        }
     }
 }

@@ -1,9 +1,11 @@
 package io.osmia.orchestrator.internal;
 
+import io.osmia.orchestrator.periodic.PeriodicJob;
 import io.osmia.scheduler.PlacementRules.Match;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.wire.osmia.JobRun;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeSpec;
 import io.osmia.wire.swarmkit.NodeStatus;
@@ -14,6 +16,7 @@ import io.osmia.wire.swarmkit.TaskState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -37,24 +40,30 @@ final class JobPlan {
     private final View view;
     private final Service job;
     private final RestartRules rules;
+    /** False for a periodic job between its runs: it gets no task, and those that are left stop. */
+    private final boolean running;
     private final List<SlotKey> create = new ArrayList<>();
     private final List<String> shutDown = new ArrayList<>();
     private final List<String> remove = new ArrayList<>();
+    private long completed;
+    private long givenUp;
+    private boolean unfinished;
 
     private JobPlan(View view, Service job, RestartRules rules) {
         this.view = view;
         this.job = job;
         this.rules = rules;
+        this.running = PeriodicJob.isRunning(view, job);
     }
 
-    static Plan of(View view, Service job, RestartRules rules, PlacementCheck placement) {
+    static JobPlan of(View view, Service job, RestartRules rules, PlacementCheck placement) {
         JobPlan plan = new JobPlan(view, job, rules);
         if (job.getSpec().hasGlobalJob()) {
             plan.lookAtNodes(placement);
         } else {
             plan.lookAtSlots(job.getSpec().getReplicatedJob());
         }
-        return plan.plan();
+        return plan;
     }
 
     /**
@@ -68,8 +77,16 @@ final class JobPlan {
         return plan.plan();
     }
 
-    private Plan plan() {
-        return new Plan(create, shutDown, remove, List.of(), List.of());
+    Plan plan() {
+        return new Plan(running ? create : List.of(), shutDown, remove, List.of(), List.of());
+    }
+
+    /** The result of the present iteration, once no slot or node has work left. */
+    Optional<JobRun.Result> result() {
+        if (!running || unfinished) {
+            return Optional.empty();
+        }
+        return Optional.of(completed > 0 && givenUp == 0 ? JobRun.Result.SUCCEEDED : JobRun.Result.FAILED);
     }
 
     private void lookAtSlots(ReplicatedJob asked) {
@@ -77,12 +94,14 @@ final class JobPlan {
         long busy = 0;
         for (Map.Entry<SlotKey, List<Task>> slot : SlotTasks.of(view, job).entrySet()) {
             tidy(slot.getValue());
-            Progress progress = progress(slot.getValue());
+            Progress progress = counted(slot.getValue());
             if (progress != Progress.OPEN) {
                 taken.add(slot.getKey());
             }
             busy += progress == Progress.BUSY || isStopping(slot.getValue()) ? 1 : 0;
         }
+        unfinished |= taken.stream().filter(key -> key.slot() < asked.getTotalCompletions()).count() < asked
+                .getTotalCompletions();
         for (long slot = 0; slot < asked.getTotalCompletions() && busy < asked.getMaxConcurrent(); slot++) {
             SlotKey key = SlotKey.replica(job.getId(), slot);
             if (!taken.contains(key)) {
@@ -106,8 +125,17 @@ final class JobPlan {
         Match match = placement.check(job.getSpec().getTask().getPlacement(), node);
         if (match == Match.NO || TaskStates.invalid(node)) {
             there.stream().filter(task -> Jobs.current(job, task)).forEach(this::shutDown);
-        } else if (match == Match.YES && takesTasks(node) && progress(there) == Progress.OPEN) {
-            create.add(SlotKey.on(job.getId(), node.getId()));
+            // The run of a periodic job does not wait for the node, and fails if the node had not done its work.
+            if (there.stream().anyMatch(this::complete)) {
+                completed++;
+            } else if (there.stream().anyMatch(task -> Jobs.current(job, task))) {
+                givenUp++;
+            }
+        } else if (counted(there) == Progress.OPEN && takesTasks(node)) {
+            unfinished = true;
+            if (match == Match.YES) {
+                create.add(SlotKey.on(job.getId(), node.getId()));
+            }
         }
     }
 
@@ -124,7 +152,7 @@ final class JobPlan {
         boolean complete = tasks.stream().anyMatch(this::complete);
         for (Task task : tasks) {
             if (Jobs.current(job, task)) {
-                if (complete) {
+                if (complete || !running) {
                     shutDown(task);
                 }
             } else if (!TaskStates.dead(task) && !TaskStates.desires(task, TaskState.REMOVE)) {
@@ -139,6 +167,18 @@ final class JobPlan {
         if (TaskStates.runnable(task) && !TaskStates.dead(task)) {
             shutDown.add(task.getId());
         }
+    }
+
+    /** The progress of a slot or node, which is also counted for the result. */
+    private Progress counted(List<Task> tasks) {
+        Progress progress = progress(tasks);
+        if (tasks.stream().anyMatch(this::complete)) {
+            completed++;
+        } else if (progress == Progress.OVER) {
+            givenUp++;
+        }
+        unfinished |= progress == Progress.BUSY;
+        return progress;
     }
 
     private Progress progress(List<Task> tasks) {

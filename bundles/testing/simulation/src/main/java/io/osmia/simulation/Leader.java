@@ -11,6 +11,7 @@ import io.osmia.dispatcher.internal.Timing;
 import io.osmia.orchestrator.internal.ConstraintEnforcer;
 import io.osmia.orchestrator.internal.GlobalOrchestrator;
 import io.osmia.orchestrator.internal.JobOrchestrator;
+import io.osmia.orchestrator.internal.JobTimer;
 import io.osmia.orchestrator.internal.ReplicatedOrchestrator;
 import io.osmia.orchestrator.internal.RestartSupervisor;
 import io.osmia.orchestrator.internal.TaskReaper;
@@ -76,6 +77,9 @@ final class Leader implements AutoCloseable {
         if (cluster.hasJobs()) {
             runJobs();
         }
+        if (cluster.hasSchedules()) {
+            runSchedules();
+        }
         if (cluster.hasVolumes()) {
             runVolumes();
         }
@@ -89,6 +93,10 @@ final class Leader implements AutoCloseable {
     void runJobs() {
         add("jobs", mortal, new JobOrchestrator(
                 cluster.ids(), cluster.placement()::check, RestartSupervisor.OLD_TASK_TIMEOUT));
+    }
+
+    void runSchedules() {
+        add("job-timer", mortal, new JobTimer(cluster.clock()));
     }
 
     private Membership alone() {

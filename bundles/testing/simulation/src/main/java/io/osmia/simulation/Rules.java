@@ -69,6 +69,7 @@ final class Rules {
         for (Subscription.Delivery next = poll(); next != null; next = poll()) {
             if (next instanceof Subscription.Committed(var commit)) {
                 look(commit);
+                ScheduleRules.look(commit);
             }
         }
     }

@@ -1,13 +1,17 @@
 package io.osmia.simulation;
 
+import static io.osmia.store.ServiceRecords.JOB_RUNS;
 import io.osmia.store.By;
 import io.osmia.store.Table;
+import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeSpec.Availability;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
 import java.time.Duration;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -42,6 +46,8 @@ public final class Script {
      * node a drain|pause|active        also: node a label colour=red, node a remove
      * service web replicas=3 ...       create; 'global' for one on each node
      * service sum completions=9 ...    a job; also: concurrent=2, 'global-job' for one on each node
+     * service sum ... every=1m         a periodic job; also: overlap=queue, missed=skip, timeout=5s, suspended=true
+     * run sum                          a run of a periodic job by hand; show runs: the runs of all of them
      * update web image=broken ...      change; also: rollback web, remove web
      * task web.1 fails|completes       its workload ends by itself
      * leader dies                      another one takes over some seconds later
@@ -95,6 +101,7 @@ public final class Script {
             case "service" -> users.create(
                     name, more.contains("global"), spec -> Settings.set(Settings.usual(spec), more));
             case "update" -> users.update(name, spec -> Settings.set(spec, more));
+            case "run" -> users.run(name);
             case "rollback" -> users.rollBack(name);
             case "remove" -> users.removeService(name);
             case "task" -> fate(more, () -> end(name, 1), () -> end(name, 0));
@@ -140,8 +147,20 @@ public final class Script {
     }
 
     private List<String> show(String line) {
-        List<String> lines = line.equals("show nodes") ? nodes() : tasks(line.equals("show all"));
+        List<String> lines = switch (line) {
+            case "show nodes" -> nodes();
+            case "show runs" -> runs();
+            default -> tasks(line.equals("show all"));
+        };
         return lines.isEmpty() ? List.of("nothing") : lines;
+    }
+
+    private List<String> runs() {
+        return JOB_RUNS.serviceIds(cluster.view()).stream()
+                .flatMap(id -> JOB_RUNS.get(cluster.view(), id).getRunsList().stream()
+                        .map(run -> id + " " + LocalTime.ofInstant(Times.of(run.getDue()), ZoneOffset.UTC) + " "
+                                + run.getResult()))
+                .toList();
     }
 
     private List<String> tasks(boolean all) {

@@ -1,6 +1,7 @@
 package io.osmia.simulation;
 
 import io.osmia.wire.DockerSocket;
+import io.osmia.wire.ScheduleLabels;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.DiscreteGenericResource;
 import io.osmia.wire.swarmkit.GenericResource;
@@ -75,6 +76,9 @@ final class Settings {
                 spec.getTaskBuilder().getContainerBuilder().clearMounts().addMountsBuilder()
                         .setSource(DockerSocket.PATH).setTarget(DockerSocket.PATH);
             }
+            case "every" -> spec.getAnnotationsBuilder().putLabels(ScheduleLabels.SCHEDULE, "@every " + value);
+            case "overlap", "missed", "timeout", "suspended" ->
+                spec.getAnnotationsBuilder().putLabels(ScheduleLabels.SCHEDULE + "." + name, value);
             case "port" -> port(spec, PortConfig.PublishMode.HOST, value);
             case "publish" -> port(spec, PortConfig.PublishMode.INGRESS, value);
             default -> {

@@ -45,6 +45,7 @@ final class SimulatedCluster {
     private long term;
     private Faults faults = Faults.NONE;
     private boolean jobs;
+    private boolean schedules;
     private boolean volumes;
 
     SimulatedCluster(long seed) {
@@ -182,6 +183,18 @@ final class SimulatedCluster {
 
     boolean hasJobs() {
         return jobs;
+    }
+
+    /** There are periodic jobs from now on; see {@link #haveJobs}. */
+    void haveSchedules() {
+        if (!schedules && leader != null) {
+            leader.runSchedules();
+        }
+        schedules = true;
+    }
+
+    boolean hasSchedules() {
+        return schedules;
     }
 
     /** There are volumes from now on; see {@link #haveJobs}. */

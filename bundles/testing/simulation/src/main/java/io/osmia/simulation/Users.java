@@ -2,10 +2,12 @@ package io.osmia.simulation;
 
 import io.osmia.orchestrator.JobIteration;
 import io.osmia.orchestrator.Revision;
+import io.osmia.orchestrator.periodic.PeriodicJob;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.wire.Rejections;
+import io.osmia.wire.ScheduleLabels;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.GlobalService;
 import io.osmia.wire.swarmkit.Network;
@@ -73,6 +75,9 @@ final class Users {
         if (JobIteration.isJob(wanted)) {
             cluster.haveJobs();
         }
+        if (ScheduleLabels.isPeriodic(wanted)) {
+            cluster.haveSchedules();
+        }
         Service service = Service.newBuilder()
                 .setId(name)
                 .setSpec(wanted)
@@ -126,6 +131,11 @@ final class Users {
                 tx.update(Table.SERVICES, JobIteration.next(back.build(), tx.now()));
             }
         });
+    }
+
+    /** Rule 3.3.11, for a periodic job. */
+    void run(String name) {
+        write(tx -> PeriodicJob.of(tx, name).ifPresent(PeriodicJob::request));
     }
 
     void removeService(String name) {

@@ -1,5 +1,6 @@
 package io.osmia.control.internal.rules;
 
+import io.osmia.orchestrator.periodic.Schedule;
 import io.osmia.wire.swarmkit.ReplicatedJob;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.UpdateConfig;
@@ -16,6 +17,7 @@ public final class ServiceRules {
                 () -> TaskRules.check(spec.getAnnotations(), spec.getTask()),
                 () -> mode(spec),
                 () -> updates(spec),
+                () -> Schedule.problem(spec).map(Refusal::invalid),
                 () -> EndpointRules.check(spec),
                 () -> DockerSocketRules.check(spec));
     }

@@ -11,6 +11,7 @@ import io.osmia.shell.Surroundings;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.wire.osmia.AuditGrpc;
 import io.osmia.wire.osmia.ClientCertificatesGrpc;
+import io.osmia.wire.osmia.JobsGrpc;
 import io.osmia.wire.osmia.ManagerStateGrpc;
 import io.osmia.wire.osmia.ManagersGrpc;
 import io.osmia.wire.osmia.NodePluginsGrpc;
@@ -165,6 +166,10 @@ public final class NodeConnection {
 
     public NodesGrpc.NodesBlockingStub nodes() {
         return bounded(NodesGrpc.newBlockingStub(channel()));
+    }
+
+    public JobsGrpc.JobsBlockingStub jobs() {
+        return bounded(JobsGrpc.newBlockingStub(channel()));
     }
 
     public RegistriesGrpc.RegistriesBlockingStub registries() {

@@ -1,13 +1,13 @@
 package io.osmia.shell.internal.service;
 
 import com.google.protobuf.BoolValue;
-import io.osmia.client.text.GoDuration;
 import io.osmia.client.text.Numbers;
 import io.osmia.client.text.ShellWords;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.Heading;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.Warning;
+import io.osmia.wire.GoDuration;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.nio.file.Path;

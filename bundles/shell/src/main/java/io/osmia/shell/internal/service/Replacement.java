@@ -1,8 +1,8 @@
 package io.osmia.shell.internal.service;
 
 import io.osmia.client.text.Amount;
-import io.osmia.client.text.GoDuration;
 import io.osmia.client.text.Numbers;
+import io.osmia.wire.GoDuration;
 import io.osmia.wire.swarmkit.UpdateConfig;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

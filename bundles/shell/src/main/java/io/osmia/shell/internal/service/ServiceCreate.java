@@ -20,6 +20,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -54,8 +55,8 @@ final class ServiceCreate extends SessionCommand implements UnsupportedFlags {
     @Option(names = {"-q", "--quiet"}, description = "No progress of --wait.")
     private boolean quiet;
 
-    @Option(names = "--mode", paramLabel = "MODE", defaultValue = "replicated", description = "replicated: a number of replicas (default); global: one task on each node; replicated-job, global-job: the same with tasks that run until they have completed.")
-    private Mode mode = Mode.REPLICATED;
+    @Option(names = "--mode", paramLabel = "MODE", description = "replicated: a number of replicas (default); global: one task on each node; replicated-job, global-job: the same with tasks that run until they have completed. With --schedule the default is replicated-job.")
+    private @Nullable Mode given;
 
     @Option(names = {"-l", "--label"}, paramLabel = "KEY=VALUE", description = "Label of the service. Repeatable.")
     private List<String> labels = new ArrayList<>();
@@ -91,6 +92,7 @@ final class ServiceCreate extends SessionCommand implements UnsupportedFlags {
             throw Failure.usage("--name and --image are mandatory");
         }
         ServiceSpec.Builder spec = ServiceSpec.newBuilder();
+        Mode mode = given != null ? given : flags.namesSchedule() ? Mode.REPLICATED_JOB : Mode.REPLICATED;
         switch (mode) {
             case REPLICATED -> spec.getReplicatedBuilder().setReplicas(1);
             case GLOBAL -> spec.getGlobalBuilder();

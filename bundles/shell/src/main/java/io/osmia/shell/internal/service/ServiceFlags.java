@@ -74,6 +74,9 @@ final class ServiceFlags {
     @Mixin
     private final RollbackFlags rollback = new RollbackFlags();
 
+    @Mixin
+    private final ScheduleFlags schedule = new ScheduleFlags();
+
     @Option(names = "--strategy", paramLabel = "NAME", description = "Strategy that places the tasks, such as spread or binpack (see osmia strategy ls). An empty NAME: the default of the cluster.")
     private @Nullable String strategy;
 
@@ -84,6 +87,10 @@ final class ServiceFlags {
 
     boolean namesServiceAndImage() {
         return name != null && !name.isEmpty() && namesImage();
+    }
+
+    boolean namesSchedule() {
+        return schedule.isGiven();
     }
 
     boolean namesImage() {
@@ -112,6 +119,7 @@ final class ServiceFlags {
             restart.mergeInto(spec);
             update.mergeInto(spec);
             rollback.mergeInto(spec);
+            schedule.mergeInto(spec.getAnnotationsBuilder());
             log.mergeInto(
                     spec.getTask().getLogDriver(),
                     driver -> spec.getTaskBuilder().setLogDriver(driver),

@@ -3,9 +3,11 @@ package io.osmia.shell.internal.service;
 import io.osmia.client.text.PortText;
 import io.osmia.shell.internal.command.ListCommand;
 import io.osmia.shell.internal.command.NodeConnection;
+import io.osmia.shell.internal.text.Age;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.shell.internal.text.ImageText;
 import io.osmia.shell.internal.text.TextTable;
+import io.osmia.wire.osmia.JobRuns;
 import io.osmia.wire.swarmkit.ListServicesRequest;
 import io.osmia.wire.swarmkit.ListTasksRequest;
 import io.osmia.wire.swarmkit.PortConfig.PublishMode;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 
 @Command(name = "ls", description = "List services.")
@@ -50,7 +53,21 @@ final class ServiceLs extends ListCommand<Service> {
                     image(service),
                     running.replicas(service));
         }
-        withPorts(table, services).print(session.out());
+        withPorts(withNextRuns(table, services), services).print(session.out());
+    }
+
+    private TextTable withNextRuns(TextTable table, List<Service> services) {
+        Map<String, JobRuns> jobs = ServiceRuns.ask(session, services);
+        return jobs.isEmpty()
+                ? table
+                : table.with("Next Run", services.stream().map(service -> nextRun(jobs.get(service.getId()))).toList());
+    }
+
+    private String nextRun(@Nullable JobRuns job) {
+        if (job == null) {
+            return "";
+        }
+        return job.hasNextDue() ? Age.until(job.getNextDue(), session.now()) : "suspended";
     }
 
     /** Shortened, or left out, if a terminal would have to break the lines. */

@@ -22,6 +22,12 @@ public final class Age {
         return seconds == 0 ? "just now" : inWords(seconds) + " ago";
     }
 
+    /** How long until a future time. */
+    public static String until(Timestamp then, Instant now) {
+        long seconds = Duration.between(now, Times.of(then)).plusMillis(999).toSeconds();
+        return seconds <= 0 ? "now" : "in " + inWords(seconds);
+    }
+
     private static String inWords(long seconds) {
         if (seconds < MINUTE) {
             return count(seconds, "second");

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import com.google.protobuf.Duration;
 import com.google.protobuf.Timestamp;
 import io.osmia.client.text.Amount;
-import io.osmia.client.text.GoDuration;
+import io.osmia.wire.GoDuration;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

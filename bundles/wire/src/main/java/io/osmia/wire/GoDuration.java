@@ -1,7 +1,6 @@
-package io.osmia.client.text;
+package io.osmia.wire;
 
 import com.google.protobuf.Duration;
-import io.osmia.wire.Times;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Locale;

@@ -1,0 +1,33 @@
+package io.osmia.shell.internal.service;
+
+import io.osmia.shell.internal.command.ChangeOutput;
+import io.osmia.shell.internal.command.NodeConnection;
+import io.osmia.shell.internal.command.SessionCommand;
+import io.osmia.wire.osmia.RunJobRequest;
+import io.osmia.wire.swarmkit.Service;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "run", description = "Start a run of a job now.")
+final class ServiceRun extends SessionCommand {
+
+    @Parameters(paramLabel = "SERVICE", description = "Name, id or the start of an id.")
+    private String service = "";
+
+    @Mixin
+    private final ChangeOutput output = new ChangeOutput();
+
+    ServiceRun(NodeConnection session) {
+        super(session);
+    }
+
+    @Override
+    protected void run() {
+        Service job = session.client().services().get(service);
+        boolean queued =
+                session.jobs().runJob(RunJobRequest.newBuilder().setServiceId(job.getId()).build()).getQueued();
+        output.print(session, job.getId(), job.getId(), "job " + job.getSpec().getAnnotations().getName()
+                + (queued ? " runs again when its present run has ended" : " runs"));
+    }
+}

@@ -1,0 +1,90 @@
+package io.osmia.store;
+
+import com.google.protobuf.Any;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import io.osmia.wire.osmia.JobRuns;
+import io.osmia.wire.swarmkit.Annotations;
+import io.osmia.wire.swarmkit.Extension;
+import io.osmia.wire.swarmkit.Resource;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * State that Osmia keeps for a service and that has no place in SwarmKit's messages. Each record is a resource of an
+ * extension, which managers of every version can store and pass on (rule 1.9.4).
+ *
+ * @param kind name and id of the extension
+ * @param empty the record of a service that has none
+ */
+public record ServiceRecords<T extends Message>(String kind, String description, T empty) {
+
+    public static final ServiceRecords<JobRuns> JOB_RUNS =
+            new ServiceRecords<>("osmia.job-runs", "runs of periodic jobs", JobRuns.getDefaultInstance());
+
+    /** The record of a service, or the empty one. */
+    public T get(View view, String serviceId) {
+        Resource resource = view.get(Table.RESOURCES, id(serviceId));
+        return resource == null ? empty : read(resource);
+    }
+
+    /** Clients may change resources, so the payload can be anything. */
+    private T read(Resource resource) {
+        try {
+            return resource.getPayload().unpackSameTypeAs(empty);
+        } catch (InvalidProtocolBufferException e) {
+            return empty;
+        }
+    }
+
+    /** The ids of the services that have a record; some of them may have been removed. */
+    public List<String> serviceIds(View view) {
+        return view.find(Table.RESOURCES, new By.Kind(kind)).stream()
+                .flatMap(resource -> serviceId(resource).stream())
+                .toList();
+    }
+
+    /** The id of the service, if the resource is one of these records. */
+    public Optional<String> serviceId(Resource resource) {
+        return resource.getKind().equals(kind) && resource.getId().startsWith(id(""))
+                ? Optional.of(resource.getId().substring(id("").length()))
+                : Optional.empty();
+    }
+
+    /** Writes the record, unless it is stored already. */
+    public void put(Tx tx, String serviceId, T record) {
+        Any payload = Any.pack(record);
+        Resource stored = tx.get(Table.RESOURCES, id(serviceId));
+        if (stored == null) {
+            register(tx);
+            tx.create(Table.RESOURCES, Resource.newBuilder()
+                    .setId(id(serviceId))
+                    .setAnnotations(Annotations.newBuilder().setName(id(serviceId)))
+                    .setKind(kind)
+                    .setPayload(payload)
+                    .build());
+        } else if (!stored.getPayload().equals(payload)) {
+            tx.update(Table.RESOURCES, stored.toBuilder().setPayload(payload).build());
+        }
+    }
+
+    private void register(Tx tx) {
+        if (tx.find(Table.EXTENSIONS, By.name(kind)).isEmpty()) {
+            tx.create(Table.EXTENSIONS, Extension.newBuilder()
+                    .setId(kind)
+                    .setAnnotations(Annotations.newBuilder().setName(kind))
+                    .setDescription(description)
+                    .build());
+        }
+    }
+
+    public void remove(Tx tx, String serviceId) {
+        if (tx.get(Table.RESOURCES, id(serviceId)) != null) {
+            tx.delete(Table.RESOURCES, id(serviceId));
+        }
+    }
+
+    private String id(String serviceId) {
+        return kind + "." + serviceId;
+    }
+}
