@@ -48,6 +48,12 @@ class PackageIT {
     }
 
     @Test
+    void itHasTheManualAndTheExamples() throws Exception {
+        assertThat(dpkg("--contents", PACKAGE.toString()))
+                .contains("usr/share/doc/osmia/doc/README.md", "usr/share/doc/osmia/examples/README.md");
+    }
+
+    @Test
     void anUpgradeAndARemovalLeaveTasksSettingsAndStateAlone() throws Exception {
         assertThat(dpkg("-i", PACKAGE.toString())).contains("/etc/default/osmia", "systemctl enable --now osmia");
         Path setting = root.resolve("etc/osmia/io.osmia.executor.process.cfg");
