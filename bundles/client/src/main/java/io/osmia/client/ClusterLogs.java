@@ -23,13 +23,13 @@ import java.time.Instant;
 import java.util.Iterator;
 import java.util.List;
 
-/** Prints the output of tasks on all nodes, which comes from the leader's log broker (rule 9.1). */
+/** Reads the output of tasks on all nodes from the leader's log broker (rule 9.1). */
 final class ClusterLogs {
 
-    /** Rule 9.1.6. */
+    /** The start of the broker's error when some output is missing (rule 9.1.6). */
     private static final String WARNING = "warning: incomplete log stream. some logs could not be retrieved";
 
-    /** What the executor of plain processes says when it is asked for the lines of a time. */
+    /** Part of the process executor's error when lines since a time are requested. */
     private static final String TIMELESS = "its output has no times";
 
     private static final ByteString LINE_END = ByteString.copyFromUtf8("\n");
@@ -37,13 +37,13 @@ final class ClusterLogs {
     private static final Duration PAUSE = Duration.ofMillis(100);
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
 
-    /** Longer than the orchestrator takes to replace a task, and than the last lines are on their way. */
+    /** Longer than the orchestrator takes to replace a task, and than the last lines take to arrive. */
     private static final Duration OVER = Duration.ofSeconds(5);
 
-    /** Attempts to go on when the stream breaks, one each second: a cluster needs some of them to get another leader. */
+    /** Attempts to reopen a broken stream, one each second; an election of a leader needs several. */
     private static final int ATTEMPTS = 30;
 
-    /** A stream that has lasted so long was no failed attempt. */
+    /** A stream that has lasted this long resets the count of attempts. */
     private static final Duration WORKED = Duration.ofSeconds(20);
 
     private final OsmiaClient client;
@@ -62,10 +62,7 @@ final class ClusterLogs {
         this.since = query.since();
     }
 
-    /**
-     * Whether there is a leader with a log broker: one of an older release has none. A broker refuses a request that
-     * selects nothing.
-     */
+    /** Whether the leader has a log broker; older releases have none. The probe selects no tasks, which a broker refuses. */
     boolean isAvailable() {
         try {
             return broker.subscribeLogs(SubscribeLogsRequest.getDefaultInstance()).hasNext();
@@ -122,7 +119,7 @@ final class ClusterLogs {
                 .build();
     }
 
-    /** Prints a line; false when nobody reads it any more. */
+    /** Passes a message on to the listener. Returns false if the listener wants no more lines. */
     private boolean take(LogMessage message) {
         heard = true;
         if (MissingOutput.is(message)) {
@@ -155,7 +152,7 @@ final class ClusterLogs {
         return data.endsWith(LINE_END) ? data.substring(0, data.size() - 1) : data;
     }
 
-    /** Returns once no task is left and nothing more comes, or when nobody reads any more. */
+    /** Returns once no task is alive and no line arrives, or when the listener wants no more lines. */
     private void follow() {
         Instant quiet = client.now();
         Instant nextLook = quiet;
@@ -197,7 +194,7 @@ final class ClusterLogs {
         }
     }
 
-    /** Goes on after the lines that have been shown, a little later. */
+    /** Opens a new stream after a pause. It resumes after the lines that were delivered. */
     private LogFeed next() {
         client.sleep(BETWEEN_LOOKS);
         seen.again();

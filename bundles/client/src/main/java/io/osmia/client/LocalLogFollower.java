@@ -22,16 +22,16 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The output of a node's tasks as it comes, also of tasks that take the place of others. */
+/** Follows the output of the tasks on the connected node, including tasks that replace others. */
 final class LocalLogFollower implements AutoCloseable {
 
-    /** A line, or the end of a task's output with the reason if there is one. */
+    /** A line, or the end of a task's output, with the error if the call failed. */
     private record News(@Nullable LogLine line, @Nullable StatusRuntimeException failure) {}
 
     private static final Duration PAUSE = Duration.ofMillis(100);
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
 
-    /** Longer than the orchestrator takes to replace a task, if it is going to. */
+    /** Longer than the orchestrator takes to replace a task. */
     private static final Duration OVER = Duration.ofSeconds(3);
 
     private static final int WAITING_LINES = 1_000;
@@ -48,7 +48,7 @@ final class LocalLogFollower implements AutoCloseable {
         this.logs = TaskLogsGrpc.newBlockingStub(client.channel());
     }
 
-    /** Returns when all tasks have ended and no others follow, or when nobody reads. */
+    /** Returns when all tasks have ended without successors, or when the sink returns false. */
     void follow(Supplier<List<Task>> source, int tail, Predicate<LogLine> sink) {
         Instant lastAlive = client.now();
         Instant nextLook = client.now();
@@ -59,7 +59,7 @@ final class LocalLogFollower implements AutoCloseable {
                 for (Task task : tasks) {
                     begin(task, lines);
                 }
-                lines = 0; // of those that come later every line is new
+                lines = 0; // the tail only limits the first tasks; later ones are read from their start
                 nextLook = client.now().plus(BETWEEN_LOOKS);
                 if (open > 0 || tasks.stream().anyMatch(TaskFacts::isAlive)) {
                     lastAlive = client.now();
@@ -81,7 +81,7 @@ final class LocalLogFollower implements AutoCloseable {
         }
     }
 
-    /** A task that has not been started has no output that could be followed yet. */
+    /** Starts to read the task's output, once the task has started. */
     private void begin(Task task, int tail) {
         if (task.getStatus().getState().getNumber() >= TaskState.STARTING_VALUE && begun.add(task.getId())) {
             open++;
@@ -100,7 +100,7 @@ final class LocalLogFollower implements AutoCloseable {
                 }
                 news.put(new News(null, null));
             } catch (StatusRuntimeException e) {
-                // Of a task that ended long ago the node may know nothing any more.
+                // NOT_FOUND is no error: a node forgets tasks that ended long ago.
                 news.put(new News(null, e.getStatus().getCode() == Status.Code.NOT_FOUND ? null : e));
             }
         } catch (InterruptedException e) {
@@ -122,6 +122,6 @@ final class LocalLogFollower implements AutoCloseable {
     @Override
     public void close() {
         calls.cancel(null);
-        news.clear(); // who waits for room sees that nobody listens
+        news.clear(); // unblocks the readers that wait for room in the queue
     }
 }

@@ -11,18 +11,18 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import org.jspecify.annotations.Nullable;
 
-/** A call to the log broker that follows tasks. It is read in the background, no faster than its news are taken. */
+/** A call to the log broker that follows tasks. A background thread reads it into a bounded queue. */
 final class LogFeed implements AutoCloseable {
 
     sealed interface News {
 
         record Lines(List<LogMessage> lines) implements News {}
 
-        /** Nothing more will come. */
+        /** The stream has ended; this is the last item. */
         record Broken(StatusRuntimeException why) implements News {}
     }
 
-    /** Messages of our agents have up to 64 kB. */
+    /** Bounds the memory: an agent's message has up to 64 kB. */
     private static final int WAITING_MESSAGES = 50;
 
     private final Context.CancellableContext call = Context.current().withCancellation();
@@ -56,7 +56,7 @@ final class LogFeed implements AutoCloseable {
         }
     }
 
-    /** What has come; null when there is nothing at the moment. */
+    /** The next item; null if the queue is empty. */
     @Nullable
     News poll() {
         return news.poll();

@@ -7,27 +7,27 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Remembers how far each task's output was shown, so that another stream can go on there. */
+/** Remembers how far each task's output was delivered, so that a new stream can resume without duplicates. */
 final class SeenLines {
 
-    /** How much the clocks of machines, and the ways of their lines, may differ. */
+    /** A new stream starts this much earlier, to allow for clock skew and delays between nodes. */
     private static final Duration OVERLAP = Duration.ofMinutes(1);
 
     private final Map<String, Instant> latest = new HashMap<>();
     private boolean timeless;
     private Map<String, Instant> before = Map.of();
 
-    /** The next lines come from another stream, which repeats some. */
+    /** Marks the start of a new stream, which repeats some lines. */
     void again() {
         before = Map.copyOf(latest);
     }
 
-    /** Whether there were lines without a time, as of plain processes: nothing tells where they would go on. */
+    /** Whether a line had no timestamp, as the lines of plain processes; such output cannot be resumed. */
     boolean hasTimeless() {
         return timeless;
     }
 
-    /** Where the next stream has to begin. */
+    /** The time from which the next stream has to start, not before {@code first}. */
     Instant since(Instant first) {
         return latest.values().stream()
                 .max(Instant::compareTo)
@@ -36,7 +36,7 @@ final class SeenLines {
                 .orElse(first);
     }
 
-    /** Whether the line has not been shown yet. */
+    /** Records the line, and returns whether no earlier stream has delivered it. */
     boolean isNew(LogLine line) {
         if (!line.hasTimestamp()) {
             timeless = true;

@@ -1,10 +1,10 @@
 package io.osmia.shell;
 
-/** What the exit code of a command says. */
+/** The exit codes of commands. */
 public final class ExitCode {
 
     public static final int DONE = 0;
-    /** The node said no, or there is no such thing. */
+    /** The node refused the request, or the object does not exist. */
     public static final int REFUSED = 1;
     public static final int USAGE = 2;
     public static final int UNREACHABLE = 3;

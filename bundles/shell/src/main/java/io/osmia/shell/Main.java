@@ -27,7 +27,7 @@ public final class Main {
 
     public static void main(String[] args) {
         configureNetty();
-        // Libraries have nothing to tell someone at a terminal.
+        // The logs of libraries would only clutter the command's output.
         Logger.getLogger("").setLevel(Level.OFF);
         PrintStream out = stream(FileDescriptor.out, 1);
         PrintStream err = stream(FileDescriptor.err, 2);
@@ -46,7 +46,7 @@ public final class Main {
         int code = new Shell(surroundings).run(args);
         out.flush();
         err.flush();
-        // Nothing is left to be done in order: an orderly exit would only wait for the event loop, and is that of a signal.
+        // exit() would wait for the event loop, and run the shutdown hooks that are meant for signals.
         Runtime.getRuntime().halt(code);
     }
 
@@ -61,7 +61,7 @@ public final class Main {
         System.setProperty("io.netty.noPreferDirect", "true");
     }
 
-    /** After Ctrl-C the cursor stands behind {@code ^C}, and the prompt would follow there. */
+    /** Ends the line after Ctrl-C; otherwise the shell's prompt would follow directly behind {@code ^C}. */
     private static void endLine(PrintStream terminal) {
         terminal.println();
         terminal.flush();
@@ -73,7 +73,7 @@ public final class Main {
                 : new PrintStream(file, false, StandardCharsets.UTF_8);
     }
 
-    /** Java does not tell how wide a terminal is. */
+    /** The width of the terminal, from stty, because Java has no API for it. */
     private static int columns() {
         try {
             Process stty = new ProcessBuilder("stty", "size")

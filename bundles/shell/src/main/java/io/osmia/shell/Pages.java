@@ -6,8 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Writes man pages and completions for bash, zsh and fish into a folder, as they lie below {@code /usr/share}. The build of the
- * distribution runs it.
+ * Writes man pages and completions for bash, zsh and fish into a folder with the layout of {@code /usr/share}. The build of the
+ * distribution runs this class.
  */
 public final class Pages {
 

@@ -9,17 +9,17 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Everything outside that a command may touch, so that commands have no process-wide state and run in a test or in a
- * shell inside the node as they do on the command line.
+ * All that a command may use of the outside world. Commands have no process-wide state, so they run in a test or inside a node as
+ * they do on the command line.
  *
  * @param in standard input
- * @param out what was asked for
- * @param err what went wrong, and progress
+ * @param out standard output, for results
+ * @param err standard error, for errors and progress
  * @param environment environment variables
- * @param home the installation that {@code quickstart} starts a node from, empty if there is none
- * @param clock the time that ages are told by
- * @param pause how a command that polls waits in between
- * @param connector the way to a node
+ * @param home the installation from which {@code quickstart} starts a node; empty if there is none
+ * @param clock the current time, for ages and timeouts
+ * @param pause sleeps between two polls
+ * @param connector provides the channel to a manager
  */
 public record Surroundings(
         InputStream in,

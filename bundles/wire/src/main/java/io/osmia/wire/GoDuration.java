@@ -15,7 +15,7 @@ public final class GoDuration {
 
     private GoDuration() {}
 
-    /** A length of time, which is never negative. Throws IllegalArgumentException with a message for the user. */
+    /** Parses a duration; a negative one is refused. */
     public static Duration parse(String text) {
         if (text.startsWith("-")) {
             throw new IllegalArgumentException("invalid duration '" + text + "': it is negative");

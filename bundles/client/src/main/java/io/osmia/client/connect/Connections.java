@@ -2,7 +2,7 @@ package io.osmia.client.connect;
 
 import io.grpc.Channel;
 
-/** The connections of one process of the command line. */
+/** Opens channels that share one event loop thread, and closes them together. Thread-safe. */
 public final class Connections implements Connector, AutoCloseable {
 
     private final Dialer dialer = new Dialer();
@@ -15,7 +15,7 @@ public final class Connections implements Connector, AutoCloseable {
         };
     }
 
-    /** Closes all channels. A process that ends at once need not. */
+    /** Closes all channels and ends the thread. */
     @Override
     public void close() {
         dialer.close();

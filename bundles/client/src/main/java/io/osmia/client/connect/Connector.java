@@ -2,14 +2,14 @@ package io.osmia.client.connect;
 
 import io.grpc.Channel;
 
-/** How a command reaches a node. The command line opens a connection; a shell inside the node has no need to. */
+/** Provides the channel to a manager. Code inside a node supplies its own channel instead of opening a connection. */
 @FunctionalInterface
 public interface Connector {
 
     /**
      * Opens a channel that is ready for calls.
      *
-     * @throws NotReachableException if nothing answers there, or does not let this user in
+     * @throws NotReachableException if no manager answers at the address, or the manager does not admit this user
      */
     Channel connect(ManagerAddress place);
 }

@@ -14,18 +14,18 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Opens channels and waits until they stand. Its one thread is made when the first is wanted. */
+/** Opens channels and waits until they are connected. The event loop thread starts with the first channel. */
 final class Dialer implements AutoCloseable {
 
     static final Duration CONNECT_BOUND = Duration.ofSeconds(10);
     private static final int LARGEST_ANSWER = 256 * 1024 * 1024;
-    /** Of a list; a manager has this many bytes at once for whoever asks. */
+    /** The limit for one part of a list: the manager holds a whole answer in memory while it sends it. */
     private static final int LARGEST_PART = 16 * 1024 * 1024;
 
     private final List<ManagedChannel> open = new ArrayList<>();
     private @Nullable MultiThreadIoEventLoopGroup loop;
 
-    /** Empty if nothing answers, or the other side closes the connection. */
+    /** The connected channel; empty if nothing answers, or the peer closes the connection. */
     synchronized Optional<ManagedChannel> dial(NettyChannelBuilder builder) {
         ManagedChannel channel = builder.eventLoopGroup(loop())
                 .directExecutor()

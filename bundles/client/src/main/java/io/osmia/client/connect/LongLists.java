@@ -22,16 +22,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks for a list that is too long for one message by parts, which neither this process nor the manager has to hold in one
- * piece: one for each character that an id can begin with, and where that is still too long for each that can follow. The parts
- * are of one moment each. To callers it is one call.
+ * Splits a list call whose answer exceeds the size limit into one call for each first character of the id, and splits a part
+ * again if it is still too long. The caller sees one call, but the parts are not one snapshot.
  */
 final class LongLists implements ClientInterceptor {
 
-    /** Ids are numbers to the base 36 (rule 1.1.1), in the order in which lists have them. */
+    /** The digits of ids (base 36, rule 1.1.1), in the order in which lists are sorted. */
     private static final String DIGITS = "0123456789abcdefghijklmnopqrstuvwxyz";
 
-    /** How gRPC tells an answer that is too long from what a manager refuses by the same code. */
+    /** gRPC's text for an oversized answer; a manager's refusals have the same status code. */
     private static final String TOO_LONG = "gRPC message exceeds maximum size";
 
     private static final int ID_LENGTH = 25;
@@ -40,7 +39,7 @@ final class LongLists implements ClientInterceptor {
 
     private final int longest;
 
-    /** @param longest bytes of one answer */
+    /** @param longest the limit for one answer, in bytes */
     LongLists(int longest) {
         this.longest = longest;
     }
@@ -56,7 +55,7 @@ final class LongLists implements ClientInterceptor {
                 : next.newCall(method, options);
     }
 
-    /** All callbacks come where those of the parts do, one at a time. */
+    /** One list call. The parts run one after another, so their callbacks never overlap. */
     private static final class ListCall<Q, A> extends ClientCall<Q, A> {
 
         private final MethodDescriptor<Q, A> method;
@@ -95,7 +94,7 @@ final class LongLists implements ClientInterceptor {
 
         @Override
         public void request(int messages) {
-            // there is one, and it is asked for with the parts
+            // the single answer is requested with each part
         }
 
         @Override
@@ -168,13 +167,13 @@ final class LongLists implements ClientInterceptor {
             return Objects.requireNonNull(listener, "the call was not started");
         }
 
-        @SuppressWarnings("unchecked") // what came of merging answers is one
+        @SuppressWarnings("unchecked") // merged answers have the type of one answer
         private A typed(Message.Builder merged) {
             return (A) merged.build();
         }
 
-        /** The request for ids that begin so. */
-        @SuppressWarnings("unchecked") // a request of the same type
+        /** The request, limited to ids with the prefix. */
+        @SuppressWarnings("unchecked") // the builder keeps the type of the request
         private Q only(String prefix) {
             Message whole = Objects.requireNonNull(request, "nothing was asked");
             FieldDescriptor filters = whole.getDescriptorForType().findFieldByName("filters");
@@ -186,7 +185,7 @@ final class LongLists implements ClientInterceptor {
             return (Q) whole.toBuilder().setField(filters, narrowed.build()).build();
         }
 
-        /** Names are alternatives to ids for some kinds: who names objects gets them in one piece. */
+        /** A request that filters by name or id is not split: for some kinds, an added id prefix would widen the filter. */
         private boolean canBeDivided(String prefix) {
             Message whole = Objects.requireNonNull(request, "nothing was asked");
             FieldDescriptor field = whole.getDescriptorForType().findFieldByName("filters");

@@ -2,22 +2,23 @@ package io.osmia.client.connect;
 
 import java.nio.file.Path;
 
-/** Where a manager is spoken to. */
+/** The address of a manager. */
 public sealed interface ManagerAddress {
 
     /**
-     * On this machine. Who may open the socket may command the node.
+     * The control socket of a manager on this machine. Every user who may open it has all rights.
      *
-     * @param path the node's control socket
-     * @param tls whether plaintext must not be tried
+     * @param path the socket file
+     * @param tls whether to use TLS at once, instead of trying plaintext first
      */
     record Socket(Path path, boolean tls) implements ManagerAddress {}
 
     /**
-     * Over the network, by mutual TLS.
+     * The remote API of a manager, with mutual TLS.
      *
-     * @param address host:port of a manager's remote API
-     * @param certificates folder with the certificate, the key and the root of a manager of the same cluster
+     * @param address host:port
+     * @param certificates a folder that {@code osmia cluster certificate} has written, or the folder {@code certificates} of a
+     *     manager
      */
     record Remote(String address, Path certificates) implements ManagerAddress {}
 }

@@ -18,11 +18,11 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * What a node keeps in the folder {@code certificates} of its state directory (rule 7.12).
+ * The contents of a folder of certificates (rule 7.12).
  *
- * @param key of the first certificate
- * @param chain the node's certificate and what leads to the root
- * @param roots who is trusted
+ * @param key the private key of the first certificate of the chain
+ * @param chain the caller's certificate, then its intermediates
+ * @param roots the trusted root certificates
  */
 record NodeIdentity(PrivateKey key, List<X509Certificate> chain, List<X509Certificate> roots) {
 

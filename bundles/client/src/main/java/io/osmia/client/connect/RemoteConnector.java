@@ -12,7 +12,7 @@ import java.net.InetSocketAddress;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
 
-/** Channels to a manager's remote API, as another manager would open them (rule 7.8). */
+/** Opens channels to a manager's remote API, with mutual TLS (rule 7.8). */
 final class RemoteConnector {
 
     /** The name that every manager's certificate has. */

@@ -28,13 +28,12 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Channels over a unix socket. Who may open the socket may command the node, so nobody is verified: neither side of
- * TLS shows a certificate that is looked at (rule 10.1.2). A node of SwarmKit speaks TLS only and closes the
- * connection when it meets plaintext, before any call was sent; then TLS is tried.
+ * Opens channels over a unix socket. The socket's file permissions control access, so TLS verifies no certificate (rule 10.1.2).
+ * Plaintext is tried first; a SwarmKit node then closes the connection before any call is sent, and TLS is tried.
  */
 final class SocketConnector {
 
-    /** Times of files and of processes are not equally exact. */
+    /** Tolerance for comparing a file's time with the start time of a process. */
     private static final Duration ROUNDED = Duration.ofSeconds(1);
 
     private static final int NAMED_AT_MOST = 3;
@@ -76,7 +75,7 @@ final class SocketConnector {
         }
     }
 
-    /** By the certificate in the state directory; false if there is none yet. */
+    /** Whether the certificate in the socket's state directory is a worker's; false if there is no certificate yet. */
     private static boolean isWorker(Path socket) {
         try (InputStream in = Files.newInputStream(socket.resolveSibling("certificates/swarm-node.crt"))) {
             X509Certificate own = (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(in);
@@ -92,9 +91,10 @@ final class SocketConnector {
     }
 
     /**
-     * A process that began after the node had written the file has only got the id of the node.
+     * Whether the node that wrote the lock file still runs. A process that started after the file was written has only reused the
+     * id.
      *
-     * @param lock the first line has the process id of the node, if one has ever run there
+     * @param lock its first line has the node's process id
      */
     private static boolean isRunning(Path lock) {
         try (Stream<String> lines = Files.lines(lock)) {
@@ -110,7 +110,7 @@ final class SocketConnector {
         }
     }
 
-    /** The nearest folder that can be seen tells. */
+    /** Whether this user may enter the folder, or its nearest visible ancestor. */
     private static boolean mayLookInto(@Nullable Path folder) {
         Path seen = folder;
         while (seen != null && !Files.exists(seen)) {
@@ -126,7 +126,7 @@ final class SocketConnector {
                 : ""));
     }
 
-    /** @param others where nodes of this machine listen instead */
+    /** @param others the sockets of other nodes on this machine */
     static String message(Path socket, String why, List<Path> others) {
         String text = "no node at " + socket + " (" + why + "); is one running? Start one with 'osmia quickstart' or"
                 + " 'osmia node --state-dir DIR', or name its socket with --socket";
@@ -147,7 +147,7 @@ final class SocketConnector {
     private static NettyChannelBuilder channel(Path socket) {
         return NettyChannelBuilder.forTarget(SocketResolver.target(socket))
                 .channelType(NioDomainSocketChannel.class, UnixDomainSocketAddress.class)
-                // gRPC sets it, and unix sockets have no such option: each connection would leave a warning.
+                // gRPC sets this option, which unix sockets lack; netty would warn at each connection.
                 .withOption(ChannelOption.SO_KEEPALIVE, null)
                 .overrideAuthority("localhost");
     }

@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Which socket is meant, and which folders are the usual ones. */
+/** Chooses the control socket, and knows the default state directories. */
 public final class SocketPath {
 
-    /** Folder of the node that quickstart runs. */
+    /** The name of quickstart's state directory. */
     public static final String QUICKSTART = "osmia-quickstart";
 
     private static final String NAME = "osmia.sock";
@@ -21,12 +21,12 @@ public final class SocketPath {
 
     private SocketPath() {}
 
-    /** The one that was asked for, that of the environment, or the first of the usual ones where a node runs. */
+    /** The given socket, else that of SWARM_SOCKET, else the first default socket at which a node listens. */
     public static Path chosen(@Nullable Path asked, Map<String, String> environment) {
         return named(asked, environment).orElseGet(() -> SocketsHere.running(usual(environment)));
     }
 
-    /** The one that was asked for, or that of the environment. */
+    /** The given socket, else that of SWARM_SOCKET. */
     public static Optional<Path> named(@Nullable Path asked, Map<String, String> environment) {
         if (asked != null) {
             return Optional.of(asked.toAbsolutePath());
@@ -35,7 +35,7 @@ public final class SocketPath {
         return named.isEmpty() ? Optional.empty() : Optional.of(Path.of(named).toAbsolutePath());
     }
 
-    /** Those of a node without flags, of quickstart, and of SwarmKit. */
+    /** The default sockets: of a node without flags, of quickstart, and of SwarmKit. */
     static List<Path> usual(Map<String, String> environment) {
         Path quickstart = state(environment, QUICKSTART).resolve(NAME);
         return Stream.of(usualStateDir(environment).resolve(NAME), quickstart, SWARMD)
@@ -43,7 +43,7 @@ public final class SocketPath {
                 .toList();
     }
 
-    /** With sudo, HOME may be somebody else's, who could then listen to root. */
+    /** Under sudo, HOME may belong to another user, whose socket must not receive root's commands. */
     private static boolean isOwn(Path socket) {
         try {
             return Files.getOwner(socket).getName().equals(System.getProperty("user.name"));
@@ -52,12 +52,12 @@ public final class SocketPath {
         }
     }
 
-    /** Where a node keeps its state that was not told where. */
+    /** The default state directory of a node. */
     public static Path usualStateDir(Map<String, String> environment) {
         return "root".equals(System.getProperty("user.name")) ? Path.of("/var/lib/osmia") : state(environment, "osmia");
     }
 
-    /** A folder for state that belongs to the user. */
+    /** The folder of this name below XDG_STATE_HOME, or below ~/.local/state. */
     public static Path state(Map<String, String> environment, String name) {
         String state = environment.getOrDefault("XDG_STATE_HOME", "");
         if (state.startsWith("/")) {

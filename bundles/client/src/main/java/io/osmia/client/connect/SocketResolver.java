@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Targets that are sockets by any path: gRPC's own form of them takes only the letters of a URI. */
+/** Resolves gRPC targets to unix sockets with any path; gRPC's own scheme only takes characters that are valid in a URI. */
 final class SocketResolver extends NameResolverProvider {
 
     private static final String SCHEME = "osmia-socket";
@@ -29,7 +29,7 @@ final class SocketResolver extends NameResolverProvider {
 
     private SocketResolver() {}
 
-    /** The target that is resolved to the socket. */
+    /** The gRPC target for the socket. */
     static String target(Path socket) {
         return SCHEME + ":///" + URLEncoder.encode(socket.toString(), StandardCharsets.UTF_8);
     }
@@ -85,7 +85,7 @@ final class SocketResolver extends NameResolverProvider {
 
         @Override
         public void shutdown() {
-            // nothing was opened
+            // the resolver holds no resources
         }
     }
 }

@@ -10,18 +10,18 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The control sockets of this machine. */
+/** Finds the control sockets of this machine. */
 final class SocketsHere {
 
     private static final Path TABLE = Path.of("/proc/net/unix");
-    /** Of a line of that table: the state of a socket that listens, and the fields before the path. */
+    /** The flags of a listening socket in that table; below, the indexes of the columns for flags and path. */
     private static final String LISTENS = "00010000";
     private static final int FLAGS = 3;
     private static final int PATH = 7;
 
     private SocketsHere() {}
 
-    /** The first socket that answers, else the first that is there, else the first. */
+    /** The first socket that answers, else the first that exists, else the first. */
     static Path running(List<Path> places) {
         List<Path> there = places.stream().filter(Files::exists).toList();
         return Stream.concat(there.stream().filter(path -> there.size() > 1 && answers(path)), there.stream())
@@ -40,7 +40,7 @@ final class SocketsHere {
         }
     }
 
-    /** The control sockets of all nodes that run here, whoever runs them. */
+    /** The control sockets of all running nodes of this machine, of any user. */
     static List<Path> listening() {
         try {
             return listening(Files.readAllLines(TABLE, StandardCharsets.ISO_8859_1));

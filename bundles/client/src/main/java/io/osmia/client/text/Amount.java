@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Sizes and processor shares, read and written. */
+/** Parses and formats sizes, CPU amounts and ratios. */
 public final class Amount {
 
     private static final String UNITS = "kmgtp";
@@ -18,7 +18,7 @@ public final class Amount {
 
     private Amount() {}
 
-    /** Bytes from a form such as {@code 512m} or {@code 1.5GiB}; units count in 1024. */
+    /** Bytes from a text such as {@code 512m} or {@code 1.5GiB}; units are powers of 1024. */
     public static long bytes(String text) {
         Matcher size = SIZE.matcher(text.strip());
         if (!size.matches()) {
@@ -27,7 +27,7 @@ public final class Amount {
         int power = size.group(2) == null ? 0 : UNITS.indexOf(size.group(2).toLowerCase(Locale.ROOT)) + 1;
         BigDecimal number = Numbers.decimal(size.group(1));
         BigDecimal bytes = number.multiply(BigDecimal.valueOf(STEP).pow(power));
-        // Without this half a byte would become none, and none means no limit.
+        // Half a byte would be rounded to 0, which means no limit.
         boolean isFraction = power == 0 && bytes.stripTrailingZeros().scale() > 0;
         if (isFraction || (bytes.signum() > 0 && bytes.compareTo(BigDecimal.ONE) < 0)) {
             throw new IllegalArgumentException(
@@ -53,7 +53,11 @@ public final class Amount {
         }
     }
 
-    /** A share of a whole. */
+    /**
+     * A number from 0 to 1.
+     *
+     * @param flag names the value in the error message
+     */
     public static float ratio(String flag, String text) {
         try {
             BigDecimal ratio = Numbers.decimal(text);
@@ -61,12 +65,12 @@ public final class Amount {
                 return ratio.floatValue();
             }
         } catch (NumberFormatException notANumber) {
-            // Said below, as for a number out of range.
+            // Reported below, like a number out of range.
         }
         throw new IllegalArgumentException(flag + " takes a number from 0 to 1, not '" + text + "'");
     }
 
-    /** Cores, as many decimals as needed. */
+    /** Formats billionths of a core as a decimal number of cores, without trailing zeros. */
     public static String cores(long nanoCpus) {
         return BigDecimal.valueOf(nanoCpus, CPU_DECIMALS).stripTrailingZeros().toPlainString();
     }

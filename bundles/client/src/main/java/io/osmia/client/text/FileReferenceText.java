@@ -10,7 +10,7 @@ import io.osmia.wire.swarmkit.SecretReference;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Secrets and configs of tasks as flags write them. */
+/** Parses the values of {@code --secret} and {@code --config}. */
 public final class FileReferenceText {
 
     private static final int OCTAL = 8;
@@ -22,7 +22,7 @@ public final class FileReferenceText {
      */
     private record Parsed(String source, FileTarget target) {
 
-        /** The file has the name of its source unless it was given one. */
+        /** The target; its file name defaults to the name of the secret or config. */
         FileTarget named(String name) {
             return target.getName().isEmpty() ? target.toBuilder().setName(name).build() : target;
         }
@@ -30,7 +30,7 @@ public final class FileReferenceText {
 
     private FileReferenceText() {}
 
-    /** The references, with names and ids. */
+    /** Parses all words, then looks up the names and ids of their objects. */
     public static List<SecretReference> secrets(List<String> words, OsmiaClient client) {
         List<Parsed> all = words.stream().map(word -> parse("secret", word)).toList();
         List<SecretReference> references = new ArrayList<>();
@@ -46,7 +46,7 @@ public final class FileReferenceText {
         return references;
     }
 
-    /** The references, with names and ids. */
+    /** Parses all words, then looks up the names and ids of their objects. */
     public static List<ConfigReference> configs(List<String> words, OsmiaClient client) {
         List<Parsed> all = words.stream().map(word -> parse("config", word)).toList();
         List<ConfigReference> references = new ArrayList<>();
@@ -101,7 +101,7 @@ public final class FileReferenceText {
                 return mode;
             }
         } catch (NumberFormatException notOctal) {
-            // Said below, as for one with too many digits.
+            // Reported below, like a number out of range.
         }
         throw new IllegalArgumentException("mode '" + text + "' is no octal number up to 777");
     }

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The value of {@code --mount}: fields that are divided by commas, and quoted as in CSV if they contain one. */
+/** Parses the value of {@code --mount}: comma-separated fields, quoted as in CSV if they contain a comma. */
 public final class MountFields {
 
     public static final String OPTIONS =

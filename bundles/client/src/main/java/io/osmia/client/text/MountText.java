@@ -4,7 +4,7 @@ import io.osmia.wire.swarmkit.Mount;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Mounts as flags write them. Colons divide, so a path that contains one cannot be said this way. */
+/** Parses the short forms of mounts. Colons separate the parts, so a path with a colon needs {@link MountFields}. */
 public final class MountText {
 
     private static final int OCTAL = 8;
@@ -101,7 +101,7 @@ public final class MountText {
                 return mode;
             }
         } catch (NumberFormatException notOctal) {
-            // Said below, as for one with too many digits.
+            // Reported below, like a number out of range.
         }
         throw new IllegalArgumentException("tmpfs mode '" + text + "' is no octal number up to 7777");
     }

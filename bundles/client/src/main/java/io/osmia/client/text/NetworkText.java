@@ -7,14 +7,17 @@ import io.osmia.wire.swarmkit.NetworkAttachmentConfig;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Networks of tasks as flags write them. */
+/** Parses the values of {@code --network}. */
 public final class NetworkText {
 
     private static final String FORMS = "back or name=back,alias=db,ip=10.0.1.9";
 
     private NetworkText() {}
 
-    /** {@code back}, or {@code name=back,alias=db,ip=10.0.1.9} with any number of aliases; with the ids of the networks. */
+    /**
+     * Parses {@code back} or {@code name=back,alias=db,ip=10.0.1.9}, with any number of aliases, and looks up the ids of the
+     * networks.
+     */
     public static List<NetworkAttachmentConfig> parse(List<String> words, OsmiaClient client) {
         List<NetworkAttachmentConfig> named = words.stream().map(NetworkText::parse).toList();
         List<NetworkAttachmentConfig> found = new ArrayList<>();

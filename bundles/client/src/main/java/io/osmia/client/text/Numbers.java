@@ -3,7 +3,7 @@ package io.osmia.client.text;
 import java.math.BigDecimal;
 import java.util.regex.Pattern;
 
-/** Numbers from flags, with the flag in the message. */
+/** Parses numbers. The parameter {@code flag} names the value in the error message. */
 public final class Numbers {
 
     private static final Pattern DECIMAL = Pattern.compile("\\d+(\\.\\d*)?|\\.\\d+");
@@ -26,7 +26,7 @@ public final class Numbers {
         }
     }
 
-    /** A number from one to another, both included. */
+    /** A whole number from {@code least} to {@code most}, both included. */
     public static long between(long least, long most, String flag, String text) {
         long number = whole(flag, text);
         if (number < least || number > most) {
@@ -37,9 +37,9 @@ public final class Numbers {
     }
 
     /**
-     * Digits with at most one point between them: no sign, no exponent.
+     * Parses digits with at most one decimal point: no sign, no exponent.
      *
-     * @throws NumberFormatException if it is anything else; who asked knows what the number was to be
+     * @throws NumberFormatException for any other text; the caller words the message
      */
     static BigDecimal decimal(String text) {
         if (!DECIMAL.matcher(text).matches()) {

@@ -4,15 +4,19 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** {@code key=value} words. */
+/** Parses {@code key=value} words. */
 public final class Pairs {
 
-    /** One of them. The value may be empty, and may contain {@code =}; the key may not. */
+    /** The value may be empty, and may contain {@code =}; the key may not. */
     public record Pair(String key, String value) {}
 
     private Pairs() {}
 
-    /** Reads them; a word without {@code =} is refused by name of what it should have been. */
+    /**
+     * Parses the words into a map sorted by key; the last value of a key wins.
+     *
+     * @param what names the kind of pair in the error message
+     */
     public static Map<String, String> parse(Collection<String> words, String what) {
         Map<String, String> pairs = new TreeMap<>();
         for (String word : words) {
@@ -23,10 +27,10 @@ public final class Pairs {
     }
 
     /**
-     * Reads one.
+     * Parses one word.
      *
-     * @param what what it should be
-     * @param example how that is written
+     * @param what names the kind of pair in the error message
+     * @param example a valid word, for the error message
      */
     public static Pair parse(String word, String what, String example) {
         int at = word.indexOf('=');

@@ -11,7 +11,7 @@ import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.util.regex.Pattern;
 
-/** Times as Docker's commands take them. */
+/** Parses points in time, as Docker's {@code --since} takes them. */
 public final class PointInTime {
 
     private static final Pattern SECONDS = Pattern.compile("\\d{1,11}(\\.\\d{1,9})?");

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Published ports as flags and tables write them. */
+/** Parses and formats published ports. */
 public final class PortText {
 
     private static final String FIELDS = "published=8080,target=80,protocol=tcp,mode=host";
@@ -59,7 +59,7 @@ public final class PortText {
                 text);
     }
 
-    /** Several published ports may lead to one target. */
+    /** Expands the ranges into single ports. Several published ports may lead to one target. */
     private static Stream<PortConfig> each(PortConfig.Builder port, Range published, Range target, String text) {
         int publishedMore = published.last() - published.first();
         int targetMore = target.last() - target.first();
@@ -103,7 +103,7 @@ public final class PortText {
         return each(port, published, target, text);
     }
 
-    /** As {@code swarmctl} has it: {@code name:target} or {@code name:target:published}, on the nodes of the tasks. */
+    /** Parses the form of {@code swarmctl}, {@code name:target} or {@code name:target:published}, which publishes in host mode. */
     public static PortConfig named(String text) {
         String[] parts = text.split(":", -1);
         if (parts.length < 2 || parts.length > 3 || parts[0].isEmpty()) {
@@ -164,7 +164,7 @@ public final class PortText {
         return new IllegalArgumentException("malformed port '" + text + "', write it as " + forms);
     }
 
-    /** The ports that the service has, or asks for as long as it has none. */
+    /** The allocated ports of the service; the ports of its spec until they are allocated. */
     public static List<PortConfig> of(Service service) {
         boolean given = service.getEndpoint().getSpec().equals(service.getSpec().getEndpoint());
         return given
@@ -173,8 +173,8 @@ public final class PortText {
     }
 
     /**
-     * The first port of each range by its text: {@code *:8080->80/tcp} for a port of every node, {@code 8080->80/tcp} for one of the
-     * nodes where tasks are, {@code *:8000-8009->9000-9009/tcp} for consecutive ones.
+     * Groups consecutive ports into ranges, and returns the text and the first port of each range: {@code *:8080->80/tcp} in
+     * ingress mode, {@code 8080->80/tcp} in host mode, {@code *:8000-8009->9000-9009/tcp} for several ports.
      */
     public static List<Map.Entry<String, PortConfig>> shown(List<PortConfig> ports) {
         List<Map.Entry<String, PortConfig>> shown = new ArrayList<>();

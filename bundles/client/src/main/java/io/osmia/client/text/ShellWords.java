@@ -8,7 +8,7 @@ public final class ShellWords {
 
     private ShellWords() {}
 
-    /** @param flag the flag that the line was given with, for the error */
+    /** @param flag names the line in the error message */
     public static List<String> of(String flag, String line) {
         List<String> words = new ArrayList<>();
         StringBuilder word = new StringBuilder();

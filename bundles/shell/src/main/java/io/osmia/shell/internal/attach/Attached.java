@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
-/** This end of a shell inside a node: passes on what is typed, shows what comes back. */
+/** The client's end of a shell session in a node: sends the input, and prints the output. */
 final class Attached {
 
     private static final int KEYS = 4_096;
@@ -30,7 +30,7 @@ final class Attached {
         this.surroundings = surroundings;
     }
 
-    /** Without a terminal. Returns the exit code. */
+    /** Runs a session without a terminal. Returns the exit code. */
     int run(ShellsGrpc.ShellsStub shells, ShellStart start, boolean withInput) throws IOException {
         Call call = begin(shells, start);
         if (withInput) {
@@ -41,7 +41,7 @@ final class Attached {
         return call.end();
     }
 
-    /** At a terminal. */
+    /** Runs a session at a terminal. Returns the exit code. */
     int sit(ShellsGrpc.ShellsStub shells, ShellStart start, RawTerminal terminal) throws IOException {
         Call call = begin(shells, start);
         RawTerminal.onResize(() -> resize(terminal, call.input()));
@@ -66,7 +66,7 @@ final class Attached {
                 }
                 to.complete();
             } catch (IOException e) {
-                to.gone(); // the call has ended, or nothing can be read; its end tells
+                to.gone(); // the call has ended, or the input cannot be read; the call's status reports the error
             }
         });
     }
@@ -94,7 +94,7 @@ final class Attached {
         }
     }
 
-    /** Shows what comes; on the one thread of the connection. */
+    /** Prints the session's output, on the connection's event loop thread. */
     private static final class Output implements ClientResponseObserver<ShellInput, ShellOutput> {
 
         private final PrintStream out;

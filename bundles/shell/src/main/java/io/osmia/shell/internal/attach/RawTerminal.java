@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import sun.misc.Signal;
 
-/** The terminal that this process was started at, with every key passed on as it is until this is closed. */
+/** The terminal of this process in raw mode, which passes every key on unchanged. Closing restores the former mode. */
 public final class RawTerminal implements AutoCloseable {
 
     private final String former;
@@ -24,7 +24,7 @@ public final class RawTerminal implements AutoCloseable {
             return Optional.empty();
         }
         RawTerminal terminal = new RawTerminal(ask("stty", "-g"));
-        Runtime.getRuntime().addShutdownHook(terminal.atEnd); // a signal must not leave it raw
+        Runtime.getRuntime().addShutdownHook(terminal.atEnd); // restores the mode when a signal ends the process
         ask("stty", "raw", "-echo");
         return Optional.of(terminal);
     }
@@ -44,7 +44,7 @@ public final class RawTerminal implements AutoCloseable {
                 .build();
     }
 
-    /** Calls it whenever the terminal gets another size. */
+    /** Runs the callback whenever the terminal is resized. */
     public static void onResize(Runnable changed) {
         Signal.handle(new Signal("WINCH"), signal -> changed.run());
     }
@@ -65,7 +65,7 @@ public final class RawTerminal implements AutoCloseable {
         try {
             ask("stty", former);
         } catch (IOException e) {
-            // nothing more can be done about it
+            // the terminal is gone, or stty does not work: there is no other way to restore the mode
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

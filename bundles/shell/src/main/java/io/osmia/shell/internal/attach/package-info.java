@@ -1,4 +1,4 @@
-/** The command that opens a shell inside a node from outside. */
+/** {@code osmia shell}, which opens a session inside a node. */
 @NullMarked
 package io.osmia.shell.internal.attach;
 

@@ -11,7 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The flags about certificates and who issues them (rule 7.10). */
+/** The flags for node certificates and their authority (rule 7.10). */
 final class AuthorityFlags {
 
     @Option(names = {"--cert-expiry",
@@ -30,7 +30,7 @@ final class AuthorityFlags {
     @Option(names = "--external-ca", paramLabel = "protocol=cfssl,url=URL", description = "Who signs instead of the managers; those given replace all, 'none' takes all away. Also cacert=FILE. Repeatable.")
     private @Nullable List<String> externalCas;
 
-    /** Throws IllegalArgumentException with a message for the user; asks nobody. */
+    /** Validates the flags without a call. Throws IllegalArgumentException with a message for the user. */
     void check() {
         if (cert != null && !rotate) {
             throw new IllegalArgumentException(
@@ -63,7 +63,7 @@ final class AuthorityFlags {
         }
     }
 
-    /** What the file holds. */
+    /** The contents of the file; an error becomes an IllegalArgumentException. */
     static ByteString file(Path file) {
         try {
             return ByteString.copyFrom(Files.readAllBytes(file));

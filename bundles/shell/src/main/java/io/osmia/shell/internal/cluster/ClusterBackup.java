@@ -46,7 +46,7 @@ final class ClusterBackup extends SessionCommand {
         if (folder == null || !Files.isDirectory(folder)) {
             throw Failure.refused("there is no folder " + folder + " to write " + file + " into");
         }
-        // Whole or not at all: half a backup would look like one.
+        // Written to a temporary file and renamed, because a truncated backup would look valid.
         Path part = target.resolveSibling("." + target.getFileName() + ".part");
         try {
             Files.deleteIfExists(part);

@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "inspect", description = "Show the settings of the cluster.")
 final class ClusterInspect extends InspectCommand<Cluster> {
 
-    /** Columns before a value. */
+    /** The column at which the values of the summary begin. */
     private static final int INDENT = 34;
 
     @Parameters(paramLabel = "CLUSTER", arity = "0..1", defaultValue = Clusters.NAME, description = "Default: default.")

@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
     "Nodes that have joined do not need it any more; rotating it does not touch them."})
 final class ClusterJoinToken extends SessionCommand {
 
-    /** What the machine becomes. */
+    /** The role of the joining node. */
     enum Role {
         WORKER,
         MANAGER
@@ -63,7 +63,7 @@ final class ClusterJoinToken extends SessionCommand {
         session.out().println("        " + token.substring(half) + "'");
     }
 
-    /** Fresh: a token that was just rotated away would be of no use. */
+    /** Reads linearizably, so that the token from before a rotation is never printed. */
     private String token() {
         JoinTokens tokens = session.upToDateControl().listClusters(ListClustersRequest.getDefaultInstance())
                 .getClustersList()

@@ -70,7 +70,7 @@ final class ClusterLeader extends SessionCommand {
         return found.getId();
     }
 
-    /** The manager that is asked may hear of it a moment later than the call returns. */
+    /** Waits for the new leader: the connected manager may learn of it shortly after the transfer has returned. */
     private String awaitOther(Optional<String> former, String wanted) {
         Instant end = session.now().plus(BOUND);
         while (true) {

@@ -96,7 +96,7 @@ final class ClusterStatus extends ListCommand<ManagerStatus> {
         table.print(session.out());
     }
 
-    /** The last column is there when somebody has something to say in it. */
+    /** The cells of a row, with the optional last column. */
     private static String[] columns(boolean withLast, String last, String... others) {
         String[] columns = Arrays.copyOf(others, others.length + (withLast ? 1 : 0));
         if (withLast) {
@@ -112,7 +112,7 @@ final class ClusterStatus extends ListCommand<ManagerStatus> {
         return member.getReachable() ? "FOLLOWER" : "UNREACHABLE";
     }
 
-    /** Nothing where nothing is known. */
+    /** Empty for 0, which stands for unknown. */
     private static String number(long value) {
         return value == 0 ? "" : Long.toUnsignedString(value);
     }

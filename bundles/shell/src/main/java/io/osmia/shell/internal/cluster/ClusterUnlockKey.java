@@ -22,7 +22,7 @@ final class ClusterUnlockKey extends SessionCommand {
 
     @Override
     protected void run() {
-        // Before the rotation: there is nothing to rotate where nothing is locked.
+        // Read before the rotation, so that the command fails without a change if the managers are not locked.
         String former = key();
         if (rotate) {
             Clusters.rotate(session, KeyRotation.newBuilder().setManagerUnlockKey(true).build());

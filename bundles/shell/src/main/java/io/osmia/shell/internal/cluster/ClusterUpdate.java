@@ -111,7 +111,7 @@ final class ClusterUpdate extends SessionCommand {
         log.mergeInto(
                 spec.getTaskDefaults().getLogDriver(),
                 driver -> spec.getTaskDefaultsBuilder().setLogDriver(driver),
-                spec::clearTaskDefaults); // there are no others
+                spec::clearTaskDefaults); // the log driver is the only task default
         labels.mergeInto(spec.getAnnotationsBuilder());
         label(spec, NetworkLabels.POOL, pools == null ? null : String.join(",", pools));
         label(spec, NetworkLabels.POOL_MASK_LENGTH, maskLength);

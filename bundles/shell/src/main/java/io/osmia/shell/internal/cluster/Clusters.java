@@ -12,15 +12,15 @@ import io.osmia.wire.swarmkit.UpdateClusterRequest;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** What several commands do with the cluster object. */
+/** Operations on the cluster object that several commands share. */
 final class Clusters {
 
-    /** The only name there is (rule 1.8.1). */
+    /** The name of every cluster (rule 1.8.1). */
     static final String NAME = "default";
 
     private Clusters() {}
 
-    /** Changes the specification, rotates what is to be rotated, and returns the id. */
+    /** Changes the spec, rotates the requested keys, and returns the cluster's id. */
     static String update(NodeConnection session, String given, Consumer<ClusterSpec.Builder> change,
             KeyRotation rotation) {
         return OptimisticUpdate.of(() -> {
@@ -41,12 +41,12 @@ final class Clusters {
         });
     }
 
-    /** Changes no setting. */
+    /** Rotates keys without changing the spec. */
     static void rotate(NodeConnection session, KeyRotation rotation) {
         update(session, NAME, spec -> {}, rotation);
     }
 
-    /** As users see it; empty when the managers are not locked. */
+    /** The unlock key in its printed form; empty when the managers are not locked. */
     static Optional<String> unlockKey(NodeConnection session) {
         byte[] key = session.upToDateCa()
                 .getUnlockKey(GetUnlockKeyRequest.getDefaultInstance())

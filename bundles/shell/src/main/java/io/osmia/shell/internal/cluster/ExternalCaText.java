@@ -4,7 +4,7 @@ import io.osmia.wire.swarmkit.ExternalCA;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/** {@code protocol=cfssl,url=https://...} (rule 10.6.0). */
+/** Parses the value of {@code --external-ca}: {@code protocol=cfssl,url=https://...} (rule 10.6.0). */
 final class ExternalCaText {
 
     private ExternalCaText() {}

@@ -9,12 +9,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** The nodes that are managers. */
+/** Queries about the managers among the nodes. */
 final class ManagerNodes {
 
     private ManagerNodes() {}
 
-    /** The leader first, then by name. */
+    /** Lists the managers: the leader first, then by name. */
     static List<Node> ask(NodeConnection session) {
         return session.control().listNodes(ListNodesRequest.getDefaultInstance()).getNodesList().stream()
                 .filter(Node::hasManagerStatus)
@@ -24,7 +24,7 @@ final class ManagerNodes {
                 .toList();
     }
 
-    /** Where the first manager that is reachable serves the cluster, as {@code HOST:PORT}. */
+    /** The {@code HOST:PORT} of the first reachable manager. */
     static Optional<String> address(NodeConnection session) {
         return ask(session).stream()
                 .filter(ManagerNodes::isReachable)

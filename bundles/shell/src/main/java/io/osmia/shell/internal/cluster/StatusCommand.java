@@ -32,7 +32,7 @@ public final class StatusCommand extends SessionCommand {
 
     public static final Entry ENTRY = Entry.command("status", StatusCommand::new).calling("Control/ListServices");
 
-    /** So many fit on a screen. */
+    /** The number of problems that fit on a screen. */
     private static final int MOST_TROUBLES = 10;
 
     private StatusCommand(NodeConnection session) {

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 /** Adds what to do to refusals of the API. Their texts are fixed, because programs compare them. */
 final class Advice {
 
-    /** @param more follows the refusal; {@code $1} stands for the first group of the pattern */
+    /** @param more is appended to the refusal; {@code $1} stands for the first group of the pattern */
     private record Case(Pattern refusal, String more) {
 
         Case(String refusal, String more) {

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What only a node of Osmia tells. One of SwarmKit, or one that cannot tell now, leaves it out. */
+/** Queries for details that only Osmia has. The result is empty if the manager is SwarmKit's, or cannot answer at the moment. */
 public final class Answering {
 
     private static final Set<Status.Code> DOES_NOT_TELL = Set.of(
@@ -28,7 +28,7 @@ public final class Answering {
 
     private Answering() {}
 
-    /** Id of the node that answers; empty if it does not say. */
+    /** The id of the connected node. */
     public static String nodeId(NodeConnection session) {
         return told(() -> session.managerState()
                 .getManagerStatus(GetManagerStatusRequest.getDefaultInstance())
@@ -38,7 +38,7 @@ public final class Answering {
                 .orElse("");
     }
 
-    /** Why the leader says of a node what it says. */
+    /** The leader's evidence for a node's state: registration, last heartbeat, last error. */
     public static Optional<NodeEvidence> evidence(NodeConnection session, String nodeId) {
         ListEvidenceRequest request =
                 ListEvidenceRequest.newBuilder().addNodeIds(nodeId).build();
@@ -48,7 +48,7 @@ public final class Answering {
                 .findFirst();
     }
 
-    /** What hinders the leader with a volume; empty when nothing does. */
+    /** The reasons why the leader cannot go on with a volume. */
     public static String trouble(NodeConnection session, String volumeId) {
         ListVolumeTroublesRequest request =
                 ListVolumeTroublesRequest.newBuilder().addVolumeIds(volumeId).build();

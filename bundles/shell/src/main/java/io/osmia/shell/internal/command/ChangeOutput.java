@@ -5,16 +5,16 @@ import io.osmia.shell.internal.text.Words;
 import io.osmia.text.VisibleText;
 import picocli.CommandLine.Option;
 
-/** How a change is reported: a sentence to people, a single word to scripts. */
+/** Reports a change: with a sentence at a terminal, with a single word to scripts. */
 public final class ChangeOutput {
 
     @Option(names = {"-q", "--quiet"}, description = "Only ids.")
     private boolean quiet;
 
     /**
-     * @param id of the changed object, for {@code --quiet}
-     * @param word what is printed where nobody reads it, on which scripts rely
-     * @param sentence what happened, with names
+     * @param id the id of the changed object, for {@code --quiet}
+     * @param word printed when the output is no terminal; scripts rely on it
+     * @param sentence printed at a terminal
      */
     public void print(NodeConnection session, String id, String word, String sentence) {
         if (isForPeople(session)) {
@@ -24,7 +24,7 @@ public final class ChangeOutput {
         }
     }
 
-    /** Whether somebody reads the sentence, so that it may need further questions to the node. */
+    /** Whether the sentence is printed; only then are further calls for its details worthwhile. */
     public boolean isForPeople(NodeConnection session) {
         return !quiet && AtTerminal.is(session.out());
     }

@@ -18,7 +18,7 @@ import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.RunLast;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Runs one command and words its errors. */
+/** Runs one command, and turns its exceptions into messages and exit codes. */
 public final class CommandRunner {
 
     private final Surroundings surroundings;
@@ -41,7 +41,7 @@ public final class CommandRunner {
                 .setAllowSubcommandsAsOptionParameters(true)
                 .setUsageHelpAutoWidth(!standing.isInNode())
                 .setParameterExceptionHandler(this::wrongUsage)
-                // A word that begins with @ is a word, as when it is an argument of a service.
+                // An argument of a service may begin with @, so such a word must not name a file of arguments.
                 .setExpandAtFiles(false)
                 .setExecutionStrategy(parsed -> unlessRefused(parsed, tree))
                 .setExecutionExceptionHandler((e, command, parsed) -> failed(e, tree.session()));
@@ -49,7 +49,7 @@ public final class CommandRunner {
         return line.execute(words);
     }
 
-    /** Help is no help about a command that there is not; picocli would show that of the group above. */
+    /** Checks the role, and refuses an unknown subcommand even with --help, for which picocli would show the help of the group. */
     private int unlessRefused(ParseResult parsed, CommandTree tree) {
         ParseResult last = parsed;
         while (last.hasSubcommand()) {

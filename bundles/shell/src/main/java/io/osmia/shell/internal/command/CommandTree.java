@@ -30,12 +30,12 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * The commands by name. Only those whose name is among the words are built, since to look at the options of all of
- * them takes longer than to run one; help and a word that names nothing get the whole tree.
+ * The tree of commands. Only the commands that the arguments name are built, because building all of them takes longer than
+ * running one. Help and unknown words get the whole tree.
  */
 public final class CommandTree {
 
-    /** What means nothing inside a node, which is the one that is asked. */
+    /** Flags that a shell inside a node lacks: it always calls its own node. */
     private static final List<String> FLAGS_OF_THE_COMMAND_LINE =
             List.of("--socket", "--tls", "--host", "--certificates", "--version");
 
@@ -68,7 +68,7 @@ public final class CommandTree {
         return new CommandTree(surroundings, standing, Set.copyOf(Arrays.asList(words)));
     }
 
-    /** All commands of a place, built or not. */
+    /** All top-level entries that are available in this context. */
     public static List<Entry> entries(Standing standing) {
         List<Entry> entries = new ArrayList<>(List.of(
                 StatusCommand.ENTRY,
@@ -101,7 +101,7 @@ public final class CommandTree {
         return session;
     }
 
-    /** Who may give the command in a shell of the node; absent when nobody may. */
+    /** The lowest role that may run the command in a shell of the node; null if no role may. */
     public @Nullable ClientRole role(CommandSpec command) {
         return roles.get(command);
     }
@@ -148,7 +148,7 @@ public final class CommandTree {
         return line;
     }
 
-    /** A command that asks no node takes none of the flags that say which one, and how. */
+    /** Removes the inherited flags, such as --socket, from a command that calls no node. */
     private static void withoutFlagsOfNodes(CommandSpec command) {
         List.copyOf(command.options()).stream()
                 .filter(option -> option.inherited() && !option.usageHelp())
@@ -173,7 +173,7 @@ public final class CommandTree {
         return line;
     }
 
-    /** A group without a command shows what commands it has. */
+    /** Prints the help of a group that is given without a subcommand. */
     private static final class Bare implements Runnable {
 
         private @Nullable CommandLine line;

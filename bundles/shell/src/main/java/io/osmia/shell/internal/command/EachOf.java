@@ -5,10 +5,10 @@ import io.grpc.StatusRuntimeException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The same done to several objects. One that refuses does not keep the others from it; a node that is gone does. */
+/** Applies an action to several objects. A refusal does not stop the others; an unreachable node does. */
 public final class EachOf {
 
-    /** What is done to one of them, by the word that names it. */
+    /** The action, which gets the name or id of one object. */
     @FunctionalInterface
     public interface Act {
         void on(String given);
@@ -16,7 +16,7 @@ public final class EachOf {
 
     private EachOf() {}
 
-    /** Fails in the end if any did, with what each of those said. */
+    /** Fails at the end if any action failed, with all their messages. */
     public static void these(List<String> given, Act act) {
         List<String> refusals = new ArrayList<>();
         for (String word : given) {

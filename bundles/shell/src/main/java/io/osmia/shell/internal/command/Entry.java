@@ -9,12 +9,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One name in the tree of commands: a group of further names, or a command that is built when it is wanted.
+ * A name in the tree of commands: a group of further entries, or a command that is built on demand.
  *
- * @param description what it does; empty for a command that says so itself
+ * @param description the summary in the help; empty if the command's annotation has it
  * @param footer a line below the help of a group; may be empty
  * @param builder makes the command; not used for groups
- * @param children what is in the group; empty for commands
+ * @param children the entries of a group; empty for commands
  * @param method see {@link #calling}; empty for a command that calls nothing, null for a command that only the command line has
  */
 public record Entry(
@@ -35,7 +35,7 @@ public record Entry(
         return new Entry(name, List.of(aliases), "", "", builder, List.of(), null);
     }
 
-    /** One whose class serves several kinds of objects, so that it cannot say itself what it does. */
+    /** A command whose class serves several kinds of objects, and so has no description in its annotation. */
     public static Entry described(
             String name, String description, Function<NodeConnection, Object> builder, String... aliases) {
         return new Entry(name, List.of(aliases), description, "", builder, List.of(), null);

@@ -8,14 +8,14 @@ import io.osmia.text.Nearest;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A command ends without success. The message is one line: what, which id, what to do. */
+/** Ends a command with an exit code. The message is one line: the problem, the object, and what to do. */
 public final class Failure extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
     private static final Pattern REMOVED = Pattern.compile("node (\\S+) was removed from swarm$");
 
-    /** Begins what managers say of themselves and of each other: whoever answers so is there. */
+    /** The prefix of a manager's errors about raft; such an error shows that the manager itself is reachable. */
     private static final String OF_MANAGERS = "raft: ";
 
     private static final String LOST_LEADERSHIP = "raft: failed to process the request: node lost leader status";
@@ -43,7 +43,7 @@ public final class Failure extends RuntimeException {
         return new Failure(ExitCode.NOT_UPDATED, message);
     }
 
-    /** What a call that failed says to someone at a terminal. */
+    /** Words a failed call for the user, and chooses the exit code. */
     public static Failure of(StatusRuntimeException e) {
         Status status = e.getStatus();
         String text = worded(status);
@@ -79,8 +79,8 @@ public final class Failure extends RuntimeException {
     }
 
     /**
-     * What the node said. Its words for a change of the leader, which programs know, do not tell people what to do. The store
-     * says UNKNOWN, and not that the outcome is, when it has kept nothing of a change.
+     * The description of the status, with SwarmKit's text for a lost leadership replaced by advice. The code UNKNOWN without
+     * "outcome unknown" means that the store has discarded the change.
      */
     private static String worded(Status status) {
         String text = status.getDescription() == null ? status.getCode().toString() : status.getDescription();
@@ -104,7 +104,7 @@ public final class Failure extends RuntimeException {
                 : Advice.addedTo(text);
     }
 
-    /** The same of a call that makes an object: a node does not always say which name it means, and what to do. */
+    /** As {@link #of}, for a call that creates an object: adds the name and advice where the manager's text lacks them. */
     public static Failure ofCreate(String kind, String name, StatusRuntimeException e) {
         String text = String.valueOf(e.getStatus().getDescription());
         return switch (text) {

@@ -13,14 +13,14 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
 
-/** {@code --filter}: which objects of a list are wanted. */
+/** {@code --filter} of the list commands. */
 public final class FilterOptions {
 
     @Option(names = {"-f",
         "--filter"}, paramLabel = "KEY=TEXT", description = "Only those that match, such as name=web*. The same key twice: either text; different keys: all of them. Repeatable.")
     private List<String> given = new ArrayList<>();
 
-    /** Keeps the order. */
+    /** The objects that match the filters, in their given order. */
     <T extends Message> List<T> of(List<T> objects, NodeConnection session) {
         if (given.isEmpty()) {
             return objects;

@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
-/** The root command: what may be said with every command. */
+/** The root command, with the flags that every command inherits. */
 @Command(name = "osmia", description = "Keeps services running on a set of machines.", synopsisSubcommandLabel = "COMMAND", footer = {
     "", "A node is run by 'osmia node --state-dir DIR'; its flags: 'osmia node --help'.",
     "New here? Try 'osmia quickstart'."})
@@ -72,13 +72,13 @@ public final class GlobalOptions implements Runnable {
     @Option(names = {"-h",
         "--help"}, usageHelp = true, scope = ScopeType.INHERIT, order = 106, description = "Show this help.")
     void setHelp(boolean help) {
-        // picocli acts on it
+        // picocli handles this flag itself
     }
 
     @Option(names = {"-V",
         "--version"}, versionHelp = true, order = 107, description = "Print the version of this command.")
     void setVersion(boolean version) {
-        // picocli acts on it
+        // picocli handles this flag itself
     }
 
     void whenBare(Runnable action) {
@@ -92,7 +92,7 @@ public final class GlobalOptions implements Runnable {
         }
     }
 
-    /** The same, for the node at another socket. */
+    /** A copy of these options with another socket. */
     GlobalOptions at(Path other) {
         GlobalOptions copy = new GlobalOptions();
         copy.socket = other;
@@ -103,7 +103,7 @@ public final class GlobalOptions implements Runnable {
         return copy;
     }
 
-    /** Where the commands are to be sent. */
+    /** The address of the manager that the flags and the environment select. */
     ManagerAddress place(Map<String, String> environment) {
         if (host == null && certificates != null) {
             throw Failure
@@ -123,7 +123,7 @@ public final class GlobalOptions implements Runnable {
         return new ManagerAddress.Remote(host, certificates);
     }
 
-    /** The socket if it was found without being named, elsewhere than where a node usually has it. */
+    /** The socket if it was discovered outside the default state directory; empty if the user named an address. */
     Optional<Path> found(Map<String, String> environment) {
         if (host != null || SocketPath.named(socket, environment).isPresent()) {
             return Optional.empty();

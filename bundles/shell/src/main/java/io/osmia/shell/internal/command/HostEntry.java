@@ -14,13 +14,13 @@ import picocli.CommandLine.Model.CommandSpec;
  */
 public final class HostEntry implements IParameterPreprocessor {
 
-    /** The flag that always means an entry. */
+    /** The flag that always means an entry of {@code /etc/hosts}. */
     public static final String FLAG = "--add-host";
 
     private static final Pattern FORM = Pattern.compile(
             "([\\w.-]+)[:=]\\[?(host-gateway|\\d+(?:\\.\\d+){3}|\\p{XDigit}*:\\p{XDigit}*:[\\p{XDigit}:.]*)]?");
 
-    /** The entry as a spec has it: the address, then the name. */
+    /** The entry in the form of a spec: the address, then the name. */
     public static String line(String text) {
         Matcher entry = FORM.matcher(text);
         if (!entry.matches()) {
@@ -30,7 +30,7 @@ public final class HostEntry implements IParameterPreprocessor {
     }
 
     @Override
-    @SuppressWarnings("JdkObsolete") // picocli's interface has the Stack
+    @SuppressWarnings("JdkObsolete") // picocli's interface uses Stack
     public boolean preprocess(Stack<String> words, CommandSpec command, ArgSpec flag, Map<String, Object> info) {
         if (command.findOption(FLAG) == null || words.isEmpty() || !FORM.matcher(words.peek()).matches()) {
             return false;

@@ -3,7 +3,7 @@ package io.osmia.shell.internal.command;
 import com.google.protobuf.Message;
 import picocli.CommandLine.Mixin;
 
-/** The shape of every look at one object: JSON, or what people read. */
+/** Base of the commands that show one object, as JSON or as a summary. */
 public abstract class InspectCommand<T extends Message> extends SessionCommand {
 
     @Mixin

@@ -5,7 +5,7 @@ import java.util.List;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The shape of every list: ids alone, JSON, or a table. */
+/** Base of the commands that list objects, as ids, as JSON or as a table. */
 public abstract class ListCommand<T extends Message> extends SessionCommand {
 
     @Option(names = {"-q", "--quiet"}, description = "Only ids.")
@@ -21,14 +21,14 @@ public abstract class ListCommand<T extends Message> extends SessionCommand {
         super(session);
     }
 
-    /** What is to be listed, in the order of the list. */
+    /** Fetches the objects, in the order in which they are shown. */
     protected abstract List<T> ask();
 
     protected abstract String id(T object);
 
     protected abstract void print(List<T> objects);
 
-    /** Those of further objects that the filters let through. */
+    /** Applies {@code --filter} to the objects. */
     protected final List<T> filtered(List<T> more) {
         return filter.of(more, session);
     }

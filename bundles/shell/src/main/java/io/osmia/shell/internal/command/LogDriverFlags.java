@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Where the output of containers goes. */
+/** The flags for the log driver of containers. */
 @Heading("Logging")
 public final class LogDriverFlags {
 
@@ -18,10 +18,10 @@ public final class LogDriverFlags {
     private @Nullable List<String> options;
 
     /**
-     * Changes what is given.
+     * Applies the given flags to a driver.
      *
-     * @param set takes the new driver
-     * @param clear called when there is to be none any more
+     * @param set receives the new driver
+     * @param clear called when the flags remove the driver
      */
     public void mergeInto(Driver former, Consumer<Driver> set, Runnable clear) {
         if (name == null && options == null) {
@@ -29,7 +29,7 @@ public final class LogDriverFlags {
         }
         Driver.Builder driver = former.toBuilder();
         if (name != null) {
-            driver.clear().setName(name); // the options of another driver mean nothing to it
+            driver.clear().setName(name); // the options of the former driver do not apply to a new one
         }
         if (options != null) {
             driver.clearOptions().putAllOptions(Pairs.parse(options, "log option"));

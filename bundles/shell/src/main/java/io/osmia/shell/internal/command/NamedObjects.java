@@ -8,7 +8,7 @@ import io.osmia.wire.swarmkit.Task;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Puts names in place of ids into what a node answers: programs want the ids, people know the names. */
+/** Replaces ids by names in error messages. Managers use ids, for programs; people know the names. */
 final class NamedObjects {
 
     private static final Pattern OBJECT =
@@ -20,7 +20,7 @@ final class NamedObjects {
         this.session = session;
     }
 
-    /** The text with the names of all objects that are still there. */
+    /** The text with names in place of the ids of existing objects. */
     String in(String text) {
         return session.showsNames()
                 ? OBJECT.matcher(text).replaceAll(found -> Matcher.quoteReplacement(
@@ -33,7 +33,7 @@ final class NamedObjects {
             String name = ask(kind, id);
             return name.isEmpty() ? id : name;
         } catch (StatusRuntimeException | NotReachableException e) {
-            return id; // removed, or nobody can tell now
+            return id; // the object was removed, or the manager cannot answer now
         }
     }
 

@@ -12,12 +12,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** What is told about networks in several places. */
+/** Texts about networks that several commands share. */
 public final class NetworkTexts {
 
     private NetworkTexts() {}
 
-    /** Names of networks by their ids; none when ids are wanted. */
+    /** Names of networks by their ids; empty with {@code --no-resolve}. */
     public static Map<String, String> names(NodeConnection session) {
         Map<String, String> names = new TreeMap<>();
         if (session.showsNames()) {
@@ -27,14 +27,14 @@ public final class NetworkTexts {
         return names;
     }
 
-    /** As it was allocated; until then, as it is asked for. */
+    /** The allocated value; that of the spec until the network is allocated. */
     public static String driver(Network network) {
         return network.hasDriverState()
                 ? network.getDriverState().getName()
                 : network.getSpec().getDriverConfig().getName();
     }
 
-    /** As it was allocated; until then, as it is asked for. */
+    /** The allocated value; that of the spec until the network is allocated. */
     public static IPAMOptions ipam(Network network) {
         return network.hasIpam() ? network.getIpam() : network.getSpec().getIpam();
     }
@@ -49,7 +49,7 @@ public final class NetworkTexts {
                 || configs(networkId, task.getSpec().getNetworksList()).findAny().isPresent();
     }
 
-    /** Empty when there is none, or none yet. */
+    /** The service's virtual address in the network; empty if it has none. */
     public static String virtualAddress(String networkId, Service service) {
         return service.getEndpoint().getVirtualIpsList().stream()
                 .filter(virtual -> virtual.getNetworkId().equals(networkId))
@@ -58,7 +58,7 @@ public final class NetworkTexts {
                 .orElse("");
     }
 
-    /** Empty when there is none yet. */
+    /** The task's addresses in the network; empty until they are allocated. */
     public static String address(String networkId, Task task) {
         return task.getNetworksList().stream()
                 .filter(attachment -> attachment.getNetwork().getId().equals(networkId))
@@ -71,7 +71,7 @@ public final class NetworkTexts {
         return String.join(", ", attachment.getAddressesList().stream().map(NetworkTexts::withoutBits).toList());
     }
 
-    /** Names of the service besides its own. */
+    /** The aliases of the service in the network. */
     public static List<String> aliases(String networkId, Service service) {
         return configs(networkId, service.getSpec().getTask().getNetworksList())
                 .flatMap(config -> config.getAliasesList().stream())

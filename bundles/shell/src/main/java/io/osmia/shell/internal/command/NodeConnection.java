@@ -33,7 +33,7 @@ import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One command's connection to a node, opened at its first call. Not for several threads. */
+/** One command's connection to a node, opened at its first call. Not thread-safe. */
 public final class NodeConnection {
 
     private static final Duration PLUGIN_BOUND = Duration.ofMinutes(2);
@@ -48,7 +48,7 @@ public final class NodeConnection {
         this.options = options;
     }
 
-    /** A session with the node at another socket, otherwise the same. */
+    /** A connection with the same options to the node at another socket. */
     public NodeConnection at(Path socket) {
         return new NodeConnection(surroundings, options.at(socket));
     }
@@ -70,17 +70,17 @@ public final class NodeConnection {
         return surroundings.clock().instant();
     }
 
-    /** Whether names are to be shown where there are some, rather than ids. */
+    /** False with {@code --no-resolve}, which shows ids instead of names. */
     public boolean showsNames() {
         return !options.noResolve();
     }
 
-    /** The socket that is meant, or that of the usual state directory. */
+    /** The socket that the flags, the environment or the defaults select. */
     public Path socket() {
         return SocketPath.chosen(options.socket(), surroundings.environment());
     }
 
-    /** For errors: the node that was asked, when nobody named it; else empty. */
+    /** A suffix for errors that names the socket if it was discovered; else empty. */
     String whoWasAsked() {
         return channel == null
                 ? ""
@@ -109,12 +109,12 @@ public final class NodeConnection {
         return bounded(ControlGrpc.newBlockingStub(channel()));
     }
 
-    /** Reads see all that was acknowledged before, whatever the options say. */
+    /** A stub with linearizable reads, also without {@code --linearizable}. */
     public ControlGrpc.ControlBlockingStub upToDateControl() {
         return client().linearizable().control();
     }
 
-    /** As {@link #upToDateControl()}: what was just changed is there. */
+    /** A stub with linearizable reads, also without {@code --linearizable}. */
     public CAGrpc.CABlockingStub upToDateCa() {
         return bounded(CAGrpc.newBlockingStub(client().linearizable().channel()));
     }
@@ -123,17 +123,17 @@ public final class NodeConnection {
         return bounded(PluginsGrpc.newBlockingStub(channel()));
     }
 
-    /** With time for a plugin that does not start. */
+    /** The deadline leaves the node time to give up on a plugin that does not start. */
     public PluginsGrpc.PluginsBlockingStub pluginChanges() {
         return PluginsGrpc.newBlockingStub(channel()).withDeadlineAfter(PLUGIN_BOUND.toSeconds(), TimeUnit.SECONDS);
     }
 
-    /** The same, for a jar. */
+    /** An asynchronous stub for sending a jar, with the deadline of {@link #pluginChanges()}. */
     public PluginsGrpc.PluginsStub pluginUploads() {
         return PluginsGrpc.newStub(channel()).withDeadlineAfter(PLUGIN_BOUND.toSeconds(), TimeUnit.SECONDS);
     }
 
-    /** The same, for any node of the cluster. */
+    /** A stub for the plugins of any node, with the deadline of {@link #pluginChanges()}. */
     public NodePluginsGrpc.NodePluginsStub nodePlugins() {
         return NodePluginsGrpc.newStub(channel()).withDeadlineAfter(PLUGIN_BOUND.toSeconds(), TimeUnit.SECONDS);
     }
@@ -146,7 +146,7 @@ public final class NodeConnection {
         return bounded(ManagerStateGrpc.newBlockingStub(channel()));
     }
 
-    /** With time for a state of some size. */
+    /** The deadline leaves time to transfer a large state. */
     public ManagerStateGrpc.ManagerStateBlockingStub backups() {
         return ManagerStateGrpc.newBlockingStub(channel())
                 .withDeadlineAfter(BACKUP_BOUND.toSeconds(), TimeUnit.SECONDS);
@@ -180,22 +180,22 @@ public final class NodeConnection {
         return bounded(VolumesGrpc.newBlockingStub(channel()));
     }
 
-    /** Without deadline: changes come at any time. */
+    /** No deadline: a watch runs until the user ends it. */
     public WatchGrpc.WatchBlockingStub watch() {
         return WatchGrpc.newBlockingStub(channel());
     }
 
-    /** Without deadline: somebody sits there. */
+    /** No deadline: a session runs until the user ends it. */
     public ShellsGrpc.ShellsStub shells() {
         return ShellsGrpc.newStub(channel());
     }
 
-    /** Without deadline: a program takes as long as it takes. */
+    /** No deadline: a program may run for any time. */
     public TaskExecsGrpc.TaskExecsStub taskExecs() {
         return TaskExecsGrpc.newStub(channel());
     }
 
-    /** In the name of the node that is asked. */
+    /** Attaches containers of the connected node to networks. */
     public ResourceAllocatorGrpc.ResourceAllocatorBlockingStub attachments() {
         return bounded(ResourceAllocatorGrpc.newBlockingStub(channel()));
     }

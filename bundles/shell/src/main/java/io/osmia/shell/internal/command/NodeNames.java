@@ -13,7 +13,7 @@ public final class NodeNames {
 
     private NodeNames() {}
 
-    /** Asks for them, unless ids are wanted. */
+    /** Lists the nodes, unless {@code --no-resolve} is given. */
     public static NodeNames ask(NodeConnection session) {
         return session.showsNames()
                 ? of(session.client().nodes().list())

@@ -7,8 +7,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * Commands that work on a state directory and not through a node. The start script hands them to the launcher, which may
- * take the directory; here they only stand in the help.
+ * Commands that work on a state directory instead of a running node. The start script passes them to the launcher; these classes
+ * only provide their help.
  */
 public abstract class OfflineCommands implements Callable<Integer> {
 
@@ -16,7 +16,7 @@ public abstract class OfflineCommands implements Callable<Integer> {
     public static final class Leave extends OfflineCommands {
         @Option(names = "--force", description = "Also a manager, or a node whose tasks may still run; what it knew is lost.")
         void setForce(boolean force) {
-            // the launcher acts on it
+            // the launcher handles this argument
         }
     }
 
@@ -30,12 +30,12 @@ public abstract class OfflineCommands implements Callable<Integer> {
     public static final class Restore extends OfflineCommands {
         @Parameters(paramLabel = "FILE", description = "What 'osmia cluster backup' wrote.")
         void setFile(Path file) {
-            // the launcher acts on it
+            // the launcher handles this argument
         }
 
         @Option(names = "--unlock-key", paramLabel = "KEY|@FILE", description = "Opens certificates that are there already and locked; better in OSMIA_UNLOCK_KEY.")
         void setUnlockKey(String key) {
-            // the launcher acts on it
+            // the launcher handles this argument
         }
     }
 
@@ -44,19 +44,19 @@ public abstract class OfflineCommands implements Callable<Integer> {
     public static final class Recover extends OfflineCommands {
         @Option(names = "--dry-run", required = true, description = "Only tell, change nothing.")
         void setDryRun(boolean dryRun) {
-            // the launcher acts on it
+            // the launcher handles this argument
         }
 
         @Option(names = "--unlock-key", paramLabel = "KEY|@FILE", description = "Opens a locked manager; better in OSMIA_UNLOCK_KEY.")
         void setUnlockKey(String key) {
-            // the launcher acts on it
+            // the launcher handles this argument
         }
     }
 
     @Option(names = {"-d",
         "--state-dir"}, paramLabel = "DIR", description = "The node's state directory. Default: the usual one.")
     void setStateDir(Path stateDir) {
-        // the launcher acts on it
+        // the launcher handles this argument
     }
 
     @Override

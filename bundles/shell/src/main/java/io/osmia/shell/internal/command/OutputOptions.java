@@ -7,10 +7,9 @@ import java.util.Collection;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** {@code --format}: for people or for programs. */
+/** {@code --format}: a table or JSON. Each method returns whether it has printed. */
 public final class OutputOptions {
 
-    /** The two forms. */
     public enum Format {
         TABLE,
         JSON
@@ -19,7 +18,7 @@ public final class OutputOptions {
     @Option(names = "--format", paramLabel = "table|json", defaultValue = "table", description = "How to print: table (default) or json, with the field names of the protocol.")
     Format format = Format.TABLE;
 
-    /** Prints the array if JSON was asked for; otherwise the caller prints its table. */
+    /** Prints an array if the format is JSON; otherwise the caller prints its table. */
     public boolean printedJson(PrintStream out, Collection<? extends Message> messages) {
         if (format == Format.JSON) {
             out.println(Json.array(messages));
@@ -27,12 +26,12 @@ public final class OutputOptions {
         return format == Format.JSON;
     }
 
-    /** Prints the objects that were named if JSON was asked for: a single one without an array around it. */
+    /** Prints the objects if the format is JSON; a single object is printed without an array. */
     public boolean printedNamed(PrintStream out, List<? extends Message> named) {
         return named.size() == 1 ? printedJson(out, named.getFirst()) : printedJson(out, named);
     }
 
-    /** Prints the object as a single line if JSON was asked for: each object of a stream can be read when it is there. */
+    /** Prints the object as one line if the format is JSON, so that a stream can be parsed line by line. */
     public boolean printedLine(PrintStream out, Message message) {
         if (format == Format.JSON) {
             out.println(Json.line(message));
@@ -40,7 +39,7 @@ public final class OutputOptions {
         return format == Format.JSON;
     }
 
-    /** Prints the object if JSON was asked for. */
+    /** Prints the object if the format is JSON. */
     public boolean printedJson(PrintStream out, Message message) {
         if (format == Format.JSON) {
             out.println(Json.object(message));

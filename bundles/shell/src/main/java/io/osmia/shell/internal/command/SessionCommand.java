@@ -3,7 +3,7 @@ package io.osmia.shell.internal.command;
 import io.osmia.shell.ExitCode;
 import java.util.concurrent.Callable;
 
-/** A command that talks to a node. A failure is an exception; to return is to succeed. */
+/** A command that calls a node. It fails by throwing an exception, and succeeds by returning. */
 public abstract class SessionCommand implements Callable<Integer> {
 
     protected final NodeConnection session;

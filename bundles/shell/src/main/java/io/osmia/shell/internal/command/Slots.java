@@ -8,8 +8,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Which tasks have a slot. The slots of replicated jobs begin at 0 (rule 3.3.2), and tasks without a slot have the same number:
- * only their service tells them apart. It is asked for once.
+ * Tells which tasks have a slot. Slot 0 is the first slot of a replicated job (rule 3.3.2) and means no slot for other tasks, so
+ * the mode of the service is fetched, once for each service.
  */
 public final class Slots {
 
@@ -24,7 +24,7 @@ public final class Slots {
         return task.getSlot() != 0 || isOfReplicatedJob(task);
     }
 
-    /** Service and slot; the given node takes the slot's place where there are no slots. */
+    /** {@code service.slot}, or {@code service.node} for a task without a slot. */
     public String name(Task task, String node) {
         return TaskFacts.name(task, has(task) ? "" : node);
     }
@@ -48,7 +48,7 @@ public final class Slots {
                     .getSpec()
                     .hasReplicatedJob();
         } catch (StatusRuntimeException e) {
-            return false; // removed, or nobody can tell now: the task is shown all the same
+            return false; // the service was removed, or the manager cannot answer now; the task is still shown
         }
     }
 }

@@ -7,16 +7,16 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where commands are given: at a command line, where the node they are sent to knows who may do what, or in a shell inside the
- * node, where a role limits them.
+ * The context in which commands run: the command line, where only the manager checks rights, or a shell inside a node, where the
+ * session's role also limits the commands.
  *
- * @param role absent at a command line
- * @param more commands that only this place has
- * @param refusals told the name of each command that is refused
+ * @param role null on the command line
+ * @param more additional commands of this context
+ * @param refusals receives the name of each refused command
  */
 public record Standing(@Nullable ClientRole role, List<Entry> more, Consumer<String> refusals) {
 
-    /** Commands that a text quotes, but those that only a command line has. */
+    /** Matches the start of a command that a message quotes, unless only the command line has that command. */
     private static final Pattern COMMANDS_HERE =
             Pattern.compile("'osmia (?!node -|node leave|cluster re|quickstart|shell)");
 
@@ -34,15 +34,15 @@ public record Standing(@Nullable ClientRole role, List<Entry> more, Consumer<Str
         return role != null;
     }
 
-    /** An error that tells what to type, as it is typed here. */
+    /** Drops "osmia" from the commands that a message quotes, if the message is shown inside a node. */
     String worded(String message) {
         return isInNode() ? COMMANDS_HERE.matcher(message).replaceAll("'") : message;
     }
 
     /**
-     * @param command its whole name
-     * @param needed absent for a command that was given no role
-     * @throws Failure when it is not for whoever stands here
+     * @param command the qualified name of the command
+     * @param needed null for a command that declares no role
+     * @throws Failure if the session's role may not run the command
      */
     public void check(String command, @Nullable ClientRole needed) {
         ClientRole own = role;

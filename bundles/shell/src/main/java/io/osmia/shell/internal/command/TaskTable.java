@@ -21,7 +21,7 @@ public final class TaskTable {
         List<String> of(Task task);
     }
 
-    /** The long one below a summary (rule 10.5). */
+    /** Prints the table that follows the summary of an inspected object (rule 10.5). */
     public void printDetailed(List<Task> tasks) {
         NodeNames nodes = NodeNames.ask(session);
         print(tasks,
@@ -36,7 +36,7 @@ public final class TaskTable {
                         nodes.get(task.getNodeId())));
     }
 
-    /** The short one (rule 10.4.1). */
+    /** Prints the table of the list commands (rule 10.4.1). */
     public void print(List<Task> tasks) {
         NodeNames nodes = NodeNames.ask(session);
         print(tasks,
@@ -49,7 +49,7 @@ public final class TaskTable {
                         nodes.get(task.getNodeId())));
     }
 
-    /** The one below a network. */
+    /** Prints the tasks of a network with their addresses. */
     public void printAddresses(String networkId, List<Task> tasks) {
         NodeNames nodes = NodeNames.ask(session);
         print(tasks,
@@ -61,7 +61,7 @@ public final class TaskTable {
                         nodes.get(task.getNodeId())));
     }
 
-    /** What went wrong stands in a last column if anything did. */
+    /** Adds the column Error if any task has an error. */
     private void print(List<Task> tasks, List<String> header, Cells cells) {
         boolean withErrors = tasks.stream().anyMatch(task -> !TaskTexts.why(task).isEmpty());
         TextTable table = new TextTable(row(header, "Error", withErrors));

@@ -5,12 +5,12 @@ import io.osmia.text.VisibleText;
 import io.osmia.wire.swarmkit.Task;
 import java.time.Instant;
 
-/** What is told about tasks in several places. */
+/** Texts about tasks that several commands share. */
 public final class TaskTexts {
 
     private TaskTexts() {}
 
-    /** State and age. */
+    /** The observed state and its age. */
     public static String lastState(Task task, Instant now) {
         String state = task.getStatus().getState().name();
         return task.getStatus().hasTimestamp()
@@ -18,7 +18,7 @@ public final class TaskTexts {
                 : state;
     }
 
-    /** Why it is where it is, if someone said. */
+    /** The error of the task's status; empty if it has none. */
     public static String why(Task task) {
         return why(task.getStatus().getErr());
     }

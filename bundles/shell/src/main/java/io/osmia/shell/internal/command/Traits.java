@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** By what the objects of a list can be told apart: values by the key of a filter. */
+/** The values of an object that {@code --filter} can match, by filter key. */
 final class Traits {
 
     private static final String LABEL = "label";
@@ -29,7 +29,7 @@ final class Traits {
 
     private final NodeConnection session;
     private final Slots slots;
-    /** Asked for when there is a task: other objects have none. */
+    /** Fetched for the first task; other objects do not need the names. */
     private @Nullable NodeNames nodes;
 
     Traits(NodeConnection session) {
@@ -58,7 +58,7 @@ final class Traits {
         return traits;
     }
 
-    /** By the key alone, and with its value. */
+    /** Each label as {@code key} and as {@code key=value}. */
     private static List<String> labels(Map<String, String> labels) {
         return labels.entrySet().stream()
                 .flatMap(label -> Stream.of(label.getKey(), label.getKey() + "=" + label.getValue()))
@@ -107,7 +107,7 @@ final class Traits {
         return traits;
     }
 
-    /** Of messages that are flat: the texts in them, by the names of their fields. */
+    /** For other messages: the string and enum fields, by field name. */
     private static Map<String, List<String>> ofFields(Message object) {
         Map<String, List<String>> traits = new TreeMap<>();
         for (FieldDescriptor field : object.getDescriptorForType().getFields()) {

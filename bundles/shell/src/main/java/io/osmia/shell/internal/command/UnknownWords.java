@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** What a command does not take, and what somebody probably meant by it. */
+/** Words the error for unknown commands and flags, with a suggestion. */
 final class UnknownWords {
 
     private UnknownWords() {}
 
-    /** @param words at least one; with the values of unknown flags, which nobody can tell from other words */
+    /** @param words the unmatched words, at least one; they include the values of unknown flags */
     static String in(CommandSpec command, List<String> words) {
         String first = words.getFirst();
         if (isFlag(first)) {

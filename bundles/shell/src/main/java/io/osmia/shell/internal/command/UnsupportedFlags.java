@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Flags that SwarmKit's command line has (rule 10.3.3) and this one does not have yet. */
+/** Implemented by commands that lack some flags of SwarmKit's command line (rule 10.3.3). */
 public interface UnsupportedFlags {
 
-    /** Their names, as {@code --name}. */
+    /** The names of the missing flags, as {@code --name}. */
     List<String> unsupportedFlags();
 
-    /** The first word that is such a flag of the command, if its user object knows any. */
+    /** The first word that is a missing flag of the command. */
     static Optional<String> in(CommandSpec command, String... words) {
         if (!(command.userObject() instanceof UnsupportedFlags unsupported)) {
             return Optional.empty();

@@ -1,4 +1,4 @@
-/** What all commands share: the session with a node, failures, lookup of objects, the tree of commands. */
+/** The base of all commands: the connection to a node, failures, shared options, the tree of commands. */
 @NullMarked
 package io.osmia.shell.internal.command;
 

@@ -13,10 +13,10 @@ import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 
 /**
- * An object that has changed, as people see it.
+ * The changed object of an event, as it is shown.
  *
- * @param kind of a resource, its extension
- * @param state empty if there is nothing to say
+ * @param kind the kind of object; for a resource, the name of its extension
+ * @param state empty for objects without a state
  */
 record Changed(String kind, String name, String id, Meta meta, String state) {
 

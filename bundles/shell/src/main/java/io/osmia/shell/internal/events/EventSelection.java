@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
-/** {@code --filter}: of one key any value may match, and of different keys all have to. */
+/** {@code --filter} of events: any value of a key may match, and all keys have to match. */
 final class EventSelection {
 
     private static final Map<String, Integer> ACTIONS = Map.of(
@@ -39,7 +39,7 @@ final class EventSelection {
         "Of one key any value may match; of different keys all have to."})
     private List<String> filters = new ArrayList<>();
 
-    /** What the Watch API is asked for; empty if all changes are wanted. Services and nodes have to exist. */
+    /** The entries for the watch request; empty selects all changes. Services and nodes in filters have to exist. */
     List<WatchEntry> entries(NodeConnection session) {
         if (filters.isEmpty()) {
             return List.of();
@@ -94,7 +94,7 @@ final class EventSelection {
         return action;
     }
 
-    /** Of the types that are asked for, or of all, those that can belong to a service or a node if one is given. */
+    /** The requested types, or all types; with a filter for a service or node, only the types that can belong to one. */
     private static List<String> types(Map<String, List<String>> wanted) {
         List<String> types = wanted.getOrDefault(
                 TYPE, Object.getDescriptor().getFields().stream().map(FieldDescriptor::getName).toList());
@@ -112,7 +112,7 @@ final class EventSelection {
     private static SelectBy selector(String type, String key, String value) {
         SelectBy.Builder selector = SelectBy.newBuilder();
         SelectBy.Builder filled = switch (key) {
-            // The full name of a task continues with its slot, if the service alone was given, and its id.
+            // A task's full name is service.slot.id, so the given name is matched as a prefix.
             case NAME -> type.equals(TASK) ? selector.setNamePrefix(value + ".") : selector.setName(value);
             case SERVICE -> type.equals(TASK) ? selector.setServiceId(value) : selector.setId(value);
             case NODE -> type.equals(TASK) ? selector.setNodeId(value) : selector.setId(value);

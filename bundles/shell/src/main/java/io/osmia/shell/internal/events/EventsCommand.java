@@ -34,7 +34,7 @@ public final class EventsCommand extends SessionCommand {
 
     public static final Entry ENTRY = Entry.command("events", EventsCommand::new).calling("Watch/Watch");
 
-    /** Of the same length for all times, so that the columns stay below each other. */
+    /** Has a fixed length, which keeps the columns aligned. */
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSX", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -69,7 +69,7 @@ public final class EventsCommand extends SessionCommand {
         if (since != null) {
             request.setResumeFrom(Version.newBuilder().setIndex(since));
         }
-        // In a shell of the node the connection outlives the command.
+        // The context ends the call, because in a shell of the node the connection outlives the command.
         try (Context.CancellableContext call = Context.current().withCancellation()) {
             call.call(() -> {
                 follow(request.build());
@@ -101,11 +101,11 @@ public final class EventsCommand extends SessionCommand {
 
     private void follow(WatchRequest request) {
         Iterator<WatchMessage> messages = session.watch().watch(request);
-        // Lines are shown as they come; and who is not read any more, as by head, need not go on.
+        // checkError notices a closed pipe, as after head.
         while (messages.hasNext() && !session.out().checkError()) {
             WatchMessage message = messages.next();
             for (int i = 0; i < message.getEventsCount(); i++) {
-                // Who continues from a version has to have seen all of its changes.
+                // Only the last event carries the version: --since must not skip the other events of a commit.
                 WatchMessage.Builder alone = WatchMessage.newBuilder().addEvents(withoutTokens(message.getEvents(i)));
                 if (i == message.getEventsCount() - 1 && message.hasVersion()) {
                     alone.setVersion(message.getVersion());
@@ -117,7 +117,7 @@ public final class EventsCommand extends SessionCommand {
         }
     }
 
-    /** Managers of older versions send them, and as JSON they would be shown. */
+    /** Removes the join tokens, which older managers send and JSON would show. */
     private static WatchMessage.Event withoutTokens(WatchMessage.Event event) {
         if (!event.getObject().hasCluster()) {
             return event;
@@ -133,7 +133,7 @@ public final class EventsCommand extends SessionCommand {
         }
         WatchMessage.Event event = alone.getEvents(0);
         Changed changed = Changed.of(event.getObject(), nodes, slots);
-        // The last state of a removed object only has the time of the change before.
+        // A removed object only has the time of its last update, so a removal gets the current time.
         boolean dated = event.getAction() != WatchActionKind.WATCH_ACTION_REMOVE && changed.meta().hasUpdatedAt();
         Instant time = dated ? Times.of(changed.meta().getUpdatedAt()) : session.now();
         String id = changed.id();

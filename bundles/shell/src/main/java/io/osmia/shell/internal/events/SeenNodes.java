@@ -8,7 +8,7 @@ import io.osmia.wire.swarmkit.Node;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Names of nodes. Each is asked for when it first occurs: a cluster may have thousands, and new ones join. */
+/** Names of nodes, each fetched when it first occurs: a cluster may have thousands of nodes, and new ones join. */
 final class SeenNodes {
 
     private final NodeConnection session;
@@ -22,7 +22,7 @@ final class SeenNodes {
         names.put(node.getId(), NodeName.of(node));
     }
 
-    /** The id if there is no name, or if ids are wanted. */
+    /** The node's name; its id if it has no name, or with {@code --no-resolve}. */
     String name(String id) {
         if (id.isEmpty() || !session.showsNames()) {
             return id;
@@ -38,7 +38,7 @@ final class SeenNodes {
         try {
             see(session.control().getNode(GetNodeRequest.newBuilder().setNodeId(id).build()).getNode());
         } catch (StatusRuntimeException e) {
-            names.put(id, ""); // removed, or nobody can tell now: an event without the name is better than none
+            names.put(id, ""); // the node was removed, or the manager cannot answer now; the event shows the id
         }
     }
 }

@@ -1,4 +1,4 @@
-/** The command that shows changes as they happen. */
+/** The commands {@code events} and {@code audit}. */
 @NullMarked
 package io.osmia.shell.internal.events;
 

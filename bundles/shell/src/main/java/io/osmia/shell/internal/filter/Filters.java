@@ -3,7 +3,7 @@ package io.osmia.shell.internal.filter;
 import io.osmia.shell.internal.command.Entry;
 import java.util.List;
 
-/** The commands for the end of a pipe. None of them touches a file. */
+/** The commands that read a pipe. None of them opens a file. */
 public final class Filters {
 
     public static final List<Entry> ALL = List.of(

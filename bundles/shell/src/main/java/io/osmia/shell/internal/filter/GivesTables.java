@@ -3,12 +3,12 @@ package io.osmia.shell.internal.filter;
 import io.osmia.shell.internal.text.TextTable;
 import java.util.Optional;
 
-/** Standard input that knows more of what it carries than its text. */
+/** Standard input that can also deliver the table behind its text. */
 public interface GivesTables {
 
-    /** Whether another command of the pipe writes it. */
+    /** Whether the input comes from another command of the pipe. */
     boolean isPiped();
 
-    /** The last table that was written, if the writer listed one. Waits until the writer has ended; what it wrote is used up. */
+    /** The last table that the previous command printed, if any. Consumes the input up to its end. */
     Optional<TextTable> table();
 }

@@ -21,7 +21,7 @@ final class Head extends PipeFilter {
     @Override
     boolean filter() throws IOException {
         try (BufferedReader lines = lines()) {
-            // No further: the writer may never end, and sees that nobody reads it any more.
+            // Reads no further: the previous command may never end, and stops when it notices the closed pipe.
             for (int i = 0; i < count; i++) {
                 String line = lines.readLine();
                 if (line == null) {

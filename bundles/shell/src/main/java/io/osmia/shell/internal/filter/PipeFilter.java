@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 
-/** The end of a pipe. Takes tables as they are, with their columns by name, or lines of text. */
+/** A command that reads a pipe, as a table with named columns or as lines of text. */
 abstract class PipeFilter implements Callable<Integer> {
 
     private final NodeConnection session;
@@ -21,7 +21,7 @@ abstract class PipeFilter implements Callable<Integer> {
         this.session = session;
     }
 
-    /** Whether something was found. */
+    /** Runs the filter, and returns whether anything matched. */
     abstract boolean filter() throws IOException;
 
     @Override
@@ -52,7 +52,7 @@ abstract class PipeFilter implements Callable<Integer> {
         return new BufferedReader(new InputStreamReader(session.surroundings().in(), StandardCharsets.UTF_8));
     }
 
-    /** Columns are named as in the header, in any case; blanks may be left out. */
+    /** The index of the named column; case and blanks are ignored. */
     static int column(List<String> header, String name) {
         return IntStream.range(0, header.size())
                 .filter(i -> plain(header.get(i)).equals(plain(name)))

@@ -1,4 +1,4 @@
-/** The commands that take what another one lists, in a pipe of a shell inside the node. */
+/** The commands that filter the output of other commands, in a pipe of a shell inside the node. */
 @NullMarked
 package io.osmia.shell.internal.filter;
 

@@ -74,7 +74,7 @@ final class NetworkCreate extends SessionCommand {
         awaitSubnet(network.getId());
     }
 
-    /** Lets the next command of a script see the subnet. A network that has to wait for one exists all the same. */
+    /** Waits briefly for the allocation, so that a script's next command sees the subnet. A timeout is no error. */
     private void awaitSubnet(String id) {
         GetNetworkRequest request = GetNetworkRequest.newBuilder().setNetworkId(id).build();
         long end = System.nanoTime() + ALLOCATION.toNanos();
@@ -83,7 +83,7 @@ final class NetworkCreate extends SessionCommand {
                 Thread.sleep(POLL);
             }
         } catch (StatusRuntimeException e) {
-            // The network was created, whatever has happened since.
+            // The network was created, so the command succeeds anyway.
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

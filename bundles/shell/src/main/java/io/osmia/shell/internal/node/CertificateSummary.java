@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What is known of a node's certificate: how its issue stands, and the newest that was issued. */
+/** The issuance state of a node's certificate, and the newest issued certificate. */
 final class CertificateSummary {
 
     private final IssuanceStatus status;
@@ -22,7 +22,7 @@ final class CertificateSummary {
         this.issued = issued;
     }
 
-    /** Empty for a node that never asked for one. */
+    /** Empty for a node that has never requested a certificate. */
     static Optional<CertificateSummary> of(Certificate certificate) {
         if (certificate.equals(Certificate.getDefaultInstance())) {
             return Optional.empty();
@@ -38,7 +38,7 @@ final class CertificateSummary {
             return (X509Certificate) CertificateFactory.getInstance("X.509")
                     .generateCertificate(certificate.getCertificate().newInput());
         } catch (CertificateException e) {
-            return null; // nobody can read it; its state is told all the same
+            return null; // the summary still shows the issuance state
         }
     }
 

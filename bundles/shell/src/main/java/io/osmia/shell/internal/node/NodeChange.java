@@ -90,13 +90,13 @@ abstract class NodeChange extends SessionCommand {
         }));
     }
 
-    /** Says more than {@code done} where there is more to say. */
+    /** The message about the change; for a drain at a terminal, it also counts the tasks that move. */
     private String sentence(Node changed) {
         String text = NodeName.of(changed) + " " + done;
         return this instanceof Drain && output.isForPeople(session) ? text + moved(changed) : text;
     }
 
-    /** Tasks with a slot start on other nodes; the others are meant for this node alone. */
+    /** Counts the tasks that move. Only tasks with a slot do; the others belong to their node. */
     private String moved(Node drained) {
         ListTasksRequest onNode = ListTasksRequest.newBuilder()
                 .setFilters(ListTasksRequest.Filters.newBuilder().addNodeIds(drained.getId()))
@@ -130,7 +130,10 @@ abstract class NodeChange extends SessionCommand {
                         && node.getSpec().getAvailability() == Availability.ACTIVE);
     }
 
-    /** Changes one node and returns it as it was; fails with {@code already} when nothing is to be changed. */
+    /**
+     * Changes one node, and returns the node from before the change. Fails with the message {@code already} if the spec stays the
+     * same.
+     */
     static Node apply(NodeConnection session, String given, Consumer<NodeSpec.Builder> change, String already) {
         return OptimisticUpdate.of(() -> {
             Node found = session.client().nodes().get(given);

@@ -4,7 +4,7 @@ import io.grpc.StatusRuntimeException;
 import io.osmia.shell.internal.command.EachOf;
 import io.osmia.shell.internal.command.Failure;
 
-/** What to do when a change to a node is refused, behind the managers' own words, which name no node at times. */
+/** Adds the node's name and advice to a manager's refusals of changes to nodes. */
 final class NodeRefusals {
 
     private static final String NO_MEMBER = "can't find manager in raft memberlist";
@@ -13,7 +13,7 @@ final class NodeRefusals {
 
     private NodeRefusals() {}
 
-    /** Does it to the node that is given. */
+    /** Runs the action on the node, and adds advice to a known refusal. */
     static void advised(String given, EachOf.Act act) {
         try {
             act.on(given);

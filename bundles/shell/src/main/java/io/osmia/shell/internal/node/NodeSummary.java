@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What {@code node inspect} says above the tasks (rule 10.2.1). */
+/** The summary of {@code node inspect} (rule 10.2.1). */
 final class NodeSummary {
 
     private static final long NANOS_PER_CORE = 1_000_000_000L;

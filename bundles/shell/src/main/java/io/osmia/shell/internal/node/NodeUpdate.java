@@ -17,13 +17,13 @@ import picocli.CommandLine.Parameters;
 @Command(name = "update", description = "Change what is wanted of a node.")
 final class NodeUpdate extends SessionCommand {
 
-    /** What a node may be told to be. */
+    /** The values of {@code --role}. */
     enum Role {
         WORKER,
         MANAGER
     }
 
-    /** As in the protocol, whose enum also has a constant for unknown numbers. */
+    /** The values of {@code --availability}. The protocol's enum would also offer UNRECOGNIZED. */
     enum Availability {
         ACTIVE,
         PAUSE,

@@ -8,7 +8,10 @@ import picocli.CommandLine.Model.OptionSpec;
 /** Completions for fish, which picocli does not write. */
 final class FishCompletion {
 
-    /** True behind the words given: with {@code =} when no others follow. Flags do not count as words. */
+    /**
+     * A fish function: true if the command line begins with the given words; after {@code =}, only if it has no others. It
+     * ignores flags.
+     */
     private static final String CONDITION = """
             function __osmia_behind
                 set -l words

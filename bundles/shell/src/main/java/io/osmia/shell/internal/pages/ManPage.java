@@ -30,7 +30,7 @@ final class ManPage {
     String text() {
         String name = name(command);
         lines.add(".TH " + name.toUpperCase(Locale.ROOT) + " 1 \"\" Osmia Osmia");
-        lines.add(".nh"); // a hyphen would look like a part of a flag or its value
+        lines.add(".nh"); // no hyphenation: a hyphen would look like a part of a flag or its value
         lines.add(".ad l");
         section("NAME");
         lines.add(plain(name) + " \\- " + plain(summary(command)));
@@ -94,7 +94,7 @@ final class ManPage {
         }
     }
 
-    /** The commands below it, without those that are hidden and without second names. */
+    /** The subcommands, without hidden ones and aliases. */
     static List<CommandSpec> children(CommandSpec command) {
         return new LinkedHashSet<>(command.subcommands().values()).stream()
                 .map(CommandLine::getCommandSpec)
@@ -118,7 +118,7 @@ final class ManPage {
         }
     }
 
-    /** The first sentence about it. */
+    /** The first line of the command's description, without its full stop. */
     static String summary(CommandSpec command) {
         List<String> description = sentences(command.usageMessage().description());
         String first = description.isEmpty() ? command.name() : description.getFirst();
@@ -129,7 +129,7 @@ final class ManPage {
         return String.join(" ", argument.description()).strip();
     }
 
-    /** Texts of commands are formats; picocli resolves only those of flags by itself. */
+    /** Resolves format specifiers such as %n, which picocli only does for the descriptions of flags. */
     private static List<String> sentences(String... texts) {
         return Stream.of(texts)
                 .map(text -> text.formatted().strip())
@@ -145,7 +145,7 @@ final class ManPage {
         return "\\fI" + plain(text) + "\\fR";
     }
 
-    /** Text that stays text: hyphens can be copied, and no line is a request. */
+    /** Escapes text for roff, so that hyphens can be copied and no line becomes a request. */
     private static String plain(String text) {
         String escaped = text.replace("\\", "\\e").replace("-", "\\-").replace("\n", " ");
         return escaped.startsWith(".") || escaped.startsWith("'") ? "\\&" + escaped : escaped;

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** The flags of {@code osmia node}, which belong to the launcher: here they are known by its help text alone. */
+/** Reads the flags of {@code osmia node} from its help text, because that command belongs to the launcher. */
 final class NodeFlags {
 
     private static final Pattern FLAG =
@@ -14,7 +14,7 @@ final class NodeFlags {
 
     private NodeFlags() {}
 
-    /** Adds to the command the flags that it does not have. A description can go on in further lines, far to the right. */
+    /** Adds the flags that the command lacks. A deeply indented line continues the description before it. */
     static void addTo(CommandSpec node, List<String> help) {
         for (String line : String.join("\n", help).replaceAll("\n {20,}", "  ").split("\n")) {
             Matcher flag = FLAG.matcher(line);

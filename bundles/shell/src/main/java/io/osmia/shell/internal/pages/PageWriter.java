@@ -23,8 +23,8 @@ import picocli.CommandLine.Model.CommandSpec;
 public final class PageWriter {
 
     /**
-     * The script for bash works in zsh as well, which has no {@code compopt}. zsh loads the file when it is to complete for the
-     * first time, and the last line does that.
+     * Wraps the bash script for zsh, which has no {@code compopt}. zsh loads the file at the first completion, which the last
+     * line performs.
      */
     private static final String ZSH = """
             #compdef osmia
@@ -38,12 +38,12 @@ public final class PageWriter {
 
     private final Path folder;
 
-    /** @param folder what {@code /usr/share} is on a machine with the package */
+    /** @param folder is installed as {@code /usr/share} */
     public PageWriter(Path folder) {
         this.folder = folder;
     }
 
-    /** @param nodeHelp the help text of {@code osmia node}, which is the launcher's */
+    /** @param nodeHelp the launcher's help text for {@code osmia node} */
     public void write(List<String> nodeHelp) throws IOException {
         CommandLine root = tree();
         NodeFlags.addTo(Objects.requireNonNull(root.getSubcommands().get("node")).getCommandSpec(), nodeHelp);

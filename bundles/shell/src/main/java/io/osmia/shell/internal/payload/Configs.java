@@ -15,7 +15,7 @@ import io.osmia.wire.swarmkit.UpdateConfigRequest;
 import java.util.List;
 import java.util.Optional;
 
-/** Configs: their payload is shown. */
+/** The calls for configs, whose payload is shown. */
 final class Configs implements PayloadKind<Config> {
 
     @Override
@@ -98,7 +98,7 @@ final class Configs implements PayloadKind<Config> {
         return isText(data) ? data.toStringUtf8() : "";
     }
 
-    /** What else there is would command the terminal. */
+    /** Whether the data is UTF-8 without control characters, which a terminal would execute. */
     private static boolean isText(ByteString data) {
         return data.isValidUtf8()
                 && data.toStringUtf8().chars().noneMatch(c -> c < ' ' && c != '\n' && c != '\t' && c != '\r');

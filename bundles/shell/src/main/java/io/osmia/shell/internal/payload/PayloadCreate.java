@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "create")
 class PayloadCreate extends SessionCommand {
 
-    /** More than any manager takes (rule 1.7); a stream without end is not read to its end. */
+    /** Exceeds the limit of every manager (rule 1.7), and bounds the reading of an endless stream. */
     private static final int MORE_THAN_ENOUGH = 1_100_000;
 
     @Parameters(index = "0", paramLabel = "NAME", description = "Name, at most 64 letters, digits and any of -_.")

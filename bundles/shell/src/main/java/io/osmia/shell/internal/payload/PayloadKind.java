@@ -10,7 +10,7 @@ import io.osmia.wire.swarmkit.Meta;
 import java.util.List;
 import java.util.Optional;
 
-/** One of the two kinds of payloads, which differ in their messages and in whether the payload is ever shown. */
+/** The operations that differ between secrets and configs. */
 interface PayloadKind<T extends Message> {
 
     String id(T object);
@@ -24,25 +24,25 @@ interface PayloadKind<T extends Message> {
     List<T> list(NodeConnection session);
 
     /**
-     * Returns the new id.
+     * Creates the object, and returns its id.
      *
-     * @param templating the type of template that the data are; empty when they are none
+     * @param templating the template driver; empty if the data is no template
      */
     String create(NodeConnection session, Annotations annotations, ByteString data, Optional<Driver> templating);
 
-    /** Writes other annotations over those of the object as it was read. */
+    /** Replaces the annotations; fails if the object has changed since it was read. */
     void update(NodeConnection session, T object, Annotations annotations);
 
     void remove(NodeConnection session, String id);
 
-    /** What the list has beyond id, name and age. */
+    /** The columns of the list besides id, name and age. */
     List<String> extraColumns();
 
     List<String> extraCells(T object);
 
-    /** What the summary has beyond those and the labels. */
+    /** Adds the lines of the summary that follow id, name, labels and age. */
     void describe(T object, Summary summary);
 
-    /** What may be shown of the payload to someone at a terminal; empty for nothing. */
+    /** The payload as text for a terminal; empty if it must not be shown. */
     String text(T object);
 }

@@ -13,7 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import picocli.CommandLine.Command;
 
-/** The newest first (rule 10.4.4). */
+/** Lists secrets or configs, the newest first (rule 10.4.4). */
 @Command(name = "ls")
 final class PayloadLs<T extends Message> extends ListCommand<T> {
 

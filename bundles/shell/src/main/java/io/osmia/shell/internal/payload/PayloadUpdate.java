@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Nothing but labels can be changed (rule 1.7.4). */
+/** Changes the labels of a secret or config; nothing else can be changed (rule 1.7.4). */
 @Command(name = "update")
 final class PayloadUpdate<T extends Message> extends SessionCommand {
 

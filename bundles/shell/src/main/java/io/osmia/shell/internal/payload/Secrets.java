@@ -15,7 +15,7 @@ import io.osmia.wire.swarmkit.UpdateSecretRequest;
 import java.util.List;
 import java.util.Optional;
 
-/** Secrets: a manager never gives their payload out (rule 1.7.3). */
+/** The calls for secrets, whose payload a manager never returns (rule 1.7.3). */
 final class Secrets implements PayloadKind<Secret> {
 
     @Override

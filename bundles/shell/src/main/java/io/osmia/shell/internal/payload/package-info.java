@@ -1,4 +1,4 @@
-/** Secrets and configs: small payloads by name. */
+/** The commands about secrets and configs. */
 @NullMarked
 package io.osmia.shell.internal.payload;
 

@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The strategies that are asked for by name: by the label of a service, else by that of the cluster, else the usual one.
+ * The strategies that services request: by their own label, else by the cluster's label, else the default.
  *
- * @param services how many ask for each; none for one that only the cluster names
+ * @param services the number of services for each strategy; 0 for a strategy that only the cluster names
  */
 record AskedFor(Map<String, Long> services) {
 
@@ -37,7 +37,7 @@ record AskedFor(Map<String, Long> services) {
         return new AskedFor(services);
     }
 
-    /** An empty label is none, as for the scheduler. */
+    /** An empty label counts as absent, as in the scheduler. */
     private static String named(Annotations annotations, String otherwise) {
         String label = annotations.getLabelsOrDefault(LABEL, "");
         return label.isEmpty() ? otherwise : label;

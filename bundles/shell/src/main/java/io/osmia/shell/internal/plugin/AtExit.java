@@ -1,6 +1,6 @@
 package io.osmia.shell.internal.plugin;
 
-/** Does something if this process is told to end before it is closed. */
+/** A shutdown hook that is registered until it is closed. */
 final class AtExit implements AutoCloseable {
 
     private final Thread hook;
@@ -20,7 +20,7 @@ final class AtExit implements AutoCloseable {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException e) {
-            // the process is ending, and the hook runs
+            // the process is ending, and the hook already runs
         }
     }
 }

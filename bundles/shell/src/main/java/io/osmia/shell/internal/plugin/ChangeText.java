@@ -5,7 +5,7 @@ import io.osmia.text.VisibleText;
 import io.osmia.wire.osmia.PluginChange;
 import java.io.PrintStream;
 
-/** What was done with a plugin, or would be, in words. */
+/** Words the result of a plugin change, or of its dry run. */
 final class ChangeText {
 
     private ChangeText() {}
@@ -15,7 +15,7 @@ final class ChangeText {
     }
 
     static String text(PluginChange change) {
-        // Of a refused jar that was removed, perhaps only the name of its file is known.
+        // A jar that was refused may have only a file name, and no kind.
         String plugin = (change.getKind().isEmpty() ? "plugin" : change.getKind()) + " " + change.getName();
         boolean would = change.getDryRun();
         if (change.getVersion().isEmpty()) {

@@ -44,7 +44,7 @@ final class ExecutorLs extends ListCommand<Node> {
         table.print(session.out());
     }
 
-    /** A node that names none is an engine of SwarmKit's kind. */
+    /** A node that lists no executor is a Docker Engine. */
     private static String executors(Node node) {
         String named = node.getDescription().getEngine().getPluginsList().stream()
                 .filter(plugin -> plugin.getType().equals(TYPE))

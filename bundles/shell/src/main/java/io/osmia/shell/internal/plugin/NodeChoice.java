@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
-/** {@code --node} and {@code --all}: the nodes that are meant, instead of the one that is asked. */
+/** {@code --node} and {@code --all}, which select nodes instead of the connected node. */
 final class NodeChoice {
 
     @Option(names = "--node", paramLabel = "NODE", description = "A node of the cluster, by name, id or start of its id, instead of the one that is asked. May be given several times.")
@@ -23,17 +23,16 @@ final class NodeChoice {
     @Option(names = "--all", description = "All nodes of the cluster.")
     private boolean all;
 
-    /** Whether nodes are named; else the one that is asked is meant. */
+    /** Whether a flag selects nodes. */
     boolean isMade() {
         return all || !given.isEmpty();
     }
 
-    /** Whether every node is meant. */
     boolean isAll() {
         return all;
     }
 
-    /** The nodes by name. */
+    /** The selected nodes, sorted by name. */
     List<Node> nodes(NodeConnection session) {
         if (all && !given.isEmpty()) {
             throw Failure.usage("--all names every node; leave --node away");
@@ -53,7 +52,7 @@ final class NodeChoice {
                 .toList();
     }
 
-    /** Whether it runs something else than Osmia, which names no executor. */
+    /** Whether the node runs a Docker Engine instead of Osmia: it has an engine version and lists no executor. */
     private static boolean isOther(Node node) {
         EngineDescription engine = node.getDescription().getEngine();
         boolean names = Stream.concat(

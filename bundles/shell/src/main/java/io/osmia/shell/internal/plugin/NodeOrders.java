@@ -24,10 +24,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Orders to nodes about their plugins, by way of the leader. A refusal of the node is thrown as it is by a call to it. */
+/** Sends plugin orders to nodes through the leader. A node's refusal is thrown as if the node had been called directly. */
 final class NodeOrders {
 
-    /** Answered from memory; a node that hangs must not keep a list of many from being printed. */
+    /** Short, because nodes answer from memory, and one node that hangs must not delay the list of all. */
     private static final long LIST_SECONDS = 10;
 
     private final NodeConnection session;
@@ -36,7 +36,7 @@ final class NodeOrders {
         this.session = session;
     }
 
-    /** The node's plugins; does not wait. */
+    /** Requests the node's plugins, without waiting for the answer. */
     CompletableFuture<List<Plugin>> list(String nodeId) {
         return give(
                 stub().withDeadlineAfter(LIST_SECONDS, TimeUnit.SECONDS),
@@ -66,22 +66,21 @@ final class NodeOrders {
     }
 
     /**
-     * Has the leader go over nodes; returns when it has.
+     * Has the leader change the nodes one after another, and returns when it has finished.
      *
-     * @param jar what is to be installed, or an empty path
-     * @param progress told what came of each node
+     * @param jar the jar to install, or an empty path
+     * @param progress receives the result of each node
      */
     void rollOut(PluginRollout rollout, Path jar, Consumer<RollOutProgress> progress) {
         Upload<RollOutRequest, RollOutProgress> call = new Upload<>(progress);
-        // It takes as long as its nodes do, and the leader has a bound for each.
+        // No deadline: the duration depends on the number of nodes, and the leader has a timeout for each.
         stub().withDeadline(null).rollOut(call);
         call.send(RollOutRequest.newBuilder().setRollout(rollout).build());
         if (!jar.toString().isEmpty()) {
             call.send(jar, chunk -> RollOutRequest.newBuilder().setChunk(chunk).build());
         }
         call.send(RollOutRequest.newBuilder().setBegin(true).build());
-        // Whoever interrupts the command wants no further node to be changed. A command that is killed says nothing, and the
-        // leader goes on without it.
+        // An interrupt or a signal stops the rollout before the next node. If the command is killed, the leader goes on.
         Runnable stop = () -> call.endWith(RollOutRequest.newBuilder().setStop(true).build());
         try (AtExit signalled = AtExit.run(stop)) {
             call.await();

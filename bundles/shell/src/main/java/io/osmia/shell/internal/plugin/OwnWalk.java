@@ -9,7 +9,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
-/** Goes over the nodes itself, for a leader of a version that does not; it ends with the command. */
+/** Changes the nodes from the client, for an older leader that cannot run a rollout. The rollout then ends with the command. */
 record OwnWalk(NodeOrders orders, Rollout.Change change, Rollout rollout) {
 
     void over(List<Seen> nodes, int parallelism) {

@@ -23,7 +23,7 @@ final class PluginInspect extends InspectCommand<Plugin> {
 
     private final String kind;
 
-    /** @param kind {@code executor} or {@code strategy} for plugins of that kind alone; {@code plugin} for all */
+    /** @param kind {@code executor} or {@code strategy} to find only plugins of that kind; {@code plugin} for all */
     PluginInspect(NodeConnection session, String kind) {
         super(session);
         this.kind = kind;

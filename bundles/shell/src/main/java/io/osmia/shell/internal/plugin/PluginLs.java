@@ -40,7 +40,7 @@ final class PluginLs extends ListCommand<Plugin> {
         return plugins;
     }
 
-    /** A node has one plugin of a name. */
+    /** The name is unique on a node. */
     @Override
     protected String id(Plugin plugin) {
         return plugin.getName();

@@ -47,7 +47,7 @@ final class PluginRemove extends SessionCommand {
         }
     }
 
-    /** Away from each node that has it. */
+    /** Removes the plugin from each node that has it. */
     private record Everywhere(RemovePluginRequest request, String symbolicName) implements Rollout.Change {
 
         @Override
@@ -70,7 +70,7 @@ final class PluginRemove extends SessionCommand {
             return orders.remove(node.node().getId(), request);
         }
 
-        /** The way back needs the bundle's name, which is in no list any more. */
+        /** Only the jar can undo a removal: a rollback needs the bundle's name, which no list shows any more. */
         @Override
         public String wayBack(PluginChange made) {
             return "osmia plugin install --all JAR";

@@ -54,7 +54,7 @@ final class PluginRollback extends SessionCommand {
         ChangeText.print(session.out(), session.pluginChanges().rollbackPlugin(request));
     }
 
-    /** After a rollout that stopped, the way back of the others would lead too far back. */
+    /** After a rollout that stopped halfway, a rollback would take the unchanged nodes one version too far back. */
     private void requireSameVersion(List<Seen> nodes) {
         Map<String, String> where = nodes.stream()
                 .filter(node -> node.away().isEmpty())
@@ -70,7 +70,7 @@ final class PluginRollback extends SessionCommand {
         }
     }
 
-    /** The way back on each node that has the version. */
+    /** Rolls the plugin back on each node that has the version. */
     private record Everywhere(RollbackPluginRequest request, String version, String symbolicName)
             implements Rollout.Change {
 

@@ -59,11 +59,11 @@ abstract class PluginUpload extends SessionCommand {
         } catch (IOException e) {
             throw Upload.unreadable(jar, e);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e); // every Java has SHA-256
+            throw new IllegalStateException(e); // every JDK has SHA-256
         }
     }
 
-    /** The jar on each node. */
+    /** Installs the jar on each node. */
     private record Everywhere(PluginInstall install, Path jar, String digest) implements Rollout.Change {
 
         @Override

@@ -18,27 +18,27 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * A change of plugins that goes from node to node. Each node looks for itself whether it fits; the first refusal ends it. The
- * leader goes over the nodes, and this command says what it hears of them.
+ * A change of plugins on one node after another. Each node checks the change itself, and by default the first refusal stops the
+ * rollout. The leader runs the rollout; this class prints its progress.
  */
 final class Rollout {
 
-    /** What is done to each node. */
+    /** The change of one node. */
     interface Change {
 
-        /** Why nothing is to be done there; empty when something is. */
+        /** The reason why the node needs no change; empty if it needs one. */
         String unnecessary(Seen node);
 
-        /** Says it to the leader. */
+        /** Writes the change into the request to the leader. */
         void putInto(PluginRollout.Builder rollout);
 
-        /** What is to be installed; an empty path when nothing is. */
+        /** The jar to install; an empty path for other changes. */
         Path jar();
 
-        /** Does it. */
+        /** Changes the node directly, for a leader without rollouts. */
         PluginChange make(NodeOrders orders, Seen node);
 
-        /** The command that takes it back where it was done. */
+        /** The command that undoes the change on the changed nodes. */
         String wayBack(PluginChange made);
     }
 
@@ -46,7 +46,7 @@ final class Rollout {
     private final RolloutOptions options;
     private final Change change;
 
-    // guarded by this
+    // all below: guarded by this
     private final Map<String, Seen> left = new LinkedHashMap<>();
     private final List<String> done = new ArrayList<>();
     private final List<String> failures = new ArrayList<>();
@@ -59,7 +59,7 @@ final class Rollout {
         this.change = change;
     }
 
-    /** Goes over those that are not away; when one is and a failure stops, nothing is touched. */
+    /** Changes the nodes. If a node is unreachable and failures stop the rollout, no node is changed. */
     void over(List<Seen> nodes) {
         if (nodes.isEmpty()) {
             throw Failure.refused("no nodes; 'osmia node ls' shows what there is");
@@ -85,18 +85,18 @@ final class Rollout {
         finish();
     }
 
-    /** Whether nodes that are away or come later are meant as well. */
+    /** Whether the change also applies to nodes that are unreachable or join later. */
     private boolean isForWholeCluster() {
         return options.nodes.isAll() && !options.dryRun;
     }
 
-    /** No node has to be changed, but those that come later may. */
+    /** Records the change on the leader, for nodes that join later. */
     private void tellLeader() {
         try {
             byLeader(List.of());
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED
-                    && e.getStatus().getCode() != Status.Code.INVALID_ARGUMENT) { // one of an older version
+                    && e.getStatus().getCode() != Status.Code.INVALID_ARGUMENT) { // an older leader does not record changes
                 throw e;
             }
         }
@@ -109,7 +109,7 @@ final class Rollout {
             switch (e.getStatus().getCode()) {
                 case UNIMPLEMENTED ->
                     new OwnWalk(new NodeOrders(session), change, this).over(nodes, options.parallelism());
-                case FAILED_PRECONDITION, INVALID_ARGUMENT, PERMISSION_DENIED -> throw e; // it has not begun
+                case FAILED_PRECONDITION, INVALID_ARGUMENT, PERMISSION_DENIED -> throw e; // the rollout has not begun
                 default -> throw lost(String.valueOf(e.getStatus().getDescription()));
             }
         }
@@ -142,7 +142,7 @@ final class Rollout {
         return node;
     }
 
-    /** Whether it comes to no further node. */
+    /** Whether a failure has stopped the rollout. */
     synchronized boolean isStopped() {
         return stopped;
     }
@@ -160,7 +160,7 @@ final class Rollout {
         stopped |= options.stops();
     }
 
-    /** Speaks of those that stand before it and need nothing; it is not left any more. */
+    /** Removes the node from the remaining nodes, and reports the nodes before it that need no change. */
     private void passOverUntil(Seen node) {
         Iterator<Seen> next = left.values().iterator();
         while (left.containsKey(node.id())) {
@@ -190,7 +190,7 @@ final class Rollout {
         }
     }
 
-    /** The leader does not lead any more, and then it has ended; or it cannot be reached, and then it may go on. */
+    /** The error for a broken stream. The rollout has ended if the leader has changed, but goes on if only the connection broke. */
     private synchronized Failure lost(String why) {
         List<String> parts = new ArrayList<>(failures);
         parts.add("nothing more is heard of the rollout: " + why);

@@ -5,10 +5,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** How a change of plugins goes over several nodes. */
+/** The flags for changing the plugins of several nodes. */
 final class RolloutOptions {
 
-    /** What becomes of the other nodes when one refuses. */
+    /** Whether the rollout goes on after a node has refused. */
     enum OnFailure {
         STOP,
         CONTINUE
@@ -26,7 +26,7 @@ final class RolloutOptions {
     @Option(names = "--dry-run", description = "Only say whether it fits, and what would be done.")
     boolean dryRun;
 
-    /** Whether nodes are named; else the one that is asked is meant. */
+    /** Whether flags select nodes; otherwise only the connected node is changed. */
     boolean isRollout() {
         if (!nodes.isMade() && (parallelism != null || onFailure != null)) {
             throw Failure.usage("--parallelism and --on-failure go with --node or --all");

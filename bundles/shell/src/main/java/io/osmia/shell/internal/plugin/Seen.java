@@ -14,14 +14,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * What was seen of a node's plugins.
+ * The plugins of one node.
  *
- * @param plugins all of them, also those that are not active
- * @param away why nothing was seen; empty when something was
+ * @param plugins all plugins, including inactive ones
+ * @param away why the node could not be asked; empty if it answered
  */
 record Seen(Node node, List<Plugin> plugins, String away) {
 
-    /** Well below the calls that a manager takes from one client. */
+    /** Concurrent calls; well below a manager's limit for one client. */
     private static final int AT_ONCE = 128;
 
     Seen {
@@ -55,7 +55,7 @@ record Seen(Node node, List<Plugin> plugins, String away) {
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED
                     || e.getStatus().getCode() == Status.Code.PERMISSION_DENIED) {
-                throw e; // says nothing about the node
+                throw e; // these errors concern the leader or the caller, not the node
             }
             return new Seen(node, List.of(), why(node, e));
         }
@@ -75,7 +75,7 @@ record Seen(Node node, List<Plugin> plugins, String away) {
         return NodeName.of(node);
     }
 
-    /** The bundle's name of a plugin, as some node has it; the plugin's own name when none has it. */
+    /** The bundle name of a plugin, from the first node that has it; the given name if no node has it. */
     static String symbolicName(List<Seen> nodes, String plugin) {
         return nodes.stream()
                 .flatMap(node -> node.active(plugin).stream())
@@ -84,7 +84,7 @@ record Seen(Node node, List<Plugin> plugins, String away) {
                 .orElse(plugin);
     }
 
-    /** The active plugin of that name, or whose bundle has that name. */
+    /** The active plugin with this name or bundle name. */
     Optional<Plugin> active(String plugin) {
         return plugins.stream()
                 .filter(one -> one.getState().equals("active"))
@@ -92,7 +92,7 @@ record Seen(Node node, List<Plugin> plugins, String away) {
                 .findFirst();
     }
 
-    /** Whether exactly that jar is active. */
+    /** Whether the jar with this digest is active. */
     boolean has(String digest) {
         return plugins.stream().anyMatch(one -> one.getState().equals("active") && one.getDigest().equals(digest));
     }

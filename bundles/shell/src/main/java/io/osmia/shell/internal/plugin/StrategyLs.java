@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 
-/** Programs read only of strategies that the node has; people also of those that are asked for and missing. */
+/** The table also shows strategies that services request and the node lacks; JSON only has the installed ones. */
 @Command(name = "ls", description = "List the strategies of the node and those that are missing, and how many services ask for each.")
 final class StrategyLs extends ListCommand<Plugin> {
 
@@ -69,7 +69,7 @@ final class StrategyLs extends ListCommand<Plugin> {
         return plugin.getState().equals(ACTIVE);
     }
 
-    /** An active plugin has a message only when it does not do its work. */
+    /** An active plugin has a message only when it has been set aside. */
     private static String state(Plugin plugin) {
         return isActive(plugin) && !plugin.getMessage().isEmpty() ? "set aside" : plugin.getState();
     }

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A call of several messages, mostly with one answer. What is sent waits until the other side takes it. */
+/** A streaming call that sends several messages with flow control, and usually gets one answer. */
 final class Upload<Q, A> implements ClientResponseObserver<Q, A> {
 
     private static final int CHUNK = 1 << 20;
@@ -29,7 +29,7 @@ final class Upload<Q, A> implements ClientResponseObserver<Q, A> {
     private static final long ON_ITS_WAY_MILLIS = 500;
 
     private final CompletableFuture<A> answer = new CompletableFuture<>();
-    /** Also completes when a call that may give several answers ends without any. */
+    /** Completes when the call ends, even without an answer. */
     private final CompletableFuture<Boolean> over = new CompletableFuture<>();
     private final Consumer<A> progress;
     private final Semaphore ready = new Semaphore(0);
@@ -40,12 +40,12 @@ final class Upload<Q, A> implements ClientResponseObserver<Q, A> {
         this(any -> {});
     }
 
-    /** @param progress takes each answer of a call that gives several; the last one ends it */
+    /** @param progress receives each answer of a call that has several */
     Upload(Consumer<A> progress) {
         this.progress = progress;
     }
 
-    /** A jar that may be sent. */
+    /** Returns the jar if it exists and is within the size limit. */
     static Path checked(Path jar) {
         try {
             if (Files.size(jar) > GREATEST) {
@@ -90,7 +90,7 @@ final class Upload<Q, A> implements ClientResponseObserver<Q, A> {
         }
     }
 
-    /** Sends the file in pieces. */
+    /** Sends the file in chunks. */
     void send(Path jar, Function<ByteString, Q> piece) {
         try (InputStream in = Files.newInputStream(jar)) {
             byte[] chunk = in.readNBytes(CHUNK);
@@ -104,7 +104,7 @@ final class Upload<Q, A> implements ClientResponseObserver<Q, A> {
         }
     }
 
-    /** All is said; the answer comes when it comes. */
+    /** Closes the sending side, and returns the future answer. */
     CompletableFuture<A> end() {
         if (!answer.isDone()) {
             call().onCompleted();
@@ -112,7 +112,7 @@ final class Upload<Q, A> implements ClientResponseObserver<Q, A> {
         return answer;
     }
 
-    /** Waits until the other side ends the call. More can be sent meanwhile. */
+    /** Waits until the server ends the call. More messages can be sent meanwhile. */
     void await() throws InterruptedException {
         try {
             over.get();
@@ -121,19 +121,19 @@ final class Upload<Q, A> implements ClientResponseObserver<Q, A> {
         }
     }
 
-    /** Sends a last message, and waits a moment: it must be on its way before this process ends. */
+    /** Sends a last message, and waits briefly so that it leaves before this process ends. */
     void endWith(Q last) {
         try {
             send(last);
             end().get(ON_ITS_WAY_MILLIS, TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException e) {
-            // the other side has something to finish, or is gone
+            // the server is still busy, or gone
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** Waits for it. */
+    /** Waits for the answer; throws the status of a failed call. */
     static <A> A join(CompletableFuture<A> answer) {
         try {
             return answer.join();

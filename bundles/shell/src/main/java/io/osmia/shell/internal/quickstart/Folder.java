@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state directory that quickstart made, and its files. A marker tells it from one that someone else made, which is
- * never touched; the marker also names the topmost folder that had to be made for it.
+ * The state directory of quickstart. A marker file distinguishes it from other directories, which are never changed. The marker
+ * also names the topmost folder that quickstart created.
  */
 record Folder(Path dir) {
 
@@ -51,7 +51,7 @@ record Folder(Path dir) {
         return Files.exists(marker());
     }
 
-    /** Makes it, unless it is there; refuses one that is someone else's or whose socket no kernel would take. */
+    /** Creates the directory if it is missing. Refuses a directory of another origin, and a path that is too long for a socket. */
     void prepare() throws IOException {
         if (UnixSockets.isTooLong(socket())) {
             throw Failure.refused("state directory " + dir + " is too long: its socket would have "
@@ -102,7 +102,7 @@ record Folder(Path dir) {
         Files.writeString(pidFile(), node.text());
     }
 
-    /** Removes it, and the folders above it that were made for it and hold nothing else. */
+    /** Removes the directory, and the empty parent folders that quickstart created. */
     void remove() throws IOException {
         Path topmost = Path.of(Files.readString(marker()).strip());
         Path marker = marker();
@@ -139,7 +139,7 @@ record Folder(Path dir) {
                 Files.delete(path);
             }
         } catch (DirectoryNotEmptyException e) {
-            // someone else uses it now
+            // the folder has other contents now, and stays
         }
     }
 }

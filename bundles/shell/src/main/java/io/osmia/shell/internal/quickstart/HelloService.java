@@ -19,7 +19,7 @@ final class HelloService {
     private static final int REPLICAS = 3;
     private static final Duration BOUND = Duration.ofSeconds(120);
 
-    /** What it runs is known to go on. */
+    /** The service runs a loop that does not fail, so a short watch is enough. */
     private static final Duration STEADY = Duration.ofSeconds(1);
 
     private final NodeConnection session;
@@ -28,7 +28,7 @@ final class HelloService {
         this.session = session;
     }
 
-    /** Makes it unless it is there, and waits until it runs. Returns its id. */
+    /** Creates the service if it is missing, and waits until it runs. Returns its id. */
     String ensure() {
         ListServicesRequest byName = ListServicesRequest.newBuilder()
                 .setFilters(ListServicesRequest.Filters.newBuilder().addNames(NAME))

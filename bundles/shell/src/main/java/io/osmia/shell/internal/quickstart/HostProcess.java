@@ -7,10 +7,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * A process of this machine. Its id may be given to another one later, its id with its start time may not.
+ * A process of this machine, identified by id and start time, because ids are reused.
  *
  * @param pid process id
- * @param start clock ticks from boot to its start
+ * @param start clock ticks from boot to the start of the process
  */
 record HostProcess(long pid, long start) {
 
@@ -31,7 +31,7 @@ record HostProcess(long pid, long start) {
         }
     }
 
-    /** Reads what {@link #text} wrote; a torn file names nobody. */
+    /** Parses the result of {@link #text}; empty for a damaged text. */
     static Optional<HostProcess> parse(String text) {
         String[] words = text.strip().split(" ");
         try {

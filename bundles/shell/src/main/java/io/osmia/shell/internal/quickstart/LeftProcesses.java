@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Processes of tasks, and their supervisors, that run although the node does not. */
+/** Finds the processes and supervisors of tasks that still run after the node has ended. */
 final class LeftProcesses {
 
     private final Path executor;
@@ -19,7 +19,7 @@ final class LeftProcesses {
         this.executor = folder.worker().resolve("process");
     }
 
-    /** Those that carry the id of one of the node's tasks, and those that run the node's supervisor script. */
+    /** The processes whose environment has the id of one of the node's tasks, or that run the node's supervisor script. */
     List<HostProcess> find() throws IOException {
         List<String> marks = marks();
         List<HostProcess> found = new ArrayList<>();
@@ -50,7 +50,7 @@ final class LeftProcesses {
             return List.of(Files.readString(Path.of("/proc", Long.toString(pid), file), StandardCharsets.UTF_8)
                     .split("\0"));
         } catch (IOException e) {
-            // ended meanwhile, or someone else's, which no process of ours would be
+            // the process has ended, or belongs to another user
             return List.of();
         }
     }

@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What the node wrote since this was made. */
+/** The part of the node's log that was written after this object was created. */
 final class NodeLog {
 
     private final Path file;
@@ -21,7 +21,7 @@ final class NodeLog {
         return file;
     }
 
-    /** The last line that tells of an error, else the last that tells anything. */
+    /** The last line with an error, else the last line. */
     String lastError() throws IOException {
         byte[] all = Files.readAllBytes(file);
         int start = (int) Math.min(from, all.length);

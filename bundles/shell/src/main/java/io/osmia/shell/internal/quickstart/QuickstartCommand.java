@@ -89,7 +89,7 @@ public final class QuickstartCommand extends SessionCommand {
         session.err().flush();
     }
 
-    /** Short commands, after the variables that they need here. */
+    /** Prints commands to try, after the exports that they need in this environment. */
     private void whatNext(PrintStream out, Path launcher, Folder folder) throws IOException {
         Map<String, String> environment = session.surroundings().environment();
         out.println();
@@ -108,7 +108,7 @@ public final class QuickstartCommand extends SessionCommand {
                 + (stateDir == null ? "" : " --state-dir " + Words.typed(folder.dir().toString())));
     }
 
-    /** Whether {@code osmia} alone is this launcher. */
+    /** Whether the command {@code osmia} resolves to this launcher. */
     private static boolean isOnPath(Path launcher, String path) throws IOException {
         for (String folder : path.split(":")) {
             Path found = Path.of(folder, "osmia");

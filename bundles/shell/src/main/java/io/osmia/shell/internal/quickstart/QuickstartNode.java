@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The node in the background. */
+/** The node that quickstart runs in the background. */
 final class QuickstartNode {
 
     private static final Duration POLL = Duration.ofMillis(100);
@@ -23,7 +23,7 @@ final class QuickstartNode {
     private final NodeConnection session;
     private final Folder folder;
 
-    /** {@code session}: one with this node's socket. */
+    /** @param session a connection to this node's socket */
     QuickstartNode(NodeConnection session, Folder folder) {
         this.session = session;
         this.folder = folder;
@@ -33,7 +33,7 @@ final class QuickstartNode {
         return folder.node().filter(HostProcess::isAlive);
     }
 
-    /** Starts it in a session of its own, so that it stays when the terminal goes. */
+    /** Starts the node in a new session, so that it outlives the terminal. */
     HostProcess start(Path launcher) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(List.of(
                 "setsid",
@@ -47,16 +47,16 @@ final class QuickstartNode {
                 .redirectInput(Path.of("/dev/null").toFile())
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(folder.log().toFile()))
                 .redirectErrorStream(true);
-        // They are meant for another node of this user.
+        // These variables are meant for another node of this user.
         builder.environment().keySet().removeAll(Set.of("OSMIA_JOIN_TOKEN", "OSMIA_UNLOCK_KEY"));
-        // setsid and the launcher become the node: the process id stays the same.
+        // setsid and the launcher exec the node, so the process id stays the same.
         long pid = builder.start().pid();
         HostProcess node = HostProcess.of(pid).orElseGet(() -> new HostProcess(pid, 0));
         folder.remember(node);
         return node;
     }
 
-    /** Waits until the node takes tasks; fails with the last words of its log if it ends instead. */
+    /** Waits until the node is READY; fails with the last error of its log if it ends before. */
     void awaitReady(HostProcess node, NodeLog log) throws IOException {
         Instant end = session.now().plus(START_BOUND);
         while (!isReady()) {
@@ -77,7 +77,7 @@ final class QuickstartNode {
             return session.control().listNodes(ListNodesRequest.getDefaultInstance()).getNodesList().stream()
                     .anyMatch(node -> node.getStatus().getState() == NodeStatus.State.READY);
         } catch (NotReachableException | StatusRuntimeException e) {
-            // not yet
+            // the node is still starting
             return false;
         }
     }

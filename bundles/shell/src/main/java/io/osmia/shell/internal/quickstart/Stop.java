@@ -14,7 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Ends services, processes and the node, in this order, each with a bound, and leaves nothing behind. */
+/** Ends the services, the node and the remaining processes, each step with a timeout, and removes the directory. */
 final class Stop {
 
     private static final Duration POLL = Duration.ofMillis(50);
@@ -30,7 +30,7 @@ final class Stop {
         this.folder = folder;
     }
 
-    /** A condition that is asked for again and again. */
+    /** A condition to poll. */
     private interface Condition {
         boolean holds() throws IOException;
     }
@@ -45,7 +45,7 @@ final class Stop {
         folder.remove();
     }
 
-    /** What cannot be ended through the node is ended without it afterwards. */
+    /** Removes all services. If that fails, {@link #endLeftProcesses} ends their processes. */
     private void endTasks() throws IOException {
         try {
             List<Service> services = session.control()
@@ -81,7 +81,7 @@ final class Stop {
         LeftProcesses left = new LeftProcesses(folder);
         left.find().forEach(HostProcess::terminate);
         if (!awaitHere(LEFT_BOUND, () -> left.find().isEmpty())) {
-            // A process may be born while the others are killed, so it is looked for until none is left.
+            // A process may fork while others are killed, so the search repeats until it finds none.
             awaitHere(LEFT_BOUND, () -> {
                 List<HostProcess> found = left.find();
                 found.forEach(HostProcess::kill);

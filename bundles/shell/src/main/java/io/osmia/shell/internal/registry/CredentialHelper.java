@@ -77,7 +77,7 @@ record CredentialHelper(String name, Map<String, String> environment) {
         try (OutputStream input = helper.getOutputStream()) {
             input.write(server.getBytes(UTF_8));
         } catch (IOException endedEarly) {
-            // Its output and exit code say why.
+            // The helper's output and exit code give the reason.
         }
     }
 

@@ -18,7 +18,7 @@ public final class RegistryCommands {
 
     private RegistryCommands() {}
 
-    /** The registry as the names of images have it. */
+    /** The registry in the form that image references use. */
     static String registry(String given) {
         return ImageReference.registry(given).orElseThrow(() -> Failure.usage(
                 "'" + given + "' is not a registry; write it as docker.io or registry.example:5000"));

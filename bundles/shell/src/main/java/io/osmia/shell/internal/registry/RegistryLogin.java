@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
     "", "  osmia registry login ghcr.io --username anna --password-stdin <token.txt"})
 final class RegistryLogin extends SessionCommand {
 
-    /** More than a manager accepts; a stream without end is not read to its end. */
+    /** Exceeds a manager's limit, and bounds the reading of an endless stream. */
     private static final int LONGEST_PASSWORD = 64 << 10;
 
     @Parameters(arity = "0..1", paramLabel = "REGISTRY", description = "Host name, with a port if necessary. Default: docker.io.")

@@ -73,7 +73,7 @@ public record StoredCredentials(Map<String, String> environment) {
         } catch (IOException e) {
             throw Failure.refused(FileErrors.text(file, e));
         } catch (JsonParseException | IllegalStateException | IllegalArgumentException e) {
-            // The text of the exception may quote the file.
+            // The exception's text is left out, because it may quote credentials.
             throw Failure
                     .refused(file + " is not a valid file with credentials; correct it, or remove it and log in again");
         }

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Capabilities that a task has besides, or instead of, those that its executor gives to every task. */
+/** The flags that add kernel capabilities to the executor's defaults, or drop some. */
 @Heading("Privileges and kernel")
 final class CapabilityFlags {
 

@@ -16,7 +16,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** What a task runs. Words are taken as they are; commas do not divide them. */
+/** The flags for the program of a task. Values are not split at commas. */
 @Heading("Program")
 final class ContainerFlags {
 
@@ -87,7 +87,7 @@ final class ContainerFlags {
         return image != null && !image.isEmpty();
     }
 
-    /** @param session its environment has the values of variables that are given without one */
+    /** @param session its environment supplies the variables that are given without a value */
     void mergeInto(ServiceSpec.Builder service, NodeConnection session) {
         if (!isGiven()) {
             return;
@@ -133,7 +133,7 @@ final class ContainerFlags {
         }
     }
 
-    /** With files, a variable that is given several times has its last value; those of files come first. */
+    /** The variables of the files, then those of {@code --env}. With files, the last value of a variable wins. */
     private List<String> environment(NodeConnection session) {
         Map<String, String> own = session.surroundings().environment();
         if (envFiles == null) {

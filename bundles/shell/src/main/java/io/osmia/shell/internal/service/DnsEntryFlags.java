@@ -63,7 +63,7 @@ final class DnsEntryFlags {
         }
     }
 
-    /** A line has an address and one or more names; it stays as long as it has a name. */
+    /** Removes a name from the lines of /etc/hosts; a line stays while it has another name. */
     private static List<String> without(List<String> lines, String word) {
         List<String> meant = word.contains(":") || word.contains("=") ? fields(HostEntry.line(word)) : List.of(word);
         List<String> left = new ArrayList<>();

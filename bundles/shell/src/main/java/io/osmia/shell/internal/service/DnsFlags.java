@@ -10,7 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** How tasks resolve names, and how others resolve theirs. An empty value clears a list. */
+/** The flags for name resolution. An empty value clears a list. */
 @Heading("Name resolution")
 final class DnsFlags {
 

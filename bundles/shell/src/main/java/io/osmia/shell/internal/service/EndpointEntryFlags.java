@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /**
- * Flags of an update that change some networks or ports and leave the others. What is taken away goes first, so that a
- * port of the tasks can be published as another one in one update.
+ * Flags of an update that change single networks or ports. Removals apply first, so that one update can publish a target port
+ * under another number.
  */
 @Heading("Networks and ports")
 final class EndpointEntryFlags {
@@ -60,7 +60,7 @@ final class EndpointEntryFlags {
         EndpointFlags.setPorts(spec, EntryFlags.changed("port", EndpointEntryFlags::key, left, added, null));
     }
 
-    /** The same port of the tasks; and the same published one, if that was given. */
+    /** Matches ports with the same target and protocol, and with the same published port if one was given. */
     private static Predicate<PortConfig> meant(Set<PortConfig> given) {
         Set<PortConfig> plain = given.stream().map(EndpointEntryFlags::numbers).collect(Collectors.toSet());
         return port -> plain.contains(numbers(port))
@@ -71,7 +71,7 @@ final class EndpointEntryFlags {
         return port.toBuilder().clearName().clearPublishMode().build();
     }
 
-    /** A published port leads to one place; several may be left open. */
+    /** A published port is unique; ports without a published number are keyed by their target. */
     private static String key(PortConfig port) {
         return (port.getPublishedPort() == 0 ? "to " + port.getTargetPort() : port.getPublishedPort())
                 + port.getProtocol().name();

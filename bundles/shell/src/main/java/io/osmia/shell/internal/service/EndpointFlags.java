@@ -14,11 +14,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** How tasks reach each other, and how others reach them. */
+/** The flags for networks and published ports. */
 @Heading("Networks and ports")
 final class EndpointFlags {
 
-    /** What the name of a service stands for. */
+    /** The values of {@code --endpoint-mode}. */
     enum Mode {
         VIP,
         DNSRR
@@ -64,7 +64,7 @@ final class EndpointFlags {
         withoutEmptyEndpoint(spec);
     }
 
-    /** One that says nothing would still be a change of a service that has none. */
+    /** An empty endpoint spec is left out, because it would count as a change of a service that has none. */
     private static void withoutEmptyEndpoint(ServiceSpec.Builder spec) {
         if (spec.getEndpoint().equals(EndpointSpec.getDefaultInstance())) {
             spec.clearEndpoint();

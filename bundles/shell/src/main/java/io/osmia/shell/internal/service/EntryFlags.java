@@ -18,10 +18,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/**
- * Flags of an update that change some entries of a list and leave the others. What is added takes the place of the
- * entry with the same key.
- */
+/** Flags of an update that change single entries of lists. An added entry replaces the entry with the same key. */
 @Heading("Single entries of lists")
 final class EntryFlags {
 
@@ -72,7 +69,7 @@ final class EntryFlags {
         "--generic-resource-rm"}, paramLabel = "KIND", description = "Take such a resource away. Repeatable.")
     private @Nullable List<String> genericRemoved;
 
-    /** @param own the environment of whoever types: a variable without a value is taken from it */
+    /** @param own the user's environment, which supplies the variables that are given without a value */
     void mergeInto(ServiceSpec.Builder spec, Map<String, String> own) {
         try {
             mergeContainer(spec, own);
@@ -124,7 +121,7 @@ final class EntryFlags {
         }
     }
 
-    /** The entries with those that are added, and without those that are named by their key. */
+    /** Adds or replaces entries by their key, then removes the entries whose keys are in {@code removed}. */
     static <T> List<T> changed(
             String what, Function<T, String> key, List<T> before, List<T> added, @Nullable List<String> removed) {
         List<T> entries = new ArrayList<>(before);
@@ -148,12 +145,12 @@ final class EntryFlags {
         return entries;
     }
 
-    /** The same for environment variables: each has one value, the last that is added. */
+    /** {@link #changed} for environment variables, keyed by name. */
     static List<String> variables(List<String> before, List<String> added, @Nullable List<String> removed) {
         return changed("environment variable", variable -> variable.split("=", 2)[0], before, added, removed);
     }
 
-    /** The same for words that are their own keys. */
+    /** {@link #changed} for words that are their own keys. */
     static List<String> words(
             String what, List<String> before, @Nullable List<String> added, @Nullable List<String> removed) {
         return changed(what, Function.identity(), before, given(added), removed);
@@ -163,7 +160,7 @@ final class EntryFlags {
         return words == null ? List.of() : words;
     }
 
-    /** Blanks around the operator mean nothing. */
+    /** The key of a constraint: blanks around the operator do not matter. */
     private static String withoutBlanks(String constraint) {
         return constraint.replace(" ", "");
     }

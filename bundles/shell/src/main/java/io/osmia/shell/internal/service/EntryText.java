@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Entries of lists, as the flags that replace a list and those that change it write them. */
+/** Parses list entries, for the flags that replace a list and for the flags that change single entries. */
 final class EntryText {
 
     private static final String ULIMIT = "--ulimit";
 
     private EntryText() {}
 
-    /** {@code KEY=VALUE}; {@code KEY} alone takes the value that it has where the command is typed. */
+    /** {@code KEY=VALUE}; {@code KEY} alone takes its value from the user's environment. */
     static List<String> environment(List<String> words, Map<String, String> own) {
         List<String> entries = new ArrayList<>();
         for (String word : words) {

@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * Files with a variable in each line, read as docker does: quotes belong to the value, as does what follows it; blank lines and those
- * that begin with {@code #} are skipped.
+ * Reads a file with one variable a line, as Docker does: quotes and trailing text belong to the value; blank lines and lines that
+ * begin with {@code #} are skipped.
  */
 final class EnvFile {
 
@@ -24,8 +24,8 @@ final class EnvFile {
     /**
      * The variables as {@code KEY=VALUE}.
      *
-     * @param own the environment of whoever types: a variable without a value is taken from it, or left out
-     * @param warnings gets what may not be meant as it is read, without the values
+     * @param own the user's environment; a variable without a value is taken from it, or left out
+     * @param warnings receives likely mistakes; they never contain values
      */
     static List<String> read(Path file, Map<String, String> own, Consumer<String> warnings) {
         List<String> variables = new ArrayList<>();

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /**
- * Flags of an update that change some secrets or configs and leave the others. What is taken away goes first, so that one
- * update can put a new secret into the file of an old one.
+ * Flags of an update that change single secrets or configs. Removals apply first, so that one update can put a new secret into
+ * the file of an old one.
  */
 @Heading("Mounts, secrets and configs")
 final class FileEntryFlags {

@@ -10,7 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Secrets and configs that a task sees as files; given ones replace all. */
+/** The flags for the secrets and configs of tasks; each replaces the whole list. */
 @Heading("Mounts, secrets and configs")
 final class FileFlags {
 

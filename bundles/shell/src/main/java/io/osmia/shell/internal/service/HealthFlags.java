@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** How it is found out whether a task works. */
+/** The flags for the health check. */
 @Heading("Health check")
 final class HealthFlags {
 
@@ -54,7 +54,7 @@ final class HealthFlags {
         if (command != null) {
             health.clearTest().addTest("CMD-SHELL").addTest(command);
         } else if (health.getTestCount() == 1 && health.getTest(0).equals("NONE")) {
-            health.clearTest(); // that of the image is meant again
+            health.clearTest(); // without a test, the image's check applies again
         }
         set(interval, health::setInterval);
         set(timeout, health::setTimeout);

@@ -56,7 +56,7 @@ final class ImageFlags {
         if (withAuth && image.hasRegistry()) {
             addCredentials(task.getContainerBuilder(), image, session);
         }
-        // These platforms came with the former digest.
+        // The platforms were resolved with the former digest, and do not apply to the new image.
         if (task.hasPlacement() && former.filter(old -> !old.digest().isEmpty() && !old.equals(image)).isPresent()) {
             task.getPlacementBuilder().clearPlatforms();
         }

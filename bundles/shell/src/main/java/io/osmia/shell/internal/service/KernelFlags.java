@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** How the kernel and the engine set a container up. An empty value clears a list. */
+/** The flags for kernel and engine settings of a container. An empty value clears a list. */
 @Heading("Privileges and kernel")
 final class KernelFlags {
 

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Folders and files that a task sees; given ones replace those of the same kind. */
+/** The flags for mounts; the given mounts replace all mounts of the same type. */
 @Heading("Mounts, secrets and configs")
 final class MountFlags {
 

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Where tasks may run. */
+/** The flags for placement. */
 @Heading("Placement")
 final class PlacementFlags {
 
@@ -42,7 +42,7 @@ final class PlacementFlags {
         }
     }
 
-    /** {@code spread=node.labels.zone}. */
+    /** Parses {@code spread=node.labels.zone}. */
     static PlacementPreference preference(String text) {
         Pair pair = Pairs.parse(text, "placement preference", EXAMPLE);
         if (!pair.key().equals("spread") || !LABEL.matcher(pair.value()).matches()) {

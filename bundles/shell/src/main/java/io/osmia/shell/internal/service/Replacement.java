@@ -8,10 +8,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How tasks are replaced, as far as flags say it: in an update, and in the rollback of one.
+ * The values of the {@code --update-*} or {@code --rollback-*} flags; null for a flag that is not given.
  *
- * @param flags what the names of the flags begin with
- * @param actions what may be done when new tasks fail
+ * @param flags the common prefix of the flags
+ * @param actions the allowed failure actions
  */
 record Replacement(
         String flags,
@@ -33,10 +33,10 @@ record Replacement(
     }
 
     /**
-     * Writes what is said.
+     * Applies the given values.
      *
-     * @param given whether there was a configuration: none means one at a time, but one without parallelism means all
-     *            (rule 12.7)
+     * @param given whether the spec had a configuration: a missing one means one task at a time, but one without parallelism
+     *     means all at once (rule 12.7)
      */
     void mergeInto(UpdateConfig.Builder config, boolean given) {
         if (!given) {

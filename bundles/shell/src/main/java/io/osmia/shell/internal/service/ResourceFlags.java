@@ -10,7 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** What a task may use at most, and what is kept free for it. */
+/** The flags for resource limits and reservations. */
 @Heading("Resources")
 final class ResourceFlags {
 

@@ -8,7 +8,7 @@ import io.osmia.wire.swarmkit.ServiceSpec;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** What happens when a task ends. */
+/** The flags for the restart policy. */
 @Heading("Restarts")
 final class RestartFlags {
 

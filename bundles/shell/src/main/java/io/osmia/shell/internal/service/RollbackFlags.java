@@ -6,7 +6,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** How tasks are replaced when an update is taken back. */
+/** The flags for rollbacks. */
 @Heading("Rollbacks")
 final class RollbackFlags {
 

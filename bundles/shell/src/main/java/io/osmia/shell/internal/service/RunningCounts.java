@@ -18,14 +18,14 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * How far services are (rule 10.3.8).
+ * The numbers for the column Replicas (rule 10.3.8).
  *
- * @param running per service, how many tasks were seen running on nodes that are not down
- * @param jobs what the manager counts for jobs
+ * @param running by service id, the running tasks on nodes that are not down
+ * @param jobs by service id, the manager's counts for jobs
  */
 record RunningCounts(Map<String, Integer> running, Map<String, ServiceStatus> jobs) {
 
-    /** @param which lists at least the tasks of the services */
+    /** @param which a request whose result includes all tasks of the services */
     static RunningCounts ask(NodeConnection session, List<Service> services, ListTasksRequest which) {
         Set<String> down = new HashSet<>();
         for (Node node : session.control()

@@ -35,14 +35,14 @@ import picocli.CommandLine.Spec;
     "  osmia service create --name clock osmia/host sleep 60"})
 final class ServiceCreate extends SessionCommand implements UnsupportedFlags {
 
-    /** How many tasks there are, and whether they are done when they end. */
+    /** The values of {@code --mode}. */
     enum Mode {
         REPLICATED,
         GLOBAL,
         REPLICATED_JOB,
         GLOBAL_JOB;
 
-        /** As it is written on the command line. */
+        /** The spelling of the command line. */
         @Override
         public String toString() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The flags that create and update share (rule 10.3.3). One that is not given leaves the specification as it is. */
+/** The flags that create and update share (rule 10.3.3). A flag that is not given leaves the spec unchanged. */
 final class ServiceFlags {
 
-    /** What the command of SwarmKit or Docker has and nothing here can do yet. */
+    /** Flags of SwarmKit or Docker that are not supported yet. */
     static final List<String> UNSUPPORTED = List.of("--npipe", "--credential-spec");
 
     /** Names the strategy that places the tasks. */
@@ -98,10 +98,9 @@ final class ServiceFlags {
     }
 
     /**
-     * Writes what is given.
+     * Applies the given flags to the spec.
      *
-     * @param session whose environment has the values of variables that are given without one, and whose node knows the
-     *     networks, secrets and configs
+     * @param session supplies the user's environment, and looks up networks, secrets and configs
      */
     void mergeInto(ServiceSpec.Builder spec, NodeConnection session) {
         try {

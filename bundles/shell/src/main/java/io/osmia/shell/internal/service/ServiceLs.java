@@ -70,7 +70,7 @@ final class ServiceLs extends ListCommand<Service> {
         return job.hasNextDue() ? Age.until(job.getNextDue(), session.now()) : "suspended";
     }
 
-    /** Shortened, or left out, if a terminal would have to break the lines. */
+    /** Adds the column Ports; it is shortened or left out if the table would not fit the terminal. */
     private TextTable withPorts(TextTable table, List<Service> services) {
         if (services.stream().allMatch(service -> ports(service).isEmpty())) {
             return table;
@@ -83,7 +83,7 @@ final class ServiceLs extends ListCommand<Service> {
                 .orElse(table);
     }
 
-    /** Those of every node: where the others are depends on the tasks. */
+    /** Only ingress ports: the addresses of host-mode ports depend on the tasks. */
     private static List<String> ports(Service service) {
         return PortText.shown(PortText.of(service)).stream()
                 .filter(range -> range.getValue().getPublishMode() == PublishMode.INGRESS)
@@ -95,7 +95,7 @@ final class ServiceLs extends ListCommand<Service> {
         return String.join(", ", ports(service));
     }
 
-    /** And how many more there are. */
+    /** The first port, and the number of further ports. */
     private static String firstPort(Service service) {
         List<String> ports = ports(service);
         return ports.size() < 2 ? allPorts(service) : ports.getFirst() + ", +" + (ports.size() - 1);

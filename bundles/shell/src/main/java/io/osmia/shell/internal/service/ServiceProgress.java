@@ -10,13 +10,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Tells on standard error how far a service is, and why its tasks do not run: each thing once, when it changes. */
+/** Prints the progress of a service and the reasons why tasks do not run. A line is only printed when it has changed. */
 final class ServiceProgress {
 
-    /** Of a service of thousands the first ones tell enough. */
+    /** Limits the reasons that are printed for a large service. */
     private static final int SLOTS_AT_MOST = 20;
 
-    /** For who waits at a prompt; a service that is never done is no reason to stay. */
+    /** Tells a user at a prompt that leaving is harmless. */
     static final String CTRL_C_HINT = "still trying; Ctrl-C ends the waiting and leaves the service as it is";
 
     private final PrintStream err;
@@ -24,13 +24,13 @@ final class ServiceProgress {
     private String summary = "";
     private String advice;
 
-    /** @param advice is told once, after the first reason of a task that is still to run; may be empty */
+    /** @param advice printed once, after the first reason of a task that has yet to run; may be empty */
     ServiceProgress(PrintStream err, String advice) {
         this.err = err;
         this.advice = advice;
     }
 
-    /** {@code running} says how many of how many. */
+    /** @param running the line with the numbers of tasks */
     void show(String running, List<WaitingTask> waiting) {
         boolean isNew = !summary.equals(running);
         if (isNew) {
@@ -40,7 +40,7 @@ final class ServiceProgress {
         for (WaitingTask task : waiting) {
             String slot = task.getName();
             if ((reasons.containsKey(slot) || reasons.size() < SLOTS_AT_MOST) && WaitingTasks.hasReason(task)) {
-                // States pass, and one task follows another; the reason behind them stays.
+                // Compares without the state, which changes with each attempt while the reason stays the same.
                 String reason = TaskReasons.of(task).replaceFirst("^[A-Z]+(: |, after one that failed: |, )", "");
                 // Ids of tasks and ports of connections differ with each attempt.
                 reason = reason.replaceAll("\\b[0-9a-z]{25}\\b|:\\d{4,5}\\b", "");
@@ -60,7 +60,7 @@ final class ServiceProgress {
         }
     }
 
-    /** One that has ended may be the last. */
+    /** A task that has ended may get no successor, and then "still trying" would be wrong. */
     private static boolean isToRun(WaitingTask task) {
         return task.getStateValue() < TaskState.RUNNING_VALUE;
     }

@@ -74,7 +74,7 @@ final class ServiceScale extends SessionCommand {
         return replicas;
     }
 
-    /** A finger that stays on a key should not make a million tasks. */
+    /** Guards against a mistyped number that would create a million tasks. */
     private void checkSane(String service, long wanted) {
         if (!force && Long.compareUnsigned(wanted, MOST) > 0) {
             throw Failure.refused("service " + service + " would get " + Long.toUnsignedString(wanted)

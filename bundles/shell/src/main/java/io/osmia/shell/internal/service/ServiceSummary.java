@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What {@code service inspect} says above the tasks (rule 10.3.9). */
+/** The summary of {@code service inspect} (rule 10.3.9). */
 final class ServiceSummary {
 
     private final Summary summary = new Summary();
@@ -104,7 +104,7 @@ final class ServiceSummary {
                                 + config.getFile().getName())));
     }
 
-    /** Words with quotes where their ends could not be seen otherwise. */
+    /** Joins the words, and quotes those that are empty or contain blanks or quotes. */
     private static String quoted(Iterable<String> words) {
         StringBuilder line = new StringBuilder();
         for (String word : words) {
@@ -147,7 +147,7 @@ final class ServiceSummary {
         });
     }
 
-    /** Those of its tasks, and the one of its ports if it has an address there. */
+    /** Adds the networks of the tasks, and the ingress network if the service has an address there. */
     private void networks(Service service, Map<String, String> names) {
         Set<String> ids = new LinkedHashSet<>();
         service.getSpec().getTask().getNetworksList().forEach(network -> ids.add(network.getTarget()));

@@ -11,7 +11,7 @@ public final class ServiceTasks {
 
     private ServiceTasks() {}
 
-    /** {@code all}: also those that are not meant to run any more. */
+    /** @param all whether to include the tasks that are kept as history */
     public static List<Task> of(NodeConnection session, String serviceId, boolean all) {
         ListTasksRequest request = ListTasksRequest.newBuilder()
                 .setFilters(ListTasksRequest.Filters.newBuilder().addServiceIds(serviceId))

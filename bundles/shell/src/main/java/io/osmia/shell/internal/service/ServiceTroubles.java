@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** What needs attention in a service. */
+/** The problems of a service, for {@code osmia status}. */
 public final class ServiceTroubles {
 
     private ServiceTroubles() {}

@@ -6,7 +6,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** How tasks are replaced when the specification changes. */
+/** The flags for rolling updates. */
 @Heading("Updates")
 final class UpdateFlags {
 

@@ -26,7 +26,7 @@ final class WaitOptions {
     @Option(names = "--timeout", paramLabel = "TIME", converter = Time.class, description = "How long --wait waits. Default: 5m.")
     private @Nullable Duration timeout;
 
-    /** Reads {@code 5m}; a bad value is wrong usage before anything is done. */
+    /** Converts a duration such as {@code 5m} during parsing, so that a bad value fails before any change. */
     static final class Time implements ITypeConverter<Duration> {
         @Override
         public Duration convert(String text) {
@@ -38,7 +38,7 @@ final class WaitOptions {
         }
     }
 
-    /** To be called before anything is changed. */
+    /** Validates the flags; call it before changing anything. */
     void check() {
         if (wait && Boolean.TRUE.equals(detach)) {
             throw Failure.usage("give either --wait or --detach");
@@ -49,7 +49,7 @@ final class WaitOptions {
         }
     }
 
-    /** Does nothing unless it was asked for. */
+    /** Waits if {@code --wait} is given. */
     void await(NodeConnection session, Service service) {
         await(session, service, false, session.err());
     }

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import picocli.CommandLine.Option;
 
-/** What part of the output, and how it is shown. */
+/** The flags of the log commands. */
 public final class LogOptions {
 
     @Option(names = {"-f", "--follow"}, description = "Go on with what is printed from now on.")

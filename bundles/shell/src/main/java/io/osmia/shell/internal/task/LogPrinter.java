@@ -18,14 +18,14 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Prints lines of tasks, each with its origin (rule 10.3.10); the two streams stay apart. */
+/** Prints lines of tasks, each with its origin (rule 10.3.10), to standard output or error as the task did. */
 final class LogPrinter {
 
-    /** As Docker has it, with nine digits, so that the lines stay aligned. */
+    /** Docker's format, with nine digits of the second, which keeps the lines aligned. */
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSSSSS'Z'").withZone(ZoneOffset.UTC);
 
-    /** In place of a time: plain processes have none. */
+    /** Replaces the time for lines of plain processes, which have none. */
     private static final String TIMELESS = "-" + " ".repeat("2026-01-01T00:00:00.000000000Z".length() - 1);
 
     private static final Pattern ORIGIN = Pattern.compile("\\b(node|task) (\\w+)");
@@ -49,12 +49,12 @@ final class LogPrinter {
         return nodes;
     }
 
-    /** Of a task that has been listed. */
+    /** The name of a task that was passed to {@link #remember}; else its id. */
     String name(Task task) {
         return names.getOrDefault(task.getId(), task.getId());
     }
 
-    /** The text with names in place of the ids of nodes, and of the tasks that have been listed. */
+    /** The text with names in place of the ids of nodes and of known tasks. */
     String named(String text) {
         return ORIGIN.matcher(text).replaceAll(found -> Matcher.quoteReplacement(found.group(1) + " "
                 + (found.group(1).equals("node")
@@ -62,7 +62,7 @@ final class LogPrinter {
                         : names.getOrDefault(found.group(2), found.group(2)))));
     }
 
-    /** Returns the stream that it was written to. */
+    /** Prints the line, and returns the stream that got it. */
     PrintStream write(LogLine line) {
         PrintStream stream = line.getStream() == LogLine.Stream.STDERR ? session.err() : session.out();
         String origin = origins.get(line.getTaskId());
@@ -78,7 +78,7 @@ final class LogPrinter {
         if (AtTerminal.is(stream)) {
             stream.println(VisibleText.coloured(line.getData().toStringUtf8()));
         } else {
-            // Whoever keeps it or passes it on wants what the task printed, byte by byte.
+            // A file or pipe gets the task's bytes unchanged.
             stream.writeBytes(line.getData().toByteArray());
             stream.println();
         }

@@ -13,10 +13,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
-/** A program beside a task, seen from here: shows its output, and waits for its exit code. */
+/** The client's end of {@code task exec}: prints the program's output, and waits for its exit code. */
 final class RunningProgram implements ClientResponseObserver<ExecInput, ExecOutput> {
 
-    /** That of a program whose output nobody reads any more: SIGPIPE ends it. */
+    /** The exit code after SIGPIPE, used when the output pipe is closed. */
     private static final int UNREAD = 128 + 13;
 
     private final PrintStream out;
@@ -29,12 +29,12 @@ final class RunningProgram implements ClientResponseObserver<ExecInput, ExecOutp
         this.err = err;
     }
 
-    /** Once the call was made. */
+    /** The program's input; available once the call has started. */
     PacedSender<ExecInput> input() {
         return Objects.requireNonNull(input);
     }
 
-    /** Waits for it, or until nobody reads the output any more. */
+    /** Waits until the program ends, or the output pipe is closed. */
     int exitCode() throws InterruptedException {
         try {
             return exit.get();
@@ -60,7 +60,7 @@ final class RunningProgram implements ClientResponseObserver<ExecInput, ExecOutp
     private void show(PrintStream stream, ByteString data) {
         if (!data.isEmpty()) {
             stream.writeBytes(data.toByteArray());
-            if (stream.checkError()) { // it flushes
+            if (stream.checkError()) { // checkError also flushes
                 exit.complete(UNREAD);
             }
         }

@@ -57,7 +57,7 @@ final class TaskExec implements Callable<Integer> {
         this.session = session;
     }
 
-    /** Flags after the task are those of the program. */
+    /** Flags after the task belong to the program. */
     @Spec
     void parseBy(CommandSpec spec) {
         spec.parser().stopAtPositional(true);
@@ -65,7 +65,7 @@ final class TaskExec implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        // In a shell of the node the connection outlives the command, and the program ends with its call.
+        // The context ends the call, and so the program: in a shell of the node the connection outlives the command.
         try (Context.CancellableContext call = Context.current().withCancellation()) {
             return call.call(this::run);
         }
@@ -95,7 +95,7 @@ final class TaskExec implements Callable<Integer> {
                 .orElseThrow(() -> Failure.usage("--tty needs a terminal, outside of 'osmia shell'; leave it away"));
     }
 
-    /** In a shell of the node, the terminal of this process belongs to somebody else. */
+    /** False in a shell of the node, where the terminal of this process is not the user's. */
     private boolean isOwnInput() {
         return session.surroundings().in().equals(System.in);
     }
@@ -123,7 +123,7 @@ final class TaskExec implements Callable<Integer> {
         } finally {
             reader.interrupt();
             if (!isOwnInput()) {
-                reader.join(); // in a shell of the node, what is typed next is for the shell
+                reader.join(); // in a shell of the node, the reader must not take the input of the next command
             }
         }
     }
@@ -135,7 +135,7 @@ final class TaskExec implements Callable<Integer> {
                 to.input().send(ExecInput.newBuilder().setStdin(ByteString.copyFrom(piece, 0, count)).build());
             }
         } catch (IOException e) {
-            // the program has ended and tells so itself, or nothing can be read: then its input ends
+            // the program has ended, or the input cannot be read; either way its input is closed
         }
         to.input().complete();
     }

@@ -5,7 +5,7 @@ import io.osmia.wire.Times;
 import java.time.Duration;
 import java.time.Instant;
 
-/** How long ago, for people. */
+/** Words the age of a timestamp, such as "3 minutes ago". */
 public final class Age {
 
     private static final long MINUTE = 60;

@@ -6,48 +6,48 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.function.IntSupplier;
 
-/** A stream that somebody may read at a terminal, where what others wrote must not do more than be seen. */
+/** A stream that may write to a terminal. There, tables have to fit, and users' texts must not contain control characters. */
 public interface AtTerminal {
 
-    /** Of {@link #columns()}: tables are to be shown in full. */
+    /** The result of {@link #columns()} when tables are shown in full. */
     int ANY_WIDTH = Integer.MAX_VALUE;
 
-    /** What tables fit into, unless the terminal is known to be wider. */
+    /** The width of tables, unless the terminal is known to be wider. */
     int USUAL_WIDTH = Terminal.USUAL_WIDTH;
 
     boolean isAtTerminal();
 
-    /** How wide tables may be there. */
+    /** The width that is available for tables. */
     default int columns() {
         return USUAL_WIDTH;
     }
 
-    /** Whether it is one, and at a terminal. */
+    /** Whether the stream is an AtTerminal that writes to a terminal. */
     static boolean is(PrintStream stream) {
         return stream instanceof AtTerminal some && some.isAtTerminal();
     }
 
-    /** How wide tables may be on this stream: any width where nobody sees them. It may ask the terminal. */
+    /** The width for tables on this stream; unlimited if it is no terminal. May query the terminal. */
     static int columns(PrintStream stream) {
         return stream instanceof AtTerminal some && some.isAtTerminal() ? some.columns() : ANY_WIDTH;
     }
 
-    /** The stream for tables that are wanted in full. */
+    /** A stream to the same target on which tables are not shortened. */
     static PrintStream whole(PrintStream stream) {
         return is(stream) ? new Screen(stream, true, () -> ANY_WIDTH) : stream;
     }
 
-    /** A stream that is. */
+    /** A stream that writes to a terminal. */
     final class Screen extends PrintStream implements AtTerminal {
 
         private final IntSupplier columns;
 
-        /** @param autoFlush whether lines are to be there as soon as they are printed */
+        /** @param autoFlush whether each line is flushed */
         public Screen(OutputStream terminal, boolean autoFlush) {
             this(terminal, autoFlush, () -> USUAL_WIDTH);
         }
 
-        /** @param columns asked for when a table is printed */
+        /** @param columns is called whenever a table is printed */
         public Screen(OutputStream terminal, boolean autoFlush, IntSupplier columns) {
             super(terminal, autoFlush, StandardCharsets.UTF_8);
             this.columns = columns;

@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 
-/** What those who know docker type, and how it is called here. */
+/** Suggests Osmia's commands and flags for Docker's. */
 public final class DockerWords {
 
     private static final Map<String, String> CALLED_HERE = Map.ofEntries(
@@ -25,14 +25,14 @@ public final class DockerWords {
 
     private DockerWords() {}
 
-    /** The word that somebody probably meant, of docker or misspelt. */
+    /** The equivalent of one of Docker's words, else the nearest word by spelling. */
     public static Optional<String> meant(String given, Collection<String> words) {
         return Optional.ofNullable(CALLED_HERE.get(given))
                 .filter(here -> words.contains(here.split(" ", 2)[0]))
                 .or(() -> Nearest.to(given, words));
     }
 
-    /** A question to put behind an error; empty if nothing is known. */
+    /** The suggestion as a question to append to an error; empty if there is none. */
     public static String question(String given, Collection<String> words) {
         return meant(given, words).map(word -> "; did you mean '" + word + "'?").orElse("");
     }

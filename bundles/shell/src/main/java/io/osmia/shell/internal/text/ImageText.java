@@ -12,7 +12,7 @@ public final class ImageText {
         return image.replaceFirst("(:[^/:@]+)@.*", "$1");
     }
 
-    /** What a filter can match: the image of the spec, and what may have been typed before it got its digest. */
+    /** The forms of an image that a filter can match: as in the spec, and as it may have been typed before the digest was added. */
     public static List<String> forms(String image) {
         return List.of(image, shown(image), image.replaceFirst(":latest@.*", ""));
     }

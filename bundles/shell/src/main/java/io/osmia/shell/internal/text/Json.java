@@ -12,7 +12,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
-/** Protobuf's JSON with the field names of the wire. */
+/** Prints messages as protobuf's JSON, with the field names of the .proto files. */
 public final class Json {
 
     private static final JsonFormat.Printer PRINTER = JsonFormat.printer()
@@ -29,7 +29,7 @@ public final class Json {
         return print(PRINTER, message);
     }
 
-    /** Without line breaks. */
+    /** The message as JSON on one line. */
     public static String line(Message message) {
         return print(PRINTER.omittingInsignificantWhitespace(), message);
     }
@@ -49,8 +49,8 @@ public final class Json {
     }
 
     /**
-     * Undoes escapes that only JSON inside of HTML needs, since constraints are full of {@code =}; and makes those that
-     * terminals need: to some of them a control character above ASCII is the beginning of a command.
+     * Undoes the escapes for HTML, because constraints are full of {@code =}. Escapes the control characters above ASCII, which
+     * some terminals execute.
      */
     private static String readable(String json) {
         StringBuilder text = new StringBuilder(json.length());

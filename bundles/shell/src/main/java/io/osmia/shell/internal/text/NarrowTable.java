@@ -13,12 +13,12 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * A table for a terminal. Ids are short, as long as they differ. What does not fit then gives way in this order, which the
- * manual states: reasons move below their rows, the columns of {@link #GIVE_WAY} are left out, the widest cells are cut.
+ * Fits a table into a terminal. Ids are shortened if they stay unique. While the table is too wide, these steps follow, as the
+ * manual states: reasons move below their rows, the columns of {@link #GIVE_WAY} are dropped, the widest cells are cut.
  */
 final class NarrowTable {
 
-    /** Columns that can be missed, the first to go first. */
+    /** The columns that may be dropped, in the order of dropping. */
     private static final List<String> GIVE_WAY = List.of("Membership", "Desired State", "File", "Kind");
 
     private static final Set<String> REASONS = Set.of("Error", "Message", "Why Not");
@@ -53,7 +53,7 @@ final class NarrowTable {
         narrow.moveReasons();
         GIVE_WAY.forEach(narrow::leaveOut);
         if (table.header().contains("Slot")) {
-            narrow.leaveOut("Image"); // tasks have that of their service
+            narrow.leaveOut("Image"); // tasks have the image of their service
         }
         narrow.cut();
         narrow.print(out);
@@ -124,7 +124,7 @@ final class NarrowTable {
             int least = Math.max(LEAST, header.get(widest).length());
             int width = Math.max(least, Math.max(Math.min(second, widths[widest] - 1), widths[widest] - excess));
             if (width >= widths[widest]) {
-                return; // a terminal that narrow has to break lines
+                return; // no column can get narrower; the terminal has to wrap the lines
             }
             rows.forEach(row -> row.set(widest, cut(row.get(widest), width)));
         }

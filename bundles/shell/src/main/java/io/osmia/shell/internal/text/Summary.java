@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Lines of name and value, indented by what they belong to; the values stand below each other. */
+/** Lines of name and value, indented by section, with the values aligned in one column. */
 public final class Summary {
 
     private record Line(int depth, String name, String value) {
@@ -26,12 +26,12 @@ public final class Summary {
         return this;
     }
 
-    /** Left out when there is nothing to say. */
+    /** Adds the line unless the value is empty. */
     public Summary optional(String name, String value) {
         return value.isEmpty() ? this : line(name, value);
     }
 
-    /** A heading and what belongs to it, left out when that is nothing. */
+    /** Adds a heading with the lines that {@code content} adds; nothing if it adds none. */
     public Summary section(String name, Runnable content) {
         int at = lines.size();
         line(name, "");
@@ -44,7 +44,7 @@ public final class Summary {
         return this;
     }
 
-    /** A heading and the pairs in the order of their keys. */
+    /** Adds a section with the pairs, sorted by key. */
     public Summary pairs(String name, Map<String, String> pairs) {
         return section(name, () -> new TreeMap<>(pairs).forEach(this::line));
     }

@@ -1,8 +1,8 @@
 package io.osmia.shell.internal.text;
 
-/** A stream to print to that is also told which tables were printed, so that others need not take the text apart. */
+/** An output stream that also receives the printed tables, so that a filter need not parse their text. */
 public interface TakesTables {
 
-    /** Called before the text of the table. */
+    /** Called before the text of the table is printed. */
     void take(TextTable table);
 }

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Aligned columns below a header and dashes (rule 10.1.5). Cells only show what they contain. */
+/** Aligned columns below a header and dashes (rule 10.1.5). Control characters in cells are made visible. */
 public final class TextTable {
 
-    /** Lines above the rows. */
+    /** The number of lines above the rows. */
     static final int HEADING = 2;
 
     private static final String GAP = "  ";
@@ -51,22 +51,22 @@ public final class TextTable {
         return List.copyOf(rows);
     }
 
-    /** The same with ids as short as a terminal shows them. */
+    /** A copy with the short ids that a terminal shows. */
     public TextTable withShortIds() {
         return NarrowTable.shortened(this);
     }
 
-    /** Characters of its longest line. */
+    /** The length of the longest line. */
     public int width() {
         return width(widths(header, rows));
     }
 
-    /** Characters of a line whose cells are as wide as their columns. */
+    /** The length of a line with these column widths. */
     static int width(int[] widths) {
         return IntStream.of(widths).sum() + GAP.length() * (widths.length - 1);
     }
 
-    /** Prints it, at a terminal no wider than that; a stream that wants more than its text gets the table as well. */
+    /** Prints the table, fitted to the terminal if there is one. A {@link TakesTables} also receives the table itself. */
     public void print(PrintStream out) {
         if (out instanceof TakesTables taker) {
             taker.take(this);

@@ -4,12 +4,12 @@ import java.util.Arrays;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Texts in which a {@code *} stands for anything. */
+/** Patterns in which {@code *} matches any text. */
 public final class Wildcards {
 
     private Wildcards() {}
 
-    /** Matches whole texts, in any case. */
+    /** A pattern that matches whole texts, ignoring case. */
     public static Pattern pattern(String text) {
         return Pattern.compile(
                 Arrays.stream(text.split("\\*", -1)).map(Pattern::quote).collect(Collectors.joining(".*")),

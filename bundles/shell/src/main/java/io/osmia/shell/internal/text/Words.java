@@ -3,14 +3,14 @@ package io.osmia.shell.internal.text;
 import io.osmia.text.Terminal;
 import java.io.PrintStream;
 
-/** Words in lines for people. */
+/** Quotes words for a shell, and prints lines folded to the terminal. */
 public final class Words {
 
     private static final String INDENT = "    ";
 
     private Words() {}
 
-    /** The word as a shell reads it: in quotes where it needs them. */
+    /** The word, quoted for a POSIX shell if necessary. */
     public static String typed(String word) {
         boolean plain = !word.isEmpty()
                 && word.chars().allMatch(c -> Character.isLetterOrDigit(c) || "/._-+,:@%".indexOf(c) >= 0);
@@ -25,8 +25,8 @@ public final class Words {
     }
 
     /**
-     * Prints a line that begins with {@code start}. At a terminal the text goes on below where it begins, or all of it on the
-     * lines below when a single word needs the room.
+     * Prints {@code start} and the text. At a terminal, a long text is folded with a hanging indent, or moves to the next lines
+     * if one of its words would not fit beside {@code start}.
      */
     public static void print(PrintStream out, String start, String text) {
         int columns = AtTerminal.columns(out);

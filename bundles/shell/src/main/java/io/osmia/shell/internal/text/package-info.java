@@ -1,4 +1,4 @@
-/** How things are written and read: tables, ages, sizes, durations, JSON. */
+/** Formats for the output of commands: tables, summaries, ages, JSON. */
 @NullMarked
 package io.osmia.shell.internal.text;
 

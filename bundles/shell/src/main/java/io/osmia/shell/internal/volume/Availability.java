@@ -2,7 +2,7 @@ package io.osmia.shell.internal.volume;
 
 import io.osmia.wire.swarmkit.VolumeSpec.VolumeAvailability;
 
-/** Which tasks may use a volume, as users write it. */
+/** The values of {@code --availability}. */
 enum Availability {
     ACTIVE,
     PAUSE,

@@ -28,13 +28,13 @@ import picocli.CommandLine.Parameters;
     "      --mount type=cluster,src=data,dst=/var/lib/postgresql/data"})
 final class VolumeCreate extends SessionCommand {
 
-    /** On how many nodes tasks may use it at a time. */
+    /** Whether tasks on one node or on several may use the volume at a time. */
     enum Scope {
         SINGLE,
         MULTI
     }
 
-    /** How many tasks may use it at a time. */
+    /** Which tasks may use the volume at the same time. */
     enum Sharing {
         NONE,
         READONLY,
@@ -42,7 +42,7 @@ final class VolumeCreate extends SessionCommand {
         ALL
     }
 
-    /** What tasks see of it. */
+    /** Whether tasks get a folder or a block device. */
     enum Type {
         MOUNT,
         BLOCK

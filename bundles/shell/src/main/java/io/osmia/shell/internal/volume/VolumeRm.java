@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "rm", description = "Delete volumes that no task uses, with all their data. Adopted storage is kept.")
 final class VolumeRm extends SessionCommand {
 
-    /** In which drivers delete a volume. */
+    /** The time that a driver usually takes to delete a volume. */
     private static final Duration USUAL_TIME = Duration.ofSeconds(2);
     private static final Duration POLL = Duration.ofMillis(100);
 
@@ -72,7 +72,7 @@ final class VolumeRm extends SessionCommand {
         });
     }
 
-    /** The node forgets a volume once its driver has deleted it. */
+    /** Waits briefly for the volume to disappear, which happens once its driver has deleted it. */
     private boolean isSoonGone(String id) {
         GetVolumeRequest request = GetVolumeRequest.newBuilder().setVolumeId(id).build();
         Instant end = session.now().plus(USUAL_TIME);
@@ -90,7 +90,7 @@ final class VolumeRm extends SessionCommand {
         }
     }
 
-    /** Says who uses it, which the node does not. */
+    /** Adds the tasks or nodes that use the volume to the manager's refusal. */
     private Failure inUse(Volume volume, String refusal) {
         NodeNames nodes = NodeNames.ask(session);
         Slots slots = new Slots(session);

@@ -3,7 +3,7 @@ package io.osmia.shell.internal.volume;
 import io.osmia.wire.swarmkit.Volume;
 import java.util.Locale;
 
-/** Volumes in words. */
+/** Texts about volumes that several commands share. */
 final class VolumeTexts {
 
     private VolumeTexts() {}

@@ -44,7 +44,7 @@ public final class TaskWhy extends InspectCommand<ListObjectionsResponse> {
         NodeNames names = NodeNames.ask(session);
         Words.print(session.out(), new Slots(session).name(task, task.getNodeId()) + ": ", state(names));
         if (task.getStatus().getState().getNumber() > TaskState.PENDING_VALUE) {
-            return; // it has a node: the others do not matter any more
+            return; // the task has a node, so the reasons against other nodes do not matter
         }
         session.out().println();
         TextTable table = new TextTable("Node", "Why Not");

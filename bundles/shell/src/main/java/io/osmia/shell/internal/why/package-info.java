@@ -1,4 +1,4 @@
-/** Why tasks are not where they should be. */
+/** {@code osmia task why}. */
 @NullMarked
 package io.osmia.shell.internal.why;
 
