@@ -169,7 +169,7 @@ final class ClusterLogs {
                 }
                 switch (feed.poll()) {
                     case null -> client.sleep(PAUSE);
-                    case LogFeed.News.Lines(List<LogMessage> lines) -> {
+                    case LogFeed.Item.Lines(List<LogMessage> lines) -> {
                         for (LogMessage line : lines) {
                             if (!take(line)) {
                                 return;
@@ -177,7 +177,7 @@ final class ClusterLogs {
                         }
                         quiet = client.now();
                     }
-                    case LogFeed.News.Broken(StatusRuntimeException why) -> {
+                    case LogFeed.Item.Broken(StatusRuntimeException why) -> {
                         attempts = client.now().isAfter(begun.plus(WORKED)) ? ATTEMPTS : attempts - 1;
                         if (attempts == 0) {
                             throw why;

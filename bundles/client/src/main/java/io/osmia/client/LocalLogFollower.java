@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class LocalLogFollower implements AutoCloseable {
 
     /** A line, or the end of a task's output, with the error if the call failed. */
-    private record News(@Nullable LogLine line, @Nullable StatusRuntimeException failure) {}
+    private record Item(@Nullable LogLine line, @Nullable StatusRuntimeException failure) {}
 
     private static final Duration PAUSE = Duration.ofMillis(100);
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
@@ -39,7 +39,7 @@ final class LocalLogFollower implements AutoCloseable {
     private final OsmiaClient client;
     private final TaskLogsBlockingStub logs;
     private final Context.CancellableContext calls = Context.current().withCancellation();
-    private final BlockingQueue<News> news = new ArrayBlockingQueue<>(WAITING_LINES);
+    private final BlockingQueue<Item> queue = new ArrayBlockingQueue<>(WAITING_LINES);
     private final Set<String> begun = new HashSet<>();
     private int open;
 
@@ -65,9 +65,9 @@ final class LocalLogFollower implements AutoCloseable {
                     lastAlive = client.now();
                 }
             }
-            List<News> some = new ArrayList<>();
-            news.drainTo(some);
-            for (News one : some) {
+            List<Item> some = new ArrayList<>();
+            queue.drainTo(some);
+            for (Item one : some) {
                 if (!isTaken(one, sink)) {
                     return;
                 }
@@ -96,19 +96,19 @@ final class LocalLogFollower implements AutoCloseable {
             try {
                 var lines = logs.readLogs(request);
                 while (lines.hasNext()) {
-                    news.put(new News(lines.next(), null));
+                    queue.put(new Item(lines.next(), null));
                 }
-                news.put(new News(null, null));
+                queue.put(new Item(null, null));
             } catch (StatusRuntimeException e) {
                 // NOT_FOUND is no error: a node forgets tasks that ended long ago.
-                news.put(new News(null, e.getStatus().getCode() == Status.Code.NOT_FOUND ? null : e));
+                queue.put(new Item(null, e.getStatus().getCode() == Status.Code.NOT_FOUND ? null : e));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private boolean isTaken(News one, Predicate<LogLine> sink) {
+    private boolean isTaken(Item one, Predicate<LogLine> sink) {
         if (one.failure() != null) {
             throw one.failure();
         }
@@ -122,6 +122,6 @@ final class LocalLogFollower implements AutoCloseable {
     @Override
     public void close() {
         calls.cancel(null);
-        news.clear(); // unblocks the readers that wait for room in the queue
+        queue.clear(); // unblocks the readers that wait for room in the queue
     }
 }

@@ -14,19 +14,19 @@ import org.jspecify.annotations.Nullable;
 /** A call to the log broker that follows tasks. A background thread reads it into a bounded queue. */
 final class LogFeed implements AutoCloseable {
 
-    sealed interface News {
+    sealed interface Item {
 
-        record Lines(List<LogMessage> lines) implements News {}
+        record Lines(List<LogMessage> lines) implements Item {}
 
         /** The stream has ended; this is the last item. */
-        record Broken(StatusRuntimeException why) implements News {}
+        record Broken(StatusRuntimeException why) implements Item {}
     }
 
     /** Bounds the memory: an agent's message has up to 64 kB. */
     private static final int WAITING_MESSAGES = 50;
 
     private final Context.CancellableContext call = Context.current().withCancellation();
-    private final BlockingQueue<News> news = new ArrayBlockingQueue<>(WAITING_MESSAGES);
+    private final BlockingQueue<Item> queue = new ArrayBlockingQueue<>(WAITING_MESSAGES);
     private final Thread reader;
 
     private LogFeed(LogsBlockingStub broker, SubscribeLogsRequest request) {
@@ -44,12 +44,12 @@ final class LogFeed implements AutoCloseable {
             try {
                 var messages = broker.subscribeLogs(request);
                 while (messages.hasNext()) {
-                    news.put(new News.Lines(messages.next().getMessagesList()));
+                    queue.put(new Item.Lines(messages.next().getMessagesList()));
                 }
                 throw Status.UNAVAILABLE.withDescription("the leader has ended the stream; try again")
                         .asRuntimeException();
             } catch (StatusRuntimeException e) {
-                news.put(new News.Broken(e));
+                queue.put(new Item.Broken(e));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -58,8 +58,8 @@ final class LogFeed implements AutoCloseable {
 
     /** The next item; null if the queue is empty. */
     @Nullable
-    News poll() {
-        return news.poll();
+    Item poll() {
+        return queue.poll();
     }
 
     @Override

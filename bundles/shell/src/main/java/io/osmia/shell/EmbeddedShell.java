@@ -1,13 +1,13 @@
 package io.osmia.shell;
 
 import io.grpc.Channel;
+import io.osmia.shell.internal.command.CommandContext;
 import io.osmia.shell.internal.command.CommandRunner;
 import io.osmia.shell.internal.command.CommandTree;
 import io.osmia.shell.internal.command.Entry;
 import io.osmia.shell.internal.command.Failure;
-import io.osmia.shell.internal.command.Standing;
 import io.osmia.shell.internal.completion.Completion;
-import io.osmia.shell.internal.filter.Filters;
+import io.osmia.shell.internal.filter.PipeFilters;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.shell.internal.text.DockerWords;
 import io.osmia.wire.ClientRole;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class EmbeddedShell {
 
     private final ClientRole role;
-    private final Standing standing;
+    private final CommandContext context;
     private final Channel manager;
     private final Path socket;
 
@@ -42,7 +42,7 @@ public final class EmbeddedShell {
      */
     public EmbeddedShell(ClientRole role, Channel manager, Path socket, Consumer<String> refusals) {
         this.role = role;
-        this.standing = new Standing(role, Filters.ALL, refusals);
+        this.context = new CommandContext(role, PipeFilters.ALL, refusals);
         this.manager = manager;
         this.socket = socket;
     }
@@ -50,7 +50,7 @@ public final class EmbeddedShell {
     /** The first words of all commands, each with whether it is available inside a node. */
     public static Map<String, Boolean> commands() {
         Map<String, Boolean> commands = new TreeMap<>(Map.of("help", true));
-        for (Entry entry : CommandTree.entries(new Standing(ClientRole.OPERATOR, Filters.ALL))) {
+        for (Entry entry : CommandTree.entries(new CommandContext(ClientRole.OPERATOR, PipeFilters.ALL))) {
             commands.put(entry.name(), entry.role() != null);
             entry.aliases().forEach(alias -> commands.put(alias, entry.role() != null));
         }
@@ -67,7 +67,7 @@ public final class EmbeddedShell {
         PrintStream err = stage.columns().isPresent()
                 ? new AtTerminal.Screen(stage.err(), true)
                 : new PrintStream(stage.err(), true, StandardCharsets.UTF_8);
-        return new CommandRunner(surroundings(new PipeInput(stage), new PipeOutput(stage), err), standing).run(words);
+        return new CommandRunner(surroundings(new PipeInput(stage), new PipeOutput(stage), err), context).run(words);
     }
 
     /**
@@ -78,7 +78,7 @@ public final class EmbeddedShell {
      */
     public Optional<String> refusal(String command, @Nullable ClientRole needed) {
         try {
-            standing.check(command, needed);
+            context.check(command, needed);
             return Optional.empty();
         } catch (Failure refused) {
             return Optional.of(refused.getMessage());
@@ -94,7 +94,7 @@ public final class EmbeddedShell {
     public List<String> completions(List<String> words, String begun) {
         // With --help the tree contains all subcommands, not only the named ones.
         String[] withHelp = Stream.concat(words.stream(), Stream.of("--help")).toArray(String[]::new);
-        CommandTree tree = CommandTree.of(surroundings(System.in, System.out, System.err), standing, withHelp);
+        CommandTree tree = CommandTree.of(surroundings(System.in, System.out, System.err), context, withHelp);
         return new Completion(tree, role, manager).next(words, begun);
     }
 

@@ -1,6 +1,6 @@
 package io.osmia.shell;
 
-import io.osmia.shell.internal.filter.GivesTables;
+import io.osmia.shell.internal.filter.TableSource;
 import io.osmia.shell.internal.text.TextTable;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -9,7 +9,7 @@ import java.io.UncheckedIOException;
 import java.util.Optional;
 
 /** Standard input of a command in a pipe. */
-final class PipeInput extends FilterInputStream implements GivesTables {
+final class PipeInput extends FilterInputStream implements TableSource {
 
     private final PipeStage stage;
 

@@ -1,13 +1,13 @@
 package io.osmia.shell;
 
 import io.osmia.shell.internal.text.AtTerminal;
-import io.osmia.shell.internal.text.TakesTables;
+import io.osmia.shell.internal.text.TableSink;
 import io.osmia.shell.internal.text.TextTable;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
 /** Standard output of a command in a pipe. */
-final class PipeOutput extends PrintStream implements TakesTables, AtTerminal {
+final class PipeOutput extends PrintStream implements TableSink, AtTerminal {
 
     private final PipeStage stage;
 

@@ -1,7 +1,7 @@
 package io.osmia.shell;
 
+import io.osmia.shell.internal.command.CommandContext;
 import io.osmia.shell.internal.command.CommandRunner;
-import io.osmia.shell.internal.command.Standing;
 
 /** Runs one command of the command line. */
 public final class Shell {
@@ -14,6 +14,6 @@ public final class Shell {
 
     /** Runs the command that the words name; errors are one line on standard error. Returns the exit code. */
     public int run(String... words) {
-        return new CommandRunner(surroundings, Standing.COMMAND_LINE).run(words);
+        return new CommandRunner(surroundings, CommandContext.COMMAND_LINE).run(words);
     }
 }

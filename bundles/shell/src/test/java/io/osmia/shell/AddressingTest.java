@@ -79,7 +79,7 @@ class AddressingTest {
         assertThat(result.code()).isEqualTo(1);
         assertThat(result.out()).isEqualTo("web\n");
         assertThat(result.err())
-                .isEqualTo("osmia: service nobody not found; 'osmia service ls' shows what there is\n");
+                .isEqualTo("osmia: service nobody not found; 'osmia service ls' lists them\n");
     }
 
     @Test

@@ -78,7 +78,7 @@ class CertificateTest {
                 .isEqualTo("osmia: no such client\n");
         assertThat(folder).doesNotExist();
         Files.createDirectory(folder);
-        assertThat(cli.run("cluster", "certificate", "anna", folder.toString()).err()).contains("is there already");
+        assertThat(cli.run("cluster", "certificate", "anna", folder.toString()).err()).contains("already exists");
         assertThat(cli.manager.issued).hasSize(1);
     }
 

@@ -167,7 +167,7 @@ class ClusterTest {
     void labelsAreChanged() {
         cli.prints("cluster1id\n", "cluster", "update", "--label-add", "osmia.plugins.signed=true");
         assertThat(change().getSpec().getAnnotations().getLabelsMap()).containsEntry("osmia.plugins.signed", "true");
-        fails(1, "there is no label x to take away", "cluster", "update", "--label-rm", "x");
+        fails(1, "there is no label x to remove", "cluster", "update", "--label-rm", "x");
     }
 
     @Test
@@ -308,7 +308,7 @@ class ClusterTest {
         cli.prints(file + ": 13 bytes\n", "cluster", "backup", file.toString());
         assertThat(file).hasContent("half and half");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file))).isEqualTo("rw-------");
-        fails(1, file + " is there already", "cluster", "backup", file.toString());
+        fails(1, file + " already exists", "cluster", "backup", file.toString());
         cli.manager.backup.removeLast();
         cli.prints(file + ": 5 bytes\n", "cluster", "backup", "--force", file.toString());
         assertThat(cli.folder().resolve(".backup.part")).doesNotExist();

@@ -2,10 +2,10 @@ package io.osmia.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.client.connect.NotReachableException;
+import io.osmia.shell.internal.command.CommandContext;
 import io.osmia.shell.internal.command.CommandTree;
 import io.osmia.shell.internal.command.Entry;
-import io.osmia.shell.internal.command.Standing;
-import io.osmia.shell.internal.filter.Filters;
+import io.osmia.shell.internal.filter.PipeFilters;
 import io.osmia.wire.ClientRole;
 import java.io.File;
 import java.io.InputStream;
@@ -22,7 +22,7 @@ import picocli.CommandLine.Model.ArgSpec;
 /** Every command has a role, or stands here as one that is for nobody in a shell of the node. */
 class CommandRolesTest {
 
-    private static final Standing STANDING = new Standing(ClientRole.OPERATOR, Filters.ALL);
+    private static final CommandContext STANDING = new CommandContext(ClientRole.OPERATOR, PipeFilters.ALL);
 
     private static Map<String, String> roles() {
         Map<String, String> roles = new TreeMap<>();

@@ -165,7 +165,7 @@ class EndpointFlagsTest {
     @Test
     void aNetworkThatIsNotThereIsNamed() {
         assertThat(create("--network", "none").err())
-                .isEqualTo("osmia: network none not found; 'osmia network ls' shows what there is\n");
+                .isEqualTo("osmia: network none not found; 'osmia network ls' lists them\n");
         assertThat(cli.control.changes).isEmpty();
     }
 
@@ -205,11 +205,11 @@ class EndpointFlagsTest {
         cli.control.services.add(web().build());
         assertThat(update("--publish-rm", "8080").err())
                 .isEqualTo(
-                        "osmia: there is no port 8080 to take away; name it by that of the tasks, as in 80 or 8080:80\n");
+                        "osmia: there is no port 8080 to remove; name it by its target port, as in 80 or 8080:80\n");
         assertThat(update("--publish-rm", "80/udp").code()).isEqualTo(1);
         assertThat(update("--publish-rm", "8081:80").code()).isEqualTo(1);
         assertThat(update("--network-rm", "ingress").err())
-                .isEqualTo("osmia: there is no network ingress to take away\n");
+                .isEqualTo("osmia: there is no network ingress to remove\n");
         assertThat(cli.control.changes).isEmpty();
     }
 

@@ -289,7 +289,7 @@ class ErrorsTest {
     void placesThatContradictEachOtherAreRefused() {
         assertThat(fails(2, "node", "ls", "--host", "h:1"))
                 .startsWith("--host needs --certificates DIR");
-        assertThat(fails(2, "node", "ls", "--certificates", "/c")).contains("name it with --host HOST:PORT");
+        assertThat(fails(2, "node", "ls", "--certificates", "/c")).contains("name the manager with --host HOST:PORT");
         assertThat(fails(2, "node", "ls", "--host", "h:1", "--certificates", "/c", "-s", "/s"))
                 .isEqualTo("--host and --socket name two places; give one of them");
         assertThat(fails(3, "node", "ls", "--host", "127.0.0.1:1", "--certificates", "/none"))

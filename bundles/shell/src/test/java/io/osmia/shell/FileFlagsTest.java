@@ -137,6 +137,6 @@ class FileFlagsTest {
     @Test
     void whatIsNotThereCannotBeTakenAway() {
         putWeb();
-        assertThat(update("--secret-rm", "key").err()).isEqualTo("osmia: there is no secret key to take away\n");
+        assertThat(update("--secret-rm", "key").err()).isEqualTo("osmia: there is no secret key to remove\n");
     }
 }

@@ -2,8 +2,8 @@ package io.osmia.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.client.connect.NotReachableException;
+import io.osmia.shell.internal.command.CommandContext;
 import io.osmia.shell.internal.command.CommandTree;
-import io.osmia.shell.internal.command.Standing;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +35,7 @@ class HelpTest {
                         place -> {
                             throw new NotReachableException("not asked");
                         }),
-                Standing.COMMAND_LINE,
+                CommandContext.COMMAND_LINE,
                 "--help").root(), names);
         assertThat(names).contains("osmia", "osmia service create", "osmia node drain", "osmia quickstart");
         for (String name : names) {

@@ -140,7 +140,7 @@ class NetworkTest {
         assertThat(cli.run("network", "inspect", "--format", "json", "back").out()).startsWith("{");
         assertThat(cli.run("network", "inspect", "--format", "json", "back", "net2").out()).startsWith("[");
         assertThat(cli.refusal(1, "network", "inspect", "back", "none"))
-                .isEqualTo("network none not found; 'osmia network ls' shows what there is");
+                .isEqualTo("network none not found; 'osmia network ls' lists them");
     }
 
     @Test

@@ -97,7 +97,7 @@ class NodeTest {
         Cli.Result result = cli.run("node", "promote", "one", "nobody", "two");
         assertThat(result.out()).isEqualTo("node2id\n");
         assertThat(result.err()).isEqualTo("osmia: Node one is already a manager; "
-                + "node nobody not found; 'osmia node ls' shows what there is\n");
+                + "node nobody not found; 'osmia node ls' lists them\n");
         assertThat(result.code()).isEqualTo(1);
     }
 
@@ -144,7 +144,7 @@ class NodeTest {
         assertThat(changed("node", "update", "two", "--label", "c=3").getAnnotations().getLabelsMap())
                 .containsOnlyKeys("c");
         fails("No change for node two", "node", "update", "two", "--label-add", "a=1");
-        fails("there is no label x to take away", "node", "update", "two", "--label-rm", "x");
+        fails("there is no label x to remove", "node", "update", "two", "--label-rm", "x");
     }
 
     @Test

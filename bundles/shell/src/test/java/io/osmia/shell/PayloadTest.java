@@ -149,7 +149,7 @@ class PayloadTest {
         Cli.Result result = cli.run("secret", "rm", "old", "nobody", "secret2");
         assertThat(result.out()).isEqualTo("old\nsecret2\n");
         assertThat(result.err())
-                .isEqualTo("osmia: secret nobody not found; 'osmia secret ls' shows what there is\n");
+                .isEqualTo("osmia: secret nobody not found; 'osmia secret ls' lists them\n");
         assertThat(cli.control.changes).containsExactly(
                 RemoveSecretRequest.newBuilder().setSecretId("secret1id").build(),
                 RemoveSecretRequest.newBuilder().setSecretId("secret2id").build());

@@ -187,7 +187,7 @@ abstract class RolloutSuite {
         assertThat(run("plugin", "update", "--parallelism", "2", jar.toString()).err()).contains("--node or --all");
         assertThat(run("plugin", "rollback", "--version", "2.0.0", "process").err()).contains("--node or --all");
         assertThat(run("plugin", "update", "--all", "--parallelism", "0", jar.toString()).err()).contains("at least 1");
-        assertThat(run("plugin", "ls", "--all", "--node", "one").err()).contains("leave --node away");
+        assertThat(run("plugin", "ls", "--all", "--node", "one").err()).contains("leave --node out");
         assertThat(cli.nodePlugins.asked).isEmpty();
     }
 }

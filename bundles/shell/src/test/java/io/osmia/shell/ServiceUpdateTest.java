@@ -152,7 +152,7 @@ class ServiceUpdateTest {
         for (String flag : List.of("--label-rm", "--env-rm", "--constraint-rm", "--mount-rm", "--ulimit-rm",
                 "--generic-resources-rm")) {
             Cli.Result result = cli.run("service", "update", "web", flag, "nothing");
-            assertThat(result.err()).startsWith("osmia: there is no ").endsWith(" nothing to take away\n");
+            assertThat(result.err()).startsWith("osmia: there is no ").endsWith(" nothing to remove\n");
             assertThat(result.code()).isEqualTo(1);
         }
         assertThat(cli.control.changes).isEmpty();

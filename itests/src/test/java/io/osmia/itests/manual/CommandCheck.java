@@ -1,10 +1,10 @@
 package io.osmia.itests.manual;
 
-import io.osmia.itests.harness.Distribution;
 import io.osmia.client.connect.NotReachableException;
+import io.osmia.itests.harness.Distribution;
 import io.osmia.shell.Surroundings;
+import io.osmia.shell.internal.command.CommandContext;
 import io.osmia.shell.internal.command.CommandTree;
-import io.osmia.shell.internal.command.Standing;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.InstantSource;
@@ -39,7 +39,7 @@ final class CommandCheck {
                 InstantSource.system(), pause -> {}, place -> {
                     throw new NotReachableException("this test asks no node");
                 });
-        root = CommandTree.of(none, Standing.COMMAND_LINE, "--help").root().getCommandSpec();
+        root = CommandTree.of(none, CommandContext.COMMAND_LINE, "--help").root().getCommandSpec();
         nodeFlags = flags(Distribution.osmia("node", "--help").out()).toList();
     }
 

@@ -120,7 +120,7 @@ final class SocketConnector {
     }
 
     private static NotReachableException unreachable(Path socket, String why) {
-        List<Path> others = SocketsHere.listening().stream().filter(path -> !path.equals(socket)).toList();
+        List<Path> others = LocalSockets.listening().stream().filter(path -> !path.equals(socket)).toList();
         return new NotReachableException(message(socket, why, others) + (others.isEmpty() && hasUnit()
                 ? ". The package's node starts with 'systemctl enable --now osmia', and logs to 'journalctl -u osmia'"
                 : ""));

@@ -23,7 +23,7 @@ public final class SocketPath {
 
     /** The given socket, else that of SWARM_SOCKET, else the first default socket at which a node listens. */
     public static Path chosen(@Nullable Path asked, Map<String, String> environment) {
-        return named(asked, environment).orElseGet(() -> SocketsHere.running(usual(environment)));
+        return named(asked, environment).orElseGet(() -> LocalSockets.running(usual(environment)));
     }
 
     /** The given socket, else that of SWARM_SOCKET. */

@@ -3,7 +3,6 @@ package io.osmia.console.internal.gogo;
 import static io.osmia.wire.ClientRole.OPERATOR;
 import static io.osmia.wire.ClientRole.VIEWER;
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.console.internal.gogo.TestConsoles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -235,7 +234,7 @@ class NodeShellTest {
     @Test
     void errorsNameCommandsAsTheyAreTypedHere() throws IOException {
         assertThat(consoles.run(OPERATOR, "service inspect wbe").err())
-                .isEqualTo("osmia: service wbe not found; did you mean 'web'? ('service ls' shows what there is)\n");
+                .isEqualTo("osmia: service wbe not found; did you mean 'web'? ('service ls' lists them)\n");
         assertThat(consoles.run(OPERATOR, "servcie ls").err())
                 .isEqualTo("osmia: there is no command 'servcie'; did you mean 'service'? ('help' lists them)\n");
         assertThat(consoles.run(OPERATOR, "run nginx").err()).contains("'run'; did you mean 'service create'? (");

@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
     "Only through the node's socket: whoever may open it is an operator."})
 public final class ShellCommand implements Callable<Integer> {
 
-    @Parameters(arity = "0..*", paramLabel = "LINE", description = "What to run; a shell without it. Flags of commands need quotes around the line.")
+    @Parameters(arity = "0..*", paramLabel = "LINE", description = "The line to run; without it, an interactive shell. Quote a line that has flags.")
     private List<String> words = List.of();
 
     @Option(names = {"-i", "--input"}, description = "Let the line read standard input.")
@@ -34,22 +34,22 @@ public final class ShellCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         String line = String.join(" ", words);
-        Attached attached = new Attached(session.surroundings());
+        RemoteSession remote = new RemoteSession(session.surroundings());
         PrintStream out = session.surroundings().out();
         ShellStart.Builder start =
                 ShellStart.newBuilder().setLine(line).setColumns(AtTerminal.is(out) ? AtTerminal.columns(out) : 0);
         if (!line.isEmpty()) {
-            return attached.run(session.shells(), start.build(), input);
+            return remote.run(session.shells(), start.build(), input);
         }
         Optional<RawTerminal> here = RawTerminal.open();
         if (here.isEmpty()) {
-            return attached.run(session.shells(), start.build(), true);
+            return remote.run(session.shells(), start.build(), true);
         }
         try (RawTerminal terminal = here.get()) {
             start.setTerminal(ShellTerminal.newBuilder()
                     .setType(session.surroundings().environment().getOrDefault("TERM", ""))
                     .setSize(terminal.size()));
-            return attached.sit(session.shells(), start.build(), terminal);
+            return remote.runAtTerminal(session.shells(), start.build(), terminal);
         }
     }
 }

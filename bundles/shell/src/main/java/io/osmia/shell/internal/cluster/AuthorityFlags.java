@@ -18,7 +18,7 @@ final class AuthorityFlags {
         "--certexpiry"}, paramLabel = "TIME", description = "How long certificates of nodes last; at least 1h.")
     private @Nullable String certExpiry;
 
-    @Option(names = "--rotate-ca", description = "Replace the root: a new one is made, or the one of --ca-cert taken; every node gets a new certificate.")
+    @Option(names = "--rotate-ca", description = "Replace the root certificate by a new one, or by that of --ca-cert; every node gets a new certificate.")
     private boolean rotate;
 
     @Option(names = "--ca-cert", paramLabel = "FILE", description = "With --rotate-ca: the root to rotate to (PEM).")
@@ -27,7 +27,7 @@ final class AuthorityFlags {
     @Option(names = "--ca-key", paramLabel = "FILE", description = "With --ca-cert: its key (PEM); without, an external CA must have it.")
     private @Nullable Path key;
 
-    @Option(names = "--external-ca", paramLabel = "protocol=cfssl,url=URL", description = "Who signs instead of the managers; those given replace all, 'none' takes all away. Also cacert=FILE. Repeatable.")
+    @Option(names = "--external-ca", paramLabel = "protocol=cfssl,url=URL", description = "External CA that signs instead of the managers; replaces all, 'none' removes all. Also cacert=FILE. Repeatable.")
     private @Nullable List<String> externalCas;
 
     /** Validates the flags without a call. Throws IllegalArgumentException with a message for the user. */

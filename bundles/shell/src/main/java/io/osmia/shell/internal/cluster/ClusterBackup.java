@@ -26,10 +26,10 @@ final class ClusterBackup extends SessionCommand {
     private static final FileAttribute<?> OWNER_ONLY =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
 
-    @Parameters(paramLabel = "FILE", description = "Where to; for the owner alone (mode 0600).")
+    @Parameters(paramLabel = "FILE", description = "The file to write; only its owner may read it (mode 0600).")
     private Path file = Path.of("");
 
-    @Option(names = "--force", description = "Replace the file if it is there.")
+    @Option(names = "--force", description = "Replace the file if it exists.")
     private boolean force;
 
     ClusterBackup(NodeConnection session) {
@@ -40,7 +40,7 @@ final class ClusterBackup extends SessionCommand {
     protected void run() throws IOException {
         Path target = file.toAbsolutePath().normalize();
         if (Files.exists(target) && !force) {
-            throw Failure.refused(file + " is there already; give another name, or --force to replace it");
+            throw Failure.refused(file + " already exists; give another name, or --force to replace it");
         }
         Path folder = target.getParent();
         if (folder == null || !Files.isDirectory(folder)) {

@@ -43,7 +43,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "certificate", description = "Issue a certificate for a person or a program that uses the API, or list them.", footer = {
     "",
     "A viewer reads everything but join tokens and keys; an operator also changes it.",
-    "The private key is made here and goes nowhere. As in:",
+    "The private key is made here and is not sent. As in:",
     "  osmia cluster certificate anna ./anna --role viewer --expires 720h",
     "  osmia cluster certificate --revoke anna",
     "Without a name it lists the certificates that were issued."})
@@ -59,16 +59,16 @@ final class ClusterCertificate extends SessionCommand {
         OPERATOR
     }
 
-    @Parameters(index = "0", arity = "0..1", paramLabel = "NAME", description = "Whose certificate it is: a name of its own for each person and program.")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "NAME", description = "Name of the holder; give each person and program its own.")
     private String name = "";
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "DIR", description = "New folder for the certificate and its key; what --certificates takes.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "DIR", description = "New folder for the certificate and its key, for use with --certificates.")
     private @Nullable Path folder;
 
-    @Option(names = "--role", paramLabel = "viewer|operator", description = "What it allows. Default: viewer.")
+    @Option(names = "--role", paramLabel = "viewer|operator", description = "Role of the holder. Default: viewer.")
     private Role role = Role.VIEWER;
 
-    @Option(names = "--expires", paramLabel = "TIME", description = "How long it is valid. Default: 720h.")
+    @Option(names = "--expires", paramLabel = "TIME", description = "Validity of the certificate. Default: 720h.")
     private String expires = "720h";
 
     @Option(names = "--revoke", description = "Refuse all certificates with this name from now on.")
@@ -171,7 +171,7 @@ final class ClusterCertificate extends SessionCommand {
         try {
             return Files.createDirectory(given.toAbsolutePath().normalize(), own);
         } catch (FileAlreadyExistsException e) {
-            throw Failure.refused(given + " is there already; name a folder that is not");
+            throw Failure.refused(given + " already exists; name a new folder");
         }
     }
 

@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "join-token", description = "Print the command that makes a worker or a manager of another machine.", footer = {
-    "", "Who has the token can join: keep the manager's as you would keep a password.",
+    "", "Anyone with a token can join: keep the manager token as secret as a password.",
     "Nodes that have joined do not need it any more; rotating it does not touch them."})
 final class ClusterJoinToken extends SessionCommand {
 
@@ -22,10 +22,10 @@ final class ClusterJoinToken extends SessionCommand {
         MANAGER
     }
 
-    @Parameters(paramLabel = "worker|manager", description = "What the machine is to become.")
+    @Parameters(paramLabel = "worker|manager", description = "Role of the new node.")
     private Role role = Role.WORKER;
 
-    @Option(names = "--rotate", description = "Make a new token; the former one is not taken any more.")
+    @Option(names = "--rotate", description = "Make a new token; the former token becomes invalid.")
     private boolean rotate;
 
     @Option(names = {"-q", "--quiet"}, description = "Only the token.")

@@ -28,7 +28,7 @@ final class ClusterLeader extends SessionCommand {
     @Mixin
     private final ChangeOutput output = new ChangeOutput();
 
-    @Option(names = "--move", description = "Let the other manager lead that is best up to date.")
+    @Option(names = "--move", description = "Transfer leadership to the most up-to-date other manager.")
     private boolean move;
 
     ClusterLeader(NodeConnection session) {

@@ -16,7 +16,8 @@ import java.util.Arrays;
 import java.util.List;
 import picocli.CommandLine.Command;
 
-@Command(name = "status", description = "Show what each manager says of its own copy of the state.", footer = {"",
+@Command(name = "status", description = "Show each manager's role, and the version and digest of its state.", footer = {
+    "",
     "Managers with the same version have the same digest, unless one of them is damaged."})
 final class ClusterStatus extends ListCommand<ManagerStatus> {
 

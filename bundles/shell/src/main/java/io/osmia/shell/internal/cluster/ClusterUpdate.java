@@ -28,7 +28,7 @@ final class ClusterUpdate extends SessionCommand {
     private @Nullable Long taskHistory;
 
     @Option(names = {"--heartbeat-period",
-        "--heartbeatperiod"}, paramLabel = "TIME", description = "How often nodes report that they live.")
+        "--heartbeatperiod"}, paramLabel = "TIME", description = "Time between two heartbeats of a node.")
     private @Nullable String heartbeatPeriod;
 
     @Option(names = "--snapshot-interval", paramLabel = "N", description = "Log entries between two snapshots.")

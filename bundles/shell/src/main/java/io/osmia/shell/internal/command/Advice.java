@@ -17,7 +17,7 @@ final class Advice {
 
     private static final List<Case> CASES = List.of(
             new Case("update out of sequence", ": it was changed meanwhile; try again"),
-            new Case(".*already exists", "; take another name, or update the one that is there"),
+            new Case(".*already exists", "; choose another name, or update the existing object"),
             new Case("ingress network \\((\\S+)\\) is already present", "; 'osmia network rm $1' removes it"),
             new Case("network \\S+ not manually attachable",
                     "; containers can only join a network that was created with --attachable"),

@@ -22,24 +22,24 @@ import picocli.CommandLine.UnmatchedArgumentException;
 public final class CommandRunner {
 
     private final Surroundings surroundings;
-    private final Standing standing;
+    private final CommandContext context;
 
-    public CommandRunner(Surroundings surroundings, Standing standing) {
+    public CommandRunner(Surroundings surroundings, CommandContext context) {
         this.surroundings = surroundings;
-        this.standing = standing;
+        this.context = context;
     }
 
     /** Runs the command that the words name; errors are one line on standard error, folded at a terminal. Returns the exit code. */
     public int run(String... given) {
         String[] words = CommandTree.withoutHelpCommand(given);
-        CommandTree tree = CommandTree.of(surroundings, standing, words);
+        CommandTree tree = CommandTree.of(surroundings, context, words);
         CommandLine line = tree.root()
                 .setOut(new PrintWriter(surroundings.out(), true, StandardCharsets.UTF_8))
                 .setErr(new PrintWriter(surroundings.err(), true, StandardCharsets.UTF_8))
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setAllowOptionsAsOptionParameters(true)
                 .setAllowSubcommandsAsOptionParameters(true)
-                .setUsageHelpAutoWidth(!standing.isInNode())
+                .setUsageHelpAutoWidth(!context.isInNode())
                 .setParameterExceptionHandler(this::wrongUsage)
                 // An argument of a service may begin with @, so such a word must not name a file of arguments.
                 .setExpandAtFiles(false)
@@ -61,7 +61,7 @@ public final class CommandRunner {
         }
         if (last != parsed && !last.isUsageHelpRequested()) {
             try {
-                standing.check(command.qualifiedName(), tree.role(command));
+                context.check(command.qualifiedName(), tree.role(command));
             } catch (Failure refused) {
                 return say(refused.getMessage(), refused.exitCode());
             }
@@ -99,7 +99,7 @@ public final class CommandRunner {
 
     private int say(String message, int code) {
         PrintStream err = surroundings.err();
-        err.println(Terminal.fold("osmia: " + VisibleText.message(standing.worded(message)), AtTerminal.columns(err)));
+        err.println(Terminal.fold("osmia: " + VisibleText.message(context.worded(message)), AtTerminal.columns(err)));
         return code;
     }
 

@@ -46,7 +46,7 @@ public final class CommandTree {
     private final boolean all;
     private final boolean inNode;
 
-    private CommandTree(Surroundings surroundings, Standing standing, Set<String> given) {
+    private CommandTree(Surroundings surroundings, CommandContext context, Set<String> given) {
         this.given = given;
         this.all = given.contains("--help") || given.contains("-h");
         GlobalOptions options = new GlobalOptions();
@@ -54,22 +54,22 @@ public final class CommandTree {
         this.root = new CommandLine(options);
         root.getCommandSpec().versionProvider(VersionCommand::text);
         options.whenBare(() -> root.usage(root.getOut()));
-        this.inNode = standing.isInNode();
+        this.inNode = context.isInNode();
         if (inNode) {
             root.getCommandSpec().usageMessage().footer("", "'exit' or Ctrl-D leaves the shell.");
             withoutFlags(root.getCommandSpec(), FLAGS_OF_THE_COMMAND_LINE);
         }
-        for (Entry entry : chosen(entries(standing))) {
+        for (Entry entry : chosen(entries(context))) {
             addTo(root, entry);
         }
     }
 
-    public static CommandTree of(Surroundings surroundings, Standing standing, String... words) {
-        return new CommandTree(surroundings, standing, Set.copyOf(Arrays.asList(words)));
+    public static CommandTree of(Surroundings surroundings, CommandContext context, String... words) {
+        return new CommandTree(surroundings, context, Set.copyOf(Arrays.asList(words)));
     }
 
     /** All top-level entries that are available in this context. */
-    public static List<Entry> entries(Standing standing) {
+    public static List<Entry> entries(CommandContext context) {
         List<Entry> entries = new ArrayList<>(List.of(
                 StatusCommand.ENTRY,
                 ServiceCommands.GROUP,
@@ -89,7 +89,7 @@ public final class CommandTree {
                 Entry.command("quickstart", QuickstartCommand::new),
                 Entry.command("shell", ShellCommand::new),
                 Entry.command("version", VersionCommand::new).callingNothing()));
-        entries.addAll(standing.more());
+        entries.addAll(context.more());
         return entries;
     }
 
@@ -162,19 +162,19 @@ public final class CommandTree {
     }
 
     private static CommandLine group(Entry entry) {
-        Bare bare = new Bare();
-        CommandSpec spec = CommandSpec.wrapWithoutInspection(bare);
+        GroupHelp help = new GroupHelp();
+        CommandSpec spec = CommandSpec.wrapWithoutInspection(help);
         spec.usageMessage().description(entry.description()).synopsisSubcommandLabel("COMMAND");
         if (!entry.footer().isEmpty()) {
             spec.usageMessage().footer("", entry.footer());
         }
         CommandLine line = new CommandLine(spec);
-        bare.line = line;
+        help.line = line;
         return line;
     }
 
     /** Prints the help of a group that is given without a subcommand. */
-    private static final class Bare implements Runnable {
+    private static final class GroupHelp implements Runnable {
 
         private @Nullable CommandLine line;
 

@@ -53,7 +53,7 @@ public final class Failure extends RuntimeException {
                 case AMBIGUOUS -> refused(text);
                 case NOT_FOUND -> refused(text
                         + Nearest.withHint(lookup.suggestion(),
-                                "'osmia " + lookup.kind() + " ls' shows what there is"));
+                                "'osmia " + lookup.kind() + " ls' lists them"));
             };
         }
         return switch (status.getCode()) {

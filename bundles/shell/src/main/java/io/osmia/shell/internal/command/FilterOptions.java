@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 public final class FilterOptions {
 
     @Option(names = {"-f",
-        "--filter"}, paramLabel = "KEY=TEXT", description = "Only those that match, such as name=web*. The same key twice: either text; different keys: all of them. Repeatable.")
+        "--filter"}, paramLabel = "KEY=TEXT", description = "Only objects that match, such as name=web*. The same key twice: either text; different keys: all of them. Repeatable.")
     private List<String> given = new ArrayList<>();
 
     /** The objects that match the filters, in their given order. */
@@ -26,10 +26,10 @@ public final class FilterOptions {
             return objects;
         }
         Map<String, List<Pattern>> wanted = wanted();
-        Traits traits = new Traits(session);
+        FilterValues values = new FilterValues(session);
         List<T> matching = new ArrayList<>();
         for (T object : objects) {
-            if (matches(traits.of(object), wanted)) {
+            if (matches(values.of(object), wanted)) {
                 matching.add(object);
             }
         }
@@ -50,14 +50,14 @@ public final class FilterOptions {
         return wanted;
     }
 
-    private static boolean matches(Map<String, List<String>> traits, Map<String, List<Pattern>> wanted) {
+    private static boolean matches(Map<String, List<String>> values, Map<String, List<Pattern>> wanted) {
         for (String key : wanted.keySet()) {
-            if (!traits.containsKey(key)) {
-                throw Failure.usage("there is no filter " + key + Nearest.question(key, traits.keySet())
-                        + " (there are " + String.join(", ", traits.keySet()) + ")");
+            if (!values.containsKey(key)) {
+                throw Failure.usage("there is no filter " + key + Nearest.question(key, values.keySet())
+                        + " (there are " + String.join(", ", values.keySet()) + ")");
             }
         }
-        return wanted.entrySet().stream().allMatch(entry -> traits.getOrDefault(entry.getKey(), List.of()).stream()
+        return wanted.entrySet().stream().allMatch(entry -> values.getOrDefault(entry.getKey(), List.of()).stream()
                 .anyMatch(value -> entry.getValue().stream().anyMatch(text -> text.matcher(value).matches())));
     }
 }

@@ -57,14 +57,14 @@ public final class GlobalOptions implements Runnable {
         }
     }
 
-    @Option(names = "--certificates", paramLabel = "DIR", scope = ScopeType.INHERIT, order = 104, description = "Folder with the certificate of who asks at --host: made by 'osmia cluster certificate', or 'certificates' of a manager.")
+    @Option(names = "--certificates", paramLabel = "DIR", scope = ScopeType.INHERIT, order = 104, description = "Folder with your certificate for --host: made by 'osmia cluster certificate', or 'certificates' of a manager.")
     void setCertificates(@Nullable Path certificates) {
         if (certificates != null) {
             this.certificates = certificates;
         }
     }
 
-    @Option(names = "--linearizable", scope = ScopeType.INHERIT, order = 105, description = "See all that was acknowledged anywhere before, also when the manager asked is not the leader.")
+    @Option(names = "--linearizable", scope = ScopeType.INHERIT, order = 105, description = "Make reads see every acknowledged write, also on a manager that is not the leader.")
     void setLinearizable(boolean linearizable) {
         this.linearizable |= linearizable;
     }
@@ -107,7 +107,7 @@ public final class GlobalOptions implements Runnable {
     ManagerAddress place(Map<String, String> environment) {
         if (host == null && certificates != null) {
             throw Failure
-                    .usage("--certificates says who asks at a manager's remote API; name it with --host HOST:PORT");
+                    .usage("--certificates is for a manager's remote API; name the manager with --host HOST:PORT");
         }
         if (host == null) {
             return new ManagerAddress.Socket(SocketPath.chosen(socket, environment), tls);

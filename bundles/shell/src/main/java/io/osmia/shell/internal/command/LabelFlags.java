@@ -15,7 +15,7 @@ public final class LabelFlags {
     @Option(names = "--label-add", paramLabel = "KEY=VALUE", description = "Add or change a label. Repeatable.")
     private @Nullable List<String> added;
 
-    @Option(names = "--label-rm", paramLabel = "KEY", description = "Take a label away. Repeatable.")
+    @Option(names = "--label-rm", paramLabel = "KEY", description = "Remove a label. Repeatable.")
     private @Nullable List<String> removed;
 
     public void mergeInto(Annotations.Builder annotations) {
@@ -36,7 +36,7 @@ public final class LabelFlags {
 
     private static void removeFrom(Annotations.Builder annotations, String key) {
         if (!annotations.containsLabels(key)) {
-            throw Failure.refused("there is no label " + key + " to take away");
+            throw Failure.refused("there is no label " + key + " to remove");
         }
         annotations.removeLabels(key);
     }

@@ -14,7 +14,7 @@ public abstract class OfflineCommands implements Callable<Integer> {
 
     @Command(name = "leave", description = "Take the node of a state directory out of its cluster. A manager must be demoted first.")
     public static final class Leave extends OfflineCommands {
-        @Option(names = "--force", description = "Also a manager, or a node whose tasks may still run; what it knew is lost.")
+        @Option(names = "--force", description = "Also a manager, or a node whose tasks may still run; its state is lost.")
         void setForce(boolean force) {
             // the launcher handles this argument
         }
@@ -28,12 +28,12 @@ public abstract class OfflineCommands implements Callable<Integer> {
         "", "The state directory must hold no node yet; 'osmia node --state-dir DIR' starts it afterwards.",
         "Never while managers of the cluster still run, here or elsewhere."})
     public static final class Restore extends OfflineCommands {
-        @Parameters(paramLabel = "FILE", description = "What 'osmia cluster backup' wrote.")
+        @Parameters(paramLabel = "FILE", description = "A file from 'osmia cluster backup'.")
         void setFile(Path file) {
             // the launcher handles this argument
         }
 
-        @Option(names = "--unlock-key", paramLabel = "KEY|@FILE", description = "Opens certificates that are there already and locked; better in OSMIA_UNLOCK_KEY.")
+        @Option(names = "--unlock-key", paramLabel = "KEY|@FILE", description = "Key for locked certificates in the directory; safer in OSMIA_UNLOCK_KEY.")
         void setUnlockKey(String key) {
             // the launcher handles this argument
         }
@@ -42,7 +42,7 @@ public abstract class OfflineCommands implements Callable<Integer> {
     @Command(name = "recover", description = "Tell what a stopped manager would keep and lose as a cluster of its own.", footer = {
         "", "'osmia node --state-dir DIR --force-new-cluster' then does it."})
     public static final class Recover extends OfflineCommands {
-        @Option(names = "--dry-run", required = true, description = "Only tell, change nothing.")
+        @Option(names = "--dry-run", required = true, description = "Only report, change nothing.")
         void setDryRun(boolean dryRun) {
             // the launcher handles this argument
         }
@@ -54,7 +54,7 @@ public abstract class OfflineCommands implements Callable<Integer> {
     }
 
     @Option(names = {"-d",
-        "--state-dir"}, paramLabel = "DIR", description = "The node's state directory. Default: the usual one.")
+        "--state-dir"}, paramLabel = "DIR", description = "The node's state directory. Default: as for 'osmia node'.")
     void setStateDir(Path stateDir) {
         // the launcher handles this argument
     }

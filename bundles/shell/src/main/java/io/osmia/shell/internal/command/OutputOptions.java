@@ -1,7 +1,7 @@
 package io.osmia.shell.internal.command;
 
 import com.google.protobuf.Message;
-import io.osmia.shell.internal.text.Json;
+import io.osmia.shell.internal.text.ProtoJson;
 import java.io.PrintStream;
 import java.util.Collection;
 import java.util.List;
@@ -21,7 +21,7 @@ public final class OutputOptions {
     /** Prints an array if the format is JSON; otherwise the caller prints its table. */
     public boolean printedJson(PrintStream out, Collection<? extends Message> messages) {
         if (format == Format.JSON) {
-            out.println(Json.array(messages));
+            out.println(ProtoJson.array(messages));
         }
         return format == Format.JSON;
     }
@@ -34,7 +34,7 @@ public final class OutputOptions {
     /** Prints the object as one line if the format is JSON, so that a stream can be parsed line by line. */
     public boolean printedLine(PrintStream out, Message message) {
         if (format == Format.JSON) {
-            out.println(Json.line(message));
+            out.println(ProtoJson.line(message));
         }
         return format == Format.JSON;
     }
@@ -42,7 +42,7 @@ public final class OutputOptions {
     /** Prints the object if the format is JSON. */
     public boolean printedJson(PrintStream out, Message message) {
         if (format == Format.JSON) {
-            out.println(Json.object(message));
+            out.println(ProtoJson.object(message));
         }
         return format == Format.JSON;
     }

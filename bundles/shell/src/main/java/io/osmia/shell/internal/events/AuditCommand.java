@@ -35,7 +35,7 @@ public final class AuditCommand extends SessionCommand {
     @Option(names = "--object", paramLabel = "NAME|ID", description = "Only records about this object.")
     private String object = "";
 
-    @Option(names = "--tail", paramLabel = "N", description = "The latest so many records, at most 1000. Default: 100.")
+    @Option(names = "--tail", paramLabel = "N", description = "Number of latest records to show, at most 1000. Default: 100.")
     private int tail = 100;
 
     @Mixin

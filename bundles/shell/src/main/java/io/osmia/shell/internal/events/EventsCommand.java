@@ -44,7 +44,7 @@ public final class EventsCommand extends SessionCommand {
     @Option(names = "--since", paramLabel = "VERSION", description = "Begin with the changes after this version, if the manager still has them. Removals among them have the current time.")
     private @Nullable Long since;
 
-    @Option(names = "--versions", description = "Begin each line with a version for --since. Of changes that were made together the last has it.")
+    @Option(names = "--versions", description = "Begin each line with a version for --since. Of the changes of one commit, only the last has it.")
     private boolean versions;
 
     @Mixin
@@ -53,13 +53,13 @@ public final class EventsCommand extends SessionCommand {
     @Mixin
     private final OutputOptions output = new OutputOptions();
 
-    private final SeenNodes nodes;
+    private final NodeNameCache nodes;
     private final Slots slots;
     private long last;
 
     private EventsCommand(NodeConnection session) {
         super(session);
-        this.nodes = new SeenNodes(session);
+        this.nodes = new NodeNameCache(session);
         this.slots = new Slots(session);
     }
 
@@ -132,7 +132,7 @@ public final class EventsCommand extends SessionCommand {
             return;
         }
         WatchMessage.Event event = alone.getEvents(0);
-        Changed changed = Changed.of(event.getObject(), nodes, slots);
+        ChangedObject changed = ChangedObject.of(event.getObject(), nodes, slots);
         // A removed object only has the time of its last update, so a removal gets the current time.
         boolean dated = event.getAction() != WatchActionKind.WATCH_ACTION_REMOVE && changed.meta().hasUpdatedAt();
         Instant time = dated ? Times.of(changed.meta().getUpdatedAt()) : session.now();

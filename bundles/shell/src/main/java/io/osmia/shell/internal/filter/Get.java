@@ -6,7 +6,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "get", description = "Of a table, print one column, or make a table of several.", footer = {"",
+@Command(name = "get", description = "Print one column of a table, or a table of several columns.", footer = {"",
     "As in: service ls | get name"})
 final class Get extends PipeFilter {
 

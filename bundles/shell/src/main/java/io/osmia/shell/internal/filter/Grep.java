@@ -10,16 +10,16 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "grep", description = "Print the lines in which something is found.")
+@Command(name = "grep", description = "Print the lines that match a pattern.")
 final class Grep extends PipeFilter {
 
     @Parameters(paramLabel = "PATTERN", description = "A regular expression.")
     private String pattern = "";
 
-    @Option(names = {"-i", "--ignore-case"}, description = "Small and capital letters are the same.")
+    @Option(names = {"-i", "--ignore-case"}, description = "Ignore case.")
     private boolean ignoreCase;
 
-    @Option(names = {"-v", "--invert-match"}, description = "The lines in which it is not found.")
+    @Option(names = {"-v", "--invert-match"}, description = "Print the lines that do not match.")
     private boolean invert;
 
     Grep(NodeConnection session) {

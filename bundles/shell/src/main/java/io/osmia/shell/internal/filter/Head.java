@@ -11,7 +11,7 @@ final class Head extends PipeFilter {
 
     private static final int USUAL = 10;
 
-    @Parameters(arity = "0..1", paramLabel = "N", description = "How many. Default: 10.")
+    @Parameters(arity = "0..1", paramLabel = "N", description = "Number of lines. Default: 10.")
     private int count = USUAL;
 
     Head(NodeConnection session) {

@@ -26,7 +26,7 @@ abstract class PipeFilter implements Callable<Integer> {
 
     @Override
     public final Integer call() throws IOException {
-        if (!(session.surroundings().in() instanceof GivesTables in) || !in.isPiped()) {
+        if (!(session.surroundings().in() instanceof TableSource in) || !in.isPiped()) {
             throw Failure.usage("takes what another command lists, as in: service ls | where replicas=0/*");
         }
         return filter() ? ExitCode.DONE : ExitCode.REFUSED;
@@ -43,7 +43,7 @@ abstract class PipeFilter implements Callable<Integer> {
     }
 
     final TextTable table() {
-        return ((GivesTables) session.surroundings().in())
+        return ((TableSource) session.surroundings().in())
                 .table()
                 .orElseThrow(() -> Failure.usage("takes a table, and the command before it printed none"));
     }

@@ -14,7 +14,7 @@ final class Sort extends PipeFilter {
     @Parameters(paramLabel = "COLUMN", description = "Name of the column.")
     private String column = "";
 
-    @Option(names = {"-r", "--reverse"}, description = "The last one first.")
+    @Option(names = {"-r", "--reverse"}, description = "Sort in descending order.")
     private boolean reverse;
 
     Sort(NodeConnection session) {

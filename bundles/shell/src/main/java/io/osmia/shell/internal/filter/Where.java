@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "where", description = "Of a table, keep the rows whose columns say what is asked for.", footer = {"",
+@Command(name = "where", description = "Keep the rows of a table whose columns match the conditions.", footer = {"",
     "As in: task ls | where 'last state'=RUNNING* node!=worker-1"})
 final class Where extends PipeFilter {
 

@@ -33,7 +33,7 @@ final class NetworkConnect extends SessionCommand {
     @Parameters(paramLabel = "CONTAINER", description = "Name or id of a container that runs here in Docker or Podman.")
     private String container = "";
 
-    @Option(names = "--ip", paramLabel = "ADDRESS", description = "Default: one that is free.")
+    @Option(names = "--ip", paramLabel = "ADDRESS", description = "Default: a free address.")
     private String address = "";
 
     NetworkConnect(NodeConnection session) {

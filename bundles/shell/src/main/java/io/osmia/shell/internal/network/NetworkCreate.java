@@ -31,7 +31,7 @@ final class NetworkCreate extends SessionCommand {
     @Option(names = "--driver", paramLabel = "NAME", defaultValue = "overlay", description = "Default and only choice: overlay, which spans the nodes.")
     private String driver = "overlay";
 
-    @Option(names = "--subnet", paramLabel = "SUBNET", description = "Such as 10.9.0.0/24. Default: one that is free.")
+    @Option(names = "--subnet", paramLabel = "SUBNET", description = "Such as 10.9.0.0/24. Default: a free subnet.")
     private String subnet = "";
 
     @Option(names = "--gateway", paramLabel = "ADDRESS", description = "Default: the first address of the subnet.")
@@ -40,13 +40,13 @@ final class NetworkCreate extends SessionCommand {
     @Option(names = "--ip-range", paramLabel = "SUBNET", description = "Part of the subnet from which addresses are given. Default: all of it.")
     private String range = "";
 
-    @Option(names = "--internal", description = "Without a way out of the network.")
+    @Option(names = "--internal", description = "No route out of the network.")
     private boolean internal;
 
-    @Option(names = "--attachable", description = "Containers that are no tasks can join ('osmia network connect').")
+    @Option(names = "--attachable", description = "Standalone containers can join ('osmia network connect').")
     private boolean attachable;
 
-    @Option(names = "--ingress", description = "The network through which published ports lead; there is one.")
+    @Option(names = "--ingress", description = "Make it the network for published ports; a cluster has only one.")
     private boolean ingress;
 
     @Option(names = {"-o", "--opt"}, paramLabel = "KEY[=VALUE]", description = {

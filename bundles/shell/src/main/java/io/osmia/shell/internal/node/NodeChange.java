@@ -35,7 +35,7 @@ abstract class NodeChange extends SessionCommand {
         }
     }
 
-    @Command(name = "pause", description = "Give nodes no new tasks; those they have run on.")
+    @Command(name = "pause", description = "Give nodes no new tasks; their tasks keep running.")
     static final class Pause extends NodeChange {
         Pause(NodeConnection session) {
             super(session, spec -> spec.setAvailability(Availability.PAUSE), "was already paused",

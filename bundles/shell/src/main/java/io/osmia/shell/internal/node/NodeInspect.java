@@ -1,8 +1,8 @@
 package io.osmia.shell.internal.node;
 
-import io.osmia.shell.internal.command.Answering;
 import io.osmia.shell.internal.command.InspectCommand;
 import io.osmia.shell.internal.command.NodeConnection;
+import io.osmia.shell.internal.command.OptionalQueries;
 import io.osmia.shell.internal.command.TaskTable;
 import io.osmia.wire.TaskFacts;
 import io.osmia.wire.swarmkit.ListTasksRequest;
@@ -33,7 +33,7 @@ final class NodeInspect extends InspectCommand<Node> {
 
     @Override
     protected void print(Node found) {
-        NodeSummary.of(found, Answering.evidence(session, found.getId()), session.now()).print(session.out());
+        NodeSummary.of(found, OptionalQueries.evidence(session, found.getId()), session.now()).print(session.out());
         session.out().println();
         new TaskTable(session).printDetailed(tasks(found.getId()));
     }

@@ -1,9 +1,9 @@
 package io.osmia.shell.internal.node;
 
 import io.osmia.client.NodeName;
-import io.osmia.shell.internal.command.Answering;
 import io.osmia.shell.internal.command.ListCommand;
 import io.osmia.shell.internal.command.NodeConnection;
+import io.osmia.shell.internal.command.OptionalQueries;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.shell.internal.text.TextTable;
 import io.osmia.wire.FeatureLevel;
@@ -37,7 +37,7 @@ final class NodeLs extends ListCommand<Node> {
 
     @Override
     protected void print(List<Node> nodes) {
-        String own = Answering.nodeId(session);
+        String own = OptionalQueries.nodeId(session);
         TextTable table =
                 new TextTable("ID", "Name", "Membership", "Status", "Availability", "Manager Status", "Version");
         for (Node node : nodes) {

@@ -1,9 +1,9 @@
 package io.osmia.shell.internal.node;
 
-import io.osmia.shell.internal.command.Answering;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.ListCommand;
 import io.osmia.shell.internal.command.NodeConnection;
+import io.osmia.shell.internal.command.OptionalQueries;
 import io.osmia.shell.internal.command.TaskTable;
 import io.osmia.wire.TaskFacts;
 import io.osmia.wire.swarmkit.ListTasksRequest;
@@ -43,7 +43,7 @@ final class NodePs extends ListCommand<Task> {
     }
 
     private String answeringNode() {
-        String id = Answering.nodeId(session);
+        String id = OptionalQueries.nodeId(session);
         if (id.isEmpty()) {
             throw Failure.refused("the node that answers does not tell its id; name a node");
         }

@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "rm", description = "Remove nodes for good: their certificates are not let in any more.")
+@Command(name = "rm", description = "Remove nodes permanently: their certificates are no longer accepted.")
 final class NodeRm extends SessionCommand {
 
     @Parameters(paramLabel = "NODE", arity = "1..*", description = "Names, ids or starts of ids.")

@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "update", description = "Change what is wanted of a node.")
+@Command(name = "update", description = "Change the availability, role or labels of a node.")
 final class NodeUpdate extends SessionCommand {
 
     /** The values of {@code --role}. */
@@ -33,10 +33,10 @@ final class NodeUpdate extends SessionCommand {
     @Parameters(paramLabel = "NODE", description = "Name, id or the start of an id.")
     private String node = "";
 
-    @Option(names = "--availability", paramLabel = "active|pause|drain", description = "Which tasks it takes: all, no new ones, none.")
+    @Option(names = "--availability", paramLabel = "active|pause|drain", description = "Which tasks the node takes: all, no new ones, none.")
     private @Nullable Availability availability;
 
-    @Option(names = "--role", paramLabel = "worker|manager", description = "Whether it is a manager.")
+    @Option(names = "--role", paramLabel = "worker|manager", description = "Role of the node.")
     private @Nullable Role role;
 
     @Mixin

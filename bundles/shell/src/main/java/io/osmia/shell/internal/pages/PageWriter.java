@@ -2,8 +2,8 @@ package io.osmia.shell.internal.pages;
 
 import io.osmia.client.connect.NotReachableException;
 import io.osmia.shell.Surroundings;
+import io.osmia.shell.internal.command.CommandContext;
 import io.osmia.shell.internal.command.CommandTree;
-import io.osmia.shell.internal.command.Standing;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -62,7 +62,7 @@ public final class PageWriter {
                 place -> {
                     throw new NotReachableException("the writer of pages asks no node");
                 });
-        return CommandTree.of(none, Standing.COMMAND_LINE, "--help").root();
+        return CommandTree.of(none, CommandContext.COMMAND_LINE, "--help").root();
     }
 
     private void pages(CommandSpec command) throws IOException {

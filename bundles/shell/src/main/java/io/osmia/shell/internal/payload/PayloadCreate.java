@@ -31,10 +31,10 @@ class PayloadCreate extends SessionCommand {
     @Parameters(index = "0", paramLabel = "NAME", description = "Name, at most 64 letters, digits and any of -_.")
     private String name = "";
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "FILE|-", description = "Where the payload is; - or nothing: standard input.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "FILE|-", description = "File with the payload; - or nothing: standard input.")
     private @Nullable String file;
 
-    @Option(names = {"-f", "--file"}, paramLabel = "FILE", description = "The same as the second word.")
+    @Option(names = {"-f", "--file"}, paramLabel = "FILE", description = "The same as the argument FILE.")
     private @Nullable String alsoFile;
 
     @Option(names = "--label", paramLabel = "KEY=VALUE", description = "Label. Repeatable.")

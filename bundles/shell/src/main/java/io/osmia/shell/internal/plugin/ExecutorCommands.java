@@ -8,7 +8,7 @@ public final class ExecutorCommands {
 
     public static final Entry GROUP = Entry.group(
             "executor",
-            "Look at what runs tasks.",
+            "Look at the executors, which run tasks.",
             List.of(
                     Entry.command("ls", ExecutorLs::new).calling("Control/ListNodes"),
                     Entry.described("inspect", "Show all about an executor of the node.",

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 /** {@code --node} and {@code --all}, which select nodes instead of the connected node. */
 final class NodeChoice {
 
-    @Option(names = "--node", paramLabel = "NODE", description = "A node of the cluster, by name, id or start of its id, instead of the one that is asked. May be given several times.")
+    @Option(names = "--node", paramLabel = "NODE", description = "A node of the cluster, by name, id or start of its id, instead of the connected node. May be given several times.")
     private List<String> given = new ArrayList<>();
 
     @Option(names = "--all", description = "All nodes of the cluster.")
@@ -35,7 +35,7 @@ final class NodeChoice {
     /** The selected nodes, sorted by name. */
     List<Node> nodes(NodeConnection session) {
         if (all && !given.isEmpty()) {
-            throw Failure.usage("--all names every node; leave --node away");
+            throw Failure.usage("--all names every node; leave --node out");
         }
         Map<String, Node> chosen = new TreeMap<>();
         if (all) {

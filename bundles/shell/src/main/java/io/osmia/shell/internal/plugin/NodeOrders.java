@@ -82,7 +82,7 @@ final class NodeOrders {
         call.send(RollOutRequest.newBuilder().setBegin(true).build());
         // An interrupt or a signal stops the rollout before the next node. If the command is killed, the leader goes on.
         Runnable stop = () -> call.endWith(RollOutRequest.newBuilder().setStop(true).build());
-        try (AtExit signalled = AtExit.run(stop)) {
+        try (ShutdownHook signalled = ShutdownHook.run(stop)) {
             call.await();
         } catch (InterruptedException e) {
             stop.run();

@@ -18,7 +18,7 @@ final class PluginInspect extends InspectCommand<Plugin> {
     @Parameters(paramLabel = "PLUGIN", description = "Name of a plugin, of its bundle or, if it was refused, of its file.")
     private String plugin = "";
 
-    @Option(names = "--node", paramLabel = "NODE", description = "The node that has it, instead of the one that is asked.")
+    @Option(names = "--node", paramLabel = "NODE", description = "The node that has the plugin, instead of the connected node.")
     private String node = "";
 
     private final String kind;

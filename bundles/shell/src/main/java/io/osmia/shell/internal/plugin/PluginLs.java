@@ -30,7 +30,7 @@ final class PluginLs extends ListCommand<Plugin> {
             return session.plugins().listPlugins(ListPluginsRequest.getDefaultInstance()).getPluginsList();
         }
         List<Plugin> plugins = new ArrayList<>();
-        for (Seen node : Seen.of(session, nodes.nodes(session))) {
+        for (NodePluginList node : NodePluginList.of(session, nodes.nodes(session))) {
             String id = node.node().getId();
             node.plugins().forEach(plugin -> plugins.add(plugin.toBuilder().setNodeId(id).build()));
             if (!node.away().isEmpty()) {

@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "remove", description = {
-    "Take a plugin away from the node. One of its name that came with the distribution comes back."
+    "Remove a plugin from the node. A shipped plugin of the same name becomes active again."
 })
 final class PluginRemove extends SessionCommand {
 
@@ -21,7 +21,7 @@ final class PluginRemove extends SessionCommand {
     private String plugin = "";
 
     @Option(names = {"-f", "--force"}, description = {
-        "Also an executor that has workloads: they run on and wait for one that finds them."
+        "Also an executor with workloads: they keep running until another executor takes them over."
     })
     private boolean force;
 
@@ -40,18 +40,19 @@ final class PluginRemove extends SessionCommand {
                 .setForce(force)
                 .build();
         if (rollout.isRollout()) {
-            List<Seen> nodes = Seen.of(session, rollout.nodes.nodes(session));
-            new Rollout(session, rollout, new Everywhere(request, Seen.symbolicName(nodes, plugin))).over(nodes);
+            List<NodePluginList> nodes = NodePluginList.of(session, rollout.nodes.nodes(session));
+            new RolloutRun(session, rollout, new Removal(request, NodePluginList.symbolicName(nodes, plugin)))
+                    .over(nodes);
         } else {
             ChangeText.print(session.out(), session.pluginChanges().removePlugin(request));
         }
     }
 
     /** Removes the plugin from each node that has it. */
-    private record Everywhere(RemovePluginRequest request, String symbolicName) implements Rollout.Change {
+    private record Removal(RemovePluginRequest request, String symbolicName) implements RolloutRun.Change {
 
         @Override
-        public String unnecessary(Seen node) {
+        public String unnecessary(NodePluginList node) {
             return node.active(request.getName()).isPresent() ? "" : "passed over, the plugin is not active there";
         }
 
@@ -66,7 +67,7 @@ final class PluginRemove extends SessionCommand {
         }
 
         @Override
-        public PluginChange make(NodeOrders orders, Seen node) {
+        public PluginChange make(NodeOrders orders, NodePluginList node) {
             return orders.remove(node.node().getId(), request);
         }
 

@@ -40,11 +40,12 @@ final class PluginRollback extends SessionCommand {
                 .setDryRun(rollout.dryRun)
                 .build();
         if (rollout.isRollout()) {
-            List<Seen> nodes = Seen.of(session, rollout.nodes.nodes(session));
+            List<NodePluginList> nodes = NodePluginList.of(session, rollout.nodes.nodes(session));
             if (version.isEmpty()) {
                 requireSameVersion(nodes);
             }
-            new Rollout(session, rollout, new Everywhere(request, version, Seen.symbolicName(nodes, plugin)))
+            new RolloutRun(session, rollout,
+                    new RollbackChange(request, version, NodePluginList.symbolicName(nodes, plugin)))
                     .over(nodes);
             return;
         }
@@ -55,12 +56,12 @@ final class PluginRollback extends SessionCommand {
     }
 
     /** After a rollout that stopped halfway, a rollback would take the unchanged nodes one version too far back. */
-    private void requireSameVersion(List<Seen> nodes) {
+    private void requireSameVersion(List<NodePluginList> nodes) {
         Map<String, String> where = nodes.stream()
                 .filter(node -> node.away().isEmpty())
                 .collect(Collectors.groupingBy(
                         node -> node.active(plugin).map(Plugin::getVersion).orElse("not active"), TreeMap::new,
-                        Collectors.mapping(Seen::name, Collectors.joining(", "))));
+                        Collectors.mapping(NodePluginList::name, Collectors.joining(", "))));
         if (where.size() > 1) {
             throw Failure.refused("plugin " + plugin + " is not the same everywhere: "
                     + where.entrySet().stream()
@@ -71,11 +72,11 @@ final class PluginRollback extends SessionCommand {
     }
 
     /** Rolls the plugin back on each node that has the version. */
-    private record Everywhere(RollbackPluginRequest request, String version, String symbolicName)
-            implements Rollout.Change {
+    private record RollbackChange(RollbackPluginRequest request, String version, String symbolicName)
+            implements RolloutRun.Change {
 
         @Override
-        public String unnecessary(Seen node) {
+        public String unnecessary(NodePluginList node) {
             String active = node.active(request.getName()).map(Plugin::getVersion).orElse("");
             if (version.isEmpty() || active.equals(version)) {
                 return "";
@@ -94,7 +95,7 @@ final class PluginRollback extends SessionCommand {
         }
 
         @Override
-        public PluginChange make(NodeOrders orders, Seen node) {
+        public PluginChange make(NodeOrders orders, NodePluginList node) {
             return orders.rollback(node.node().getId(), request);
         }
 

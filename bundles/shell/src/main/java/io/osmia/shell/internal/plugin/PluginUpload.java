@@ -40,8 +40,8 @@ abstract class PluginUpload extends SessionCommand {
         PluginInstall install =
                 PluginInstall.newBuilder().setUpdate(update).setDryRun(rollout.dryRun).build();
         if (rollout.isRollout()) {
-            new Rollout(session, rollout, new Everywhere(install, checked, digest(checked)))
-                    .over(Seen.of(session, rollout.nodes.nodes(session)));
+            new RolloutRun(session, rollout, new Installation(install, checked, digest(checked)))
+                    .over(NodePluginList.of(session, rollout.nodes.nodes(session)));
             return;
         }
         Upload<InstallPluginRequest, PluginChange> call = new Upload<>();
@@ -64,10 +64,10 @@ abstract class PluginUpload extends SessionCommand {
     }
 
     /** Installs the jar on each node. */
-    private record Everywhere(PluginInstall install, Path jar, String digest) implements Rollout.Change {
+    private record Installation(PluginInstall install, Path jar, String digest) implements RolloutRun.Change {
 
         @Override
-        public String unnecessary(Seen node) {
+        public String unnecessary(NodePluginList node) {
             return node.has(digest) ? "this jar is active there already" : "";
         }
 
@@ -77,7 +77,7 @@ abstract class PluginUpload extends SessionCommand {
         }
 
         @Override
-        public PluginChange make(NodeOrders orders, Seen node) {
+        public PluginChange make(NodeOrders orders, NodePluginList node) {
             return orders.install(node.node().getId(), install, jar);
         }
 

@@ -23,7 +23,7 @@ final class RolloutOptions {
     @Option(names = "--on-failure", paramLabel = "stop|continue", description = "Whether to go on with the other nodes when one refuses or is away. Default: stop; with --dry-run continue.")
     private @Nullable OnFailure onFailure;
 
-    @Option(names = "--dry-run", description = "Only say whether it fits, and what would be done.")
+    @Option(names = "--dry-run", description = "Only check the change, and show what it would do.")
     boolean dryRun;
 
     /** Whether flags select nodes; otherwise only the connected node is changed. */

@@ -8,7 +8,7 @@ public final class StrategyCommands {
 
     public static final Entry GROUP = Entry.group(
             "strategy",
-            "Look at what decides where tasks run.",
+            "Look at the strategies, which decide where tasks run.",
             List.of(
                     Entry.command("ls", StrategyLs::new).calling("Plugins/ListPlugins"),
                     Entry.command("diff", StrategyDiff::new).calling("Placements/ListShadowDecisions"),

@@ -42,7 +42,7 @@ final class StrategyLs extends ListCommand<Plugin> {
 
     @Override
     protected void print(List<Plugin> strategies) {
-        AskedFor asked = AskedFor.ask(session);
+        RequestedStrategies asked = RequestedStrategies.ask(session);
         TextTable table = new TextTable("Name", "Version", "State", "Services");
         List<String> messages = new ArrayList<>();
         for (Plugin plugin : strategies) {
@@ -58,7 +58,7 @@ final class StrategyLs extends ListCommand<Plugin> {
         (silent ? table : table.with("Message", messages)).print(session.out());
     }
 
-    private List<Plugin> missing(AskedFor asked) {
+    private List<Plugin> missing(RequestedStrategies asked) {
         return asked.names().stream()
                 .filter(name -> !active.contains(name))
                 .map(name -> Plugin.newBuilder().setName(name).setKind(KIND).setState("not installed").build())

@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
 })
 public final class QuickstartCommand extends SessionCommand {
 
-    @Option(names = "--state-dir", paramLabel = "DIR", description = "Where it lives. Default: osmia-quickstart below XDG_STATE_HOME or ~/.local/state.")
+    @Option(names = "--state-dir", paramLabel = "DIR", description = "State directory of the node. Default: osmia-quickstart below XDG_STATE_HOME or ~/.local/state.")
     private @Nullable Path stateDir;
 
     @Option(names = "--stop", description = "End the node and its processes, and remove the directory.")
@@ -35,7 +35,7 @@ public final class QuickstartCommand extends SessionCommand {
 
     @Override
     protected void run() throws Exception {
-        Folder folder = new Folder(stateDir());
+        QuickstartDirectory folder = new QuickstartDirectory(stateDir());
         NodeConnection atNode = session.at(folder.socket());
         if (stop) {
             stop(atNode, folder);
@@ -51,7 +51,7 @@ public final class QuickstartCommand extends SessionCommand {
                 : SocketPath.state(session.surroundings().environment(), SocketPath.QUICKSTART);
     }
 
-    private void start(NodeConnection atNode, Folder folder) throws Exception {
+    private void start(NodeConnection atNode, QuickstartDirectory folder) throws Exception {
         Path launcher = launcher();
         folder.prepare();
         QuickstartNode node = new QuickstartNode(atNode, folder);
@@ -70,7 +70,7 @@ public final class QuickstartCommand extends SessionCommand {
         whatNext(session.out(), launcher, folder);
     }
 
-    private HostProcess start(QuickstartNode node, Folder folder, Path launcher) throws IOException {
+    private HostProcess start(QuickstartNode node, QuickstartDirectory folder, Path launcher) throws IOException {
         progress("Starting a node in " + folder.dir() + " ...");
         return node.start(launcher);
     }
@@ -90,7 +90,7 @@ public final class QuickstartCommand extends SessionCommand {
     }
 
     /** Prints commands to try, after the exports that they need in this environment. */
-    private void whatNext(PrintStream out, Path launcher, Folder folder) throws IOException {
+    private void whatNext(PrintStream out, Path launcher, QuickstartDirectory folder) throws IOException {
         Map<String, String> environment = session.surroundings().environment();
         out.println();
         out.println("Try next:");
@@ -119,7 +119,7 @@ public final class QuickstartCommand extends SessionCommand {
         return false;
     }
 
-    private void stop(NodeConnection atNode, Folder folder) throws IOException {
+    private void stop(NodeConnection atNode, QuickstartDirectory folder) throws IOException {
         if (!folder.exists()) {
             session.out().println("Nothing to stop: there is no " + folder.dir() + ".");
             return;
@@ -128,7 +128,7 @@ public final class QuickstartCommand extends SessionCommand {
             throw Failure.refused("state directory " + folder.dir() + " was not made by quickstart, so it stays; "
                     + "name the right one with --state-dir");
         }
-        new Stop(atNode, folder).run();
+        new QuickstartStop(atNode, folder).run();
         session.out().println("Stopped; " + folder.dir() + " is removed.");
     }
 }

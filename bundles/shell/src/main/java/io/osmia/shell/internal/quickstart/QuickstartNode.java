@@ -21,10 +21,10 @@ final class QuickstartNode {
     private static final Duration START_BOUND = Duration.ofSeconds(180);
 
     private final NodeConnection session;
-    private final Folder folder;
+    private final QuickstartDirectory folder;
 
     /** @param session a connection to this node's socket */
-    QuickstartNode(NodeConnection session, Folder folder) {
+    QuickstartNode(NodeConnection session, QuickstartDirectory folder) {
         this.session = session;
         this.folder = folder;
     }

@@ -17,11 +17,11 @@ final class CapabilityFlags {
     private static final String PREFIX = "CAP_";
 
     @Option(names = {"--add-capability",
-        "--cap-add"}, paramLabel = "NAME", description = "Capability of the kernel to give to it, such as NET_ADMIN. Repeatable.")
+        "--cap-add"}, paramLabel = "NAME", description = "Kernel capability to add, such as NET_ADMIN. Repeatable.")
     private @Nullable List<String> added;
 
     @Option(names = {"--rm-capability",
-        "--cap-drop"}, paramLabel = "NAME", description = "Capability to take from it. Repeatable.")
+        "--cap-drop"}, paramLabel = "NAME", description = "Kernel capability to drop. Repeatable.")
     private @Nullable List<String> removed;
 
     void mergeInto(ServiceSpec.Builder service) {

@@ -22,7 +22,7 @@ final class ContainerFlags {
 
     private static final int MOST_OOM_SCORE = 1000;
 
-    @Option(names = "--image", paramLabel = "IMAGE", description = "What to run; osmia/host runs a program of the node.")
+    @Option(names = "--image", paramLabel = "IMAGE", description = "Image of the tasks; osmia/host runs a program of the node.")
     private @Nullable String image;
 
     @Option(names = "--command", paramLabel = "WORD", description = "The program, one word each time. Repeatable.")
@@ -31,14 +31,14 @@ final class ContainerFlags {
     @Option(names = "--entrypoint", paramLabel = "LINE", description = "The same as one line, which is divided into words as a shell does.")
     private @Nullable String entrypoint;
 
-    @Option(names = "--args", paramLabel = "WORD", description = "Its arguments, one each time. Repeatable.")
+    @Option(names = "--args", paramLabel = "WORD", description = "Arguments of the program, one each time. Repeatable.")
     private @Nullable List<String> args;
 
     @Option(names = {"-e",
-        "--env"}, paramLabel = "KEY[=VALUE]", description = "Environment; replaces all. Without a value: the one it has here. Repeatable.")
+        "--env"}, paramLabel = "KEY[=VALUE]", description = "Environment; replaces all. Without a value: the value in your environment. Repeatable.")
     private @Nullable List<String> env;
 
-    @Option(names = "--env-file", paramLabel = "FILE", description = "Environment from a file with KEY=VALUE in each line; --env goes before it. Repeatable.")
+    @Option(names = "--env-file", paramLabel = "FILE", description = "Environment from a file with KEY=VALUE in each line; --env overrides it. Repeatable.")
     private @Nullable List<Path> envFiles;
 
     @Option(names = "--hostname", paramLabel = "NAME", description = "Host name inside the container.")
@@ -50,23 +50,23 @@ final class ContainerFlags {
     @Option(names = {"-u", "--user"}, paramLabel = "USER", description = "User to run as.")
     private @Nullable String user;
 
-    @Option(names = "--stop-signal", paramLabel = "SIGNAL", description = "Signal that asks it to end.")
+    @Option(names = "--stop-signal", paramLabel = "SIGNAL", description = "Signal that asks a task to stop.")
     private @Nullable String stopSignal;
 
-    @Option(names = "--stop-grace-period", paramLabel = "TIME", description = "From that signal to SIGKILL.")
+    @Option(names = "--stop-grace-period", paramLabel = "TIME", description = "Time from the stop signal to SIGKILL.")
     private @Nullable String stopGracePeriod;
 
     @Option(names = {"-t",
-        "--tty"}, arity = "0..1", paramLabel = "true|false", fallbackValue = "true", description = "Give it a terminal.")
+        "--tty"}, arity = "0..1", paramLabel = "true|false", fallbackValue = "true", description = "Give each task a terminal.")
     private @Nullable Boolean tty;
 
-    @Option(names = "--open-stdin", arity = "0..1", paramLabel = "true|false", fallbackValue = "true", description = "Keep its input open.")
+    @Option(names = "--open-stdin", arity = "0..1", paramLabel = "true|false", fallbackValue = "true", description = "Keep standard input of the tasks open.")
     private @Nullable Boolean openStdin;
 
-    @Option(names = "--init", arity = "0..1", paramLabel = "true|false", fallbackValue = "true", description = "Run an init process in it.")
+    @Option(names = "--init", arity = "0..1", paramLabel = "true|false", fallbackValue = "true", description = "Run an init process in each container.")
     private @Nullable Boolean init;
 
-    @Option(names = "--oom-score-adj", paramLabel = "N", description = "How readily the kernel kills it for memory.")
+    @Option(names = "--oom-score-adj", paramLabel = "N", description = "How readily the kernel kills a task when memory runs out.")
     private @Nullable String oomScoreAdj;
 
     @Option(names = "--ulimit", paramLabel = "NAME=SOFT[:HARD]", description = "Process limit; replaces all. Repeatable.")

@@ -20,25 +20,25 @@ final class DnsEntryFlags {
     @Option(names = "--dns-add", paramLabel = "ADDRESS", description = "Add a name server. Repeatable.")
     private @Nullable List<String> servers;
 
-    @Option(names = "--dns-rm", paramLabel = "ADDRESS", description = "Take a name server away. Repeatable.")
+    @Option(names = "--dns-rm", paramLabel = "ADDRESS", description = "Remove a name server. Repeatable.")
     private @Nullable List<String> serversRemoved;
 
     @Option(names = "--dns-search-add", paramLabel = "DOMAIN", description = "Add a search domain. Repeatable.")
     private @Nullable List<String> search;
 
-    @Option(names = "--dns-search-rm", paramLabel = "DOMAIN", description = "Take a search domain away. Repeatable.")
+    @Option(names = "--dns-search-rm", paramLabel = "DOMAIN", description = "Remove a search domain. Repeatable.")
     private @Nullable List<String> searchRemoved;
 
     @Option(names = "--dns-option-add", paramLabel = "OPTION", description = "Add an option of resolv.conf. Repeatable.")
     private @Nullable List<String> options;
 
-    @Option(names = "--dns-option-rm", paramLabel = "OPTION", description = "Take an option of resolv.conf away. Repeatable.")
+    @Option(names = "--dns-option-rm", paramLabel = "OPTION", description = "Remove an option of resolv.conf. Repeatable.")
     private @Nullable List<String> optionsRemoved;
 
     @Option(names = "--host-add", paramLabel = "NAME:ADDRESS", description = "Add an entry of /etc/hosts. Repeatable.")
     private @Nullable List<String> hosts;
 
-    @Option(names = "--host-rm", paramLabel = "NAME[:ADDRESS]", description = "Take an entry of /etc/hosts away. Repeatable.")
+    @Option(names = "--host-rm", paramLabel = "NAME[:ADDRESS]", description = "Remove an entry of /etc/hosts. Repeatable.")
     private @Nullable List<String> hostsRemoved;
 
     void mergeInto(ServiceSpec.Builder spec) {
@@ -77,7 +77,7 @@ final class DnsEntryFlags {
             }
         }
         if (left.equals(lines)) {
-            throw Failure.refused("there is no host " + word + " to take away");
+            throw Failure.refused("there is no host " + word + " to remove");
         }
         return left;
     }

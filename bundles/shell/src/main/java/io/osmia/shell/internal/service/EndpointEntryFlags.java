@@ -26,13 +26,13 @@ final class EndpointEntryFlags {
     @Option(names = "--network-add", paramLabel = "NETWORK", description = "Add or change a network. Repeatable.")
     private @Nullable List<String> networks;
 
-    @Option(names = "--network-rm", paramLabel = "NETWORK", description = "Take a network away. Repeatable.")
+    @Option(names = "--network-rm", paramLabel = "NETWORK", description = "Remove a network. Repeatable.")
     private @Nullable List<String> networksRemoved;
 
     @Option(names = "--publish-add", paramLabel = "[PORT:]TARGET", description = "Add or change a port. Repeatable.")
     private @Nullable List<String> ports;
 
-    @Option(names = "--publish-rm", paramLabel = "[PORT:]TARGET", description = "Take a port away, given by that of the tasks. Repeatable.")
+    @Option(names = "--publish-rm", paramLabel = "[PORT:]TARGET", description = "Remove a port, given by its target port. Repeatable.")
     private @Nullable List<String> portsRemoved;
 
     void mergeInto(ServiceSpec.Builder spec, OsmiaClient client) {
@@ -53,7 +53,7 @@ final class EndpointEntryFlags {
         for (String word : EntryFlags.given(portsRemoved)) {
             if (!left.removeIf(meant(PortText.parse(word).collect(Collectors.toSet())))) {
                 throw Failure.refused("there is no port " + word
-                        + " to take away; name it by that of the tasks, as in 80 or 8080:80");
+                        + " to remove; name it by its target port, as in 80 or 8080:80");
             }
         }
         List<PortConfig> added = EntryFlags.given(ports).stream().flatMap(PortText::parse).toList();
@@ -82,7 +82,7 @@ final class EndpointEntryFlags {
         for (String word : EntryFlags.given(networksRemoved)) {
             String id = client.networks().get(word).getId();
             if (!left.removeIf(network -> network.getTarget().equals(id))) {
-                throw Failure.refused("there is no network " + word + " to take away");
+                throw Failure.refused("there is no network " + word + " to remove");
             }
         }
         List<NetworkAttachmentConfig> added = NetworkText.parse(EntryFlags.given(networks), client);

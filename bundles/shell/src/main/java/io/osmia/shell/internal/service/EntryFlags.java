@@ -25,19 +25,19 @@ final class EntryFlags {
     @Option(names = "--env-add", paramLabel = "KEY[=VALUE]", description = "Add or change a variable. Repeatable.")
     private @Nullable List<String> env;
 
-    @Option(names = "--env-rm", paramLabel = "KEY", description = "Take a variable away. Repeatable.")
+    @Option(names = "--env-rm", paramLabel = "KEY", description = "Remove a variable. Repeatable.")
     private @Nullable List<String> envRemoved;
 
     @Option(names = "--constraint-add", paramLabel = "EXPRESSION", description = "Add a constraint. Repeatable.")
     private @Nullable List<String> constraints;
 
-    @Option(names = "--constraint-rm", paramLabel = "EXPRESSION", description = "Take a constraint away. Repeatable.")
+    @Option(names = "--constraint-rm", paramLabel = "EXPRESSION", description = "Remove a constraint. Repeatable.")
     private @Nullable List<String> constraintsRemoved;
 
     @Option(names = "--placement-pref-add", paramLabel = "spread=LABEL", description = "Add a preference. Repeatable.")
     private @Nullable List<String> preferences;
 
-    @Option(names = "--placement-pref-rm", paramLabel = "spread=LABEL", description = "Take a preference away. Repeatable.")
+    @Option(names = "--placement-pref-rm", paramLabel = "spread=LABEL", description = "Remove a preference. Repeatable.")
     private @Nullable List<String> preferencesRemoved;
 
     @Option(names = "--bind-add", paramLabel = "SRC:DST[:ro]", description = "Add or change a mount. Repeatable.")
@@ -52,21 +52,21 @@ final class EntryFlags {
     @Option(names = "--mount-add", paramLabel = "type=TYPE,src=SRC,dst=DST", description = "Add or change a mount. Repeatable.")
     private @Nullable List<String> anyMounts;
 
-    @Option(names = "--mount-rm", paramLabel = "DST", description = "Take a mount of any kind away. Repeatable.")
+    @Option(names = "--mount-rm", paramLabel = "DST", description = "Remove a mount of any kind. Repeatable.")
     private @Nullable List<String> mountsRemoved;
 
     @Option(names = "--ulimit-add", paramLabel = "NAME=SOFT[:HARD]", description = "Add or change a limit. Repeatable.")
     private @Nullable List<String> ulimits;
 
-    @Option(names = "--ulimit-rm", paramLabel = "NAME", description = "Take a limit away. Repeatable.")
+    @Option(names = "--ulimit-rm", paramLabel = "NAME", description = "Remove a limit. Repeatable.")
     private @Nullable List<String> ulimitsRemoved;
 
     @Option(names = {"--generic-resources-add",
-        "--generic-resource-add"}, paramLabel = "KIND=N,...", description = "Add or change other resources. Repeatable.")
+        "--generic-resource-add"}, paramLabel = "KIND=N,...", description = "Add or change generic resources. Repeatable.")
     private @Nullable List<String> generic;
 
     @Option(names = {"--generic-resources-rm",
-        "--generic-resource-rm"}, paramLabel = "KIND", description = "Take such a resource away. Repeatable.")
+        "--generic-resource-rm"}, paramLabel = "KIND", description = "Remove a generic resource. Repeatable.")
     private @Nullable List<String> genericRemoved;
 
     /** @param own the user's environment, which supplies the variables that are given without a value */
@@ -139,7 +139,7 @@ final class EntryFlags {
         }
         for (String word : given(removed)) {
             if (!entries.removeIf(entry -> key.apply(entry).equals(word))) {
-                throw Failure.refused("there is no " + what + " " + word + " to take away");
+                throw Failure.refused("there is no " + what + " " + word + " to remove");
             }
         }
         return entries;

@@ -26,7 +26,7 @@ final class FileEntryFlags {
     private @Nullable List<String> secrets;
 
     @Option(names = {"--secret-rm",
-        "--rm-secret"}, paramLabel = "SECRET", description = "Take a secret away. Repeatable.")
+        "--rm-secret"}, paramLabel = "SECRET", description = "Remove a secret. Repeatable.")
     private @Nullable List<String> secretsRemoved;
 
     @Option(names = {"--config-add",
@@ -34,7 +34,7 @@ final class FileEntryFlags {
     private @Nullable List<String> configs;
 
     @Option(names = {"--config-rm",
-        "--rm-config"}, paramLabel = "CONFIG", description = "Take a config away. Repeatable.")
+        "--rm-config"}, paramLabel = "CONFIG", description = "Remove a config. Repeatable.")
     private @Nullable List<String> configsRemoved;
 
     void mergeInto(ServiceSpec.Builder spec, OsmiaClient client) {
@@ -69,7 +69,7 @@ final class FileEntryFlags {
         List<T> left = new ArrayList<>(before);
         for (String word : EntryFlags.given(removed)) {
             if (!left.removeIf(reference -> name.apply(reference).equals(word) || id.apply(reference).equals(word))) {
-                throw Failure.refused("there is no " + kind + " " + word + " to take away");
+                throw Failure.refused("there is no " + kind + " " + word + " to remove");
             }
         }
         return left;

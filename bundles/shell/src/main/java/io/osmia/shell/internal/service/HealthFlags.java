@@ -24,7 +24,7 @@ final class HealthFlags {
     @Option(names = "--health-timeout", paramLabel = "TIME", description = "Longest time of a check. Default: 30s.")
     private @Nullable String timeout;
 
-    @Option(names = "--health-retries", paramLabel = "N", description = "Failures in a row that make it unhealthy. Default: 3.")
+    @Option(names = "--health-retries", paramLabel = "N", description = "Failures in a row that make a task unhealthy. Default: 3.")
     private @Nullable String retries;
 
     @Option(names = "--health-start-period", paramLabel = "TIME", description = "Time to start, in which failures do not count. Default: 0s.")

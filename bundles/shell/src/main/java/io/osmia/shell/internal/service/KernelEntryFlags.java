@@ -20,19 +20,19 @@ final class KernelEntryFlags {
     @Option(names = "--group-add", paramLabel = "GROUP", description = "Add a supplementary group. Repeatable.")
     private @Nullable List<String> groups;
 
-    @Option(names = "--group-rm", paramLabel = "GROUP", description = "Take a supplementary group away. Repeatable.")
+    @Option(names = "--group-rm", paramLabel = "GROUP", description = "Remove a supplementary group. Repeatable.")
     private @Nullable List<String> groupsRemoved;
 
     @Option(names = "--sysctl-add", paramLabel = "KEY=VALUE", description = "Add a kernel parameter. Repeatable.")
     private @Nullable List<String> sysctls;
 
-    @Option(names = "--sysctl-rm", paramLabel = "KEY", description = "Take a kernel parameter away. Repeatable.")
+    @Option(names = "--sysctl-rm", paramLabel = "KEY", description = "Remove a kernel parameter. Repeatable.")
     private @Nullable List<String> sysctlsRemoved;
 
     @Option(names = "--container-label-add", paramLabel = "KEY=VALUE", description = "Add a label of the containers. Repeatable.")
     private @Nullable List<String> labels;
 
-    @Option(names = "--container-label-rm", paramLabel = "KEY", description = "Take a label of the containers away. Repeatable.")
+    @Option(names = "--container-label-rm", paramLabel = "KEY", description = "Remove a label of the containers. Repeatable.")
     private @Nullable List<String> labelsRemoved;
 
     void mergeInto(ServiceSpec.Builder spec) {
@@ -56,7 +56,7 @@ final class KernelEntryFlags {
         Map<String, String> entries = new TreeMap<>(before);
         for (String word : EntryFlags.given(removed)) {
             if (entries.remove(word.split("=", 2)[0]) == null) {
-                throw Failure.refused("there is no " + what + " " + word + " to take away");
+                throw Failure.refused("there is no " + what + " " + word + " to remove");
             }
         }
         entries.putAll(Pairs.parse(EntryFlags.given(added), what));

@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 @Heading("Privileges and kernel")
 final class KernelFlags {
 
-    @Option(names = "--read-only", arity = "0..1", paramLabel = "true|false", fallbackValue = "true", description = "Mount its root file system read-only.")
+    @Option(names = "--read-only", arity = "0..1", paramLabel = "true|false", fallbackValue = "true", description = "Mount the root file system of the containers read-only.")
     private @Nullable Boolean readOnly;
 
     @Option(names = "--group", paramLabel = "GROUP", description = "Supplementary group; replaces all. Repeatable.")

@@ -15,26 +15,26 @@ import picocli.CommandLine.Option;
 final class ResourceFlags {
 
     @Option(names = {"--memory-limit",
-        "--limit-memory"}, paramLabel = "SIZE", description = "Memory it may use, such as 512m.")
+        "--limit-memory"}, paramLabel = "SIZE", description = "Memory that a task may use, such as 512m.")
     private @Nullable String memoryLimit;
 
     @Option(names = {"--memory-reservation",
-        "--reserve-memory"}, paramLabel = "SIZE", description = "Memory kept free for it.")
+        "--reserve-memory"}, paramLabel = "SIZE", description = "Memory to reserve for each task.")
     private @Nullable String memoryReservation;
 
     @Option(names = {"--cpu-limit",
-        "--limit-cpu"}, paramLabel = "CORES", description = "Cores it may use, such as 0.5.")
+        "--limit-cpu"}, paramLabel = "CORES", description = "Cores that a task may use, such as 0.5.")
     private @Nullable String cpuLimit;
 
     @Option(names = {"--cpu-reservation",
-        "--reserve-cpu"}, paramLabel = "CORES", description = "Cores kept free for it.")
+        "--reserve-cpu"}, paramLabel = "CORES", description = "Cores to reserve for each task.")
     private @Nullable String cpuReservation;
 
     @Option(names = {"--generic-resources",
-        "--generic-resource"}, paramLabel = "KIND=N,...", description = "Other resources, such as gpu=1. Repeatable.")
+        "--generic-resource"}, paramLabel = "KIND=N,...", description = "Generic resources to reserve, such as gpu=1. Repeatable.")
     private @Nullable List<String> generic;
 
-    @Option(names = "--limit-pids", paramLabel = "N", description = "Processes it may have. 0: no limit.")
+    @Option(names = "--limit-pids", paramLabel = "N", description = "Processes that a task may have. 0: no limit.")
     private @Nullable String pidsLimit;
 
     void mergeInto(ServiceSpec.Builder spec) {

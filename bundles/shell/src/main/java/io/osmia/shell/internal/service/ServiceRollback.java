@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "rollback", description = "Take back the last update of a service. Done twice, it is there again.")
+@Command(name = "rollback", description = "Undo the last update of a service. A second rollback applies it again.")
 final class ServiceRollback extends SessionCommand {
 
     @Parameters(paramLabel = "SERVICE", description = "Name, id or the start of an id.")

@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "update", description = "Change what is given by flags, leave the rest.", sortOptions = false)
+@Command(name = "update", description = "Change the settings of a service that flags name, and keep the others.", sortOptions = false)
 final class ServiceUpdate extends SessionCommand implements UnsupportedFlags {
 
     @Parameters(paramLabel = "SERVICE", description = "Name, id or the start of an id.")

@@ -16,7 +16,7 @@ import picocli.CommandLine.TypeConversionException;
 /** {@code --wait}. */
 final class WaitOptions {
 
-    @Option(names = "--wait", description = "Wait until all tasks of the newest specification run, and have done so for the time of --update-monitor; for a job, until it is complete. Tells on the way why they do not.")
+    @Option(names = "--wait", description = "Wait until all tasks of the newest specification run, and have done so for the time of --update-monitor; for a job, until it is complete. Shows the progress, and why tasks do not run.")
     private boolean wait;
 
     @Option(names = {"-d",

@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 /** The flags of the log commands. */
 public final class LogOptions {
 
-    @Option(names = {"-f", "--follow"}, description = "Go on with what is printed from now on.")
+    @Option(names = {"-f", "--follow"}, description = "Keep showing new output.")
     private boolean follow;
 
     @Option(names = "--tail", paramLabel = "N", defaultValue = "0", description = "Only the last lines of each stream.")

@@ -13,7 +13,7 @@ public final class TaskCommands {
                     Entry.command("ls", TaskLs::new).calling("Control/ListTasks"),
                     Entry.command("inspect", TaskInspect::new).calling("Control/GetTask"),
                     Entry.command("logs", TaskLogs::new, "log").calling("Logs/SubscribeLogs"),
-                    Entry.command("exec", TaskExec::new).calling("TaskExecs/Exec"),
+                    Entry.command("exec", TaskExecCommand::new).calling("TaskExecs/Exec"),
                     Entry.command("rm", TaskRm::new, "remove").calling("Control/RemoveTask")));
 
     private TaskCommands() {}

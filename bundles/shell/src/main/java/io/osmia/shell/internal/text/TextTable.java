@@ -66,9 +66,9 @@ public final class TextTable {
         return IntStream.of(widths).sum() + GAP.length() * (widths.length - 1);
     }
 
-    /** Prints the table, fitted to the terminal if there is one. A {@link TakesTables} also receives the table itself. */
+    /** Prints the table, fitted to the terminal if there is one. A {@link TableSink} also receives the table itself. */
     public void print(PrintStream out) {
-        if (out instanceof TakesTables taker) {
+        if (out instanceof TableSink taker) {
             taker.take(this);
         }
         int columns = AtTerminal.columns(out);

@@ -21,7 +21,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "create", description = "Create a volume and print its id. Its driver makes it soon.", sortOptions = false, footer = {
+@Command(name = "create", description = "Create a volume and print its id. Its driver then creates the storage.", sortOptions = false, footer = {
     "", "A database whose data moves with it to another node:",
     "  osmia volume create --driver nfs.example.org data",
     "  osmia service create --name db --image postgres \\",
@@ -63,7 +63,7 @@ final class VolumeCreate extends SessionCommand {
     @Option(names = "--group", paramLabel = "NAME", description = "Tasks can ask for any volume of a group.")
     private String group = "";
 
-    @Option(names = "--scope", paramLabel = "single|multi", description = "Whether tasks on several nodes may use it. Default: single.")
+    @Option(names = "--scope", paramLabel = "single|multi", description = "Whether tasks on several nodes may use the volume. Default: single.")
     private Scope scope = Scope.SINGLE;
 
     @Option(names = "--sharing", paramLabel = "none|readonly|onewriter|all", description = "Which tasks may use it at a time: one, any that only read, one that writes and others that read, or any. Default: none.")
@@ -87,10 +87,10 @@ final class VolumeCreate extends SessionCommand {
     @Option(names = "--limit-bytes", paramLabel = "SIZE", description = "Largest size.")
     private String limit = "0";
 
-    @Option(names = "--topology-required", paramLabel = "KEY=VALUE,...", description = "Place from which it can be reached. Repeatable.")
+    @Option(names = "--topology-required", paramLabel = "KEY=VALUE,...", description = "Topology from which the volume has to be reachable. Repeatable.")
     private List<String> requiredPlaces = new ArrayList<>();
 
-    @Option(names = "--topology-preferred", paramLabel = "KEY=VALUE,...", description = "Such a place, if possible. Repeatable.")
+    @Option(names = "--topology-preferred", paramLabel = "KEY=VALUE,...", description = "Topology from which the volume should be reachable. Repeatable.")
     private List<String> preferredPlaces = new ArrayList<>();
 
     @Option(names = "--availability", paramLabel = "active|pause|drain", description = "Default: active.")

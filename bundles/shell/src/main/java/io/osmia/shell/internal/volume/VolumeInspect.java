@@ -1,9 +1,9 @@
 package io.osmia.shell.internal.volume;
 
 import io.osmia.client.text.Amount;
-import io.osmia.shell.internal.command.Answering;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.NodeNames;
+import io.osmia.shell.internal.command.OptionalQueries;
 import io.osmia.shell.internal.command.OutputOptions;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.text.Age;
@@ -61,7 +61,7 @@ final class VolumeInspect extends SessionCommand {
                 .optional("Group", volume.getSpec().getGroup())
                 .line("Availability", VolumeTexts.availability(volume))
                 .line("Status", VolumeTexts.status(volume))
-                .optional("Problem", VisibleText.message(Answering.trouble(session, volume.getId())))
+                .optional("Problem", VisibleText.message(OptionalQueries.trouble(session, volume.getId())))
                 .line("Scope", access.getScope() == VolumeAccessMode.Scope.SINGLE_NODE ? "single" : "multi")
                 .line("Sharing", access.getSharing().name().replace("_", "").toLowerCase(Locale.ROOT))
                 .optional("Size", bytes == 0 ? "" : Amount.size(bytes))

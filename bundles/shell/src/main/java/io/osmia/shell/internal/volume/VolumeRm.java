@@ -38,7 +38,7 @@ final class VolumeRm extends SessionCommand {
     private List<String> volumes = new ArrayList<>();
 
     @Option(names = {"-f",
-        "--force"}, description = "Forget them at once, used or not. Their driver is not asked, and keeps the data.")
+        "--force"}, description = "Remove the volumes from the cluster at once, even if in use. The driver is not called, and keeps the data.")
     private boolean force;
 
     @Mixin

@@ -15,7 +15,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "update", description = "Change who may use a volume, or its labels.")
+@Command(name = "update", description = "Change the availability or labels of a volume.")
 final class VolumeUpdate extends SessionCommand {
 
     @Parameters(paramLabel = "VOLUME", description = "Name, id or the start of an id.")

@@ -9,12 +9,12 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** Names of nodes, each fetched when it first occurs: a cluster may have thousands of nodes, and new ones join. */
-final class SeenNodes {
+final class NodeNameCache {
 
     private final NodeConnection session;
     private final Map<String, String> names = new HashMap<>();
 
-    SeenNodes(NodeConnection session) {
+    NodeNameCache(NodeConnection session) {
         this.session = session;
     }
 

@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
 @Command(name = "exec", description = "Run a program in the environment of a running task.", footer = {"",
     "Flags come before the task; what follows it belongs to the program. The exit code is that of the program.",
     "As in: osmia task exec -it web.1 sh"})
-final class TaskExec implements Callable<Integer> {
+final class TaskExecCommand implements Callable<Integer> {
 
     private static final int PIECE = 32 << 10;
 
@@ -53,7 +53,7 @@ final class TaskExec implements Callable<Integer> {
 
     private final NodeConnection session;
 
-    TaskExec(NodeConnection session) {
+    TaskExecCommand(NodeConnection session) {
         this.session = session;
     }
 
@@ -92,7 +92,7 @@ final class TaskExec implements Callable<Integer> {
 
     private RawTerminal terminal() throws IOException, InterruptedException {
         return (isOwnInput() ? RawTerminal.open() : Optional.<RawTerminal>empty())
-                .orElseThrow(() -> Failure.usage("--tty needs a terminal, outside of 'osmia shell'; leave it away"));
+                .orElseThrow(() -> Failure.usage("--tty needs a terminal, outside of 'osmia shell'; leave it out"));
     }
 
     /** False in a shell of the node, where the terminal of this process is not the user's. */

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Ends the services, the node and the remaining processes, each step with a timeout, and removes the directory. */
-final class Stop {
+final class QuickstartStop {
 
     private static final Duration POLL = Duration.ofMillis(50);
     private static final Duration TASKS_BOUND = Duration.ofSeconds(30);
@@ -23,9 +23,9 @@ final class Stop {
     private static final Duration LEFT_BOUND = Duration.ofSeconds(5);
 
     private final NodeConnection session;
-    private final Folder folder;
+    private final QuickstartDirectory folder;
 
-    Stop(NodeConnection session, Folder folder) {
+    QuickstartStop(NodeConnection session, QuickstartDirectory folder) {
         this.session = session;
         this.folder = folder;
     }
@@ -71,18 +71,18 @@ final class Stop {
 
     private void end(HostProcess node) throws IOException {
         node.terminate();
-        if (!awaitHere(NODE_BOUND, () -> !node.isAlive())) {
+        if (!await(NODE_BOUND, () -> !node.isAlive())) {
             node.kill();
-            awaitHere(NODE_BOUND, () -> !node.isAlive());
+            await(NODE_BOUND, () -> !node.isAlive());
         }
     }
 
     private void endLeftProcesses() throws IOException {
-        LeftProcesses left = new LeftProcesses(folder);
+        LeftoverProcesses left = new LeftoverProcesses(folder);
         left.find().forEach(HostProcess::terminate);
-        if (!awaitHere(LEFT_BOUND, () -> left.find().isEmpty())) {
+        if (!await(LEFT_BOUND, () -> left.find().isEmpty())) {
             // A process may fork while others are killed, so the search repeats until it finds none.
-            awaitHere(LEFT_BOUND, () -> {
+            await(LEFT_BOUND, () -> {
                 List<HostProcess> found = left.find();
                 found.forEach(HostProcess::kill);
                 return found.isEmpty();
@@ -91,14 +91,6 @@ final class Stop {
         List<HostProcess> alive = left.find();
         if (!alive.isEmpty()) {
             throw Failure.refused("process " + alive.getFirst().pid() + " does not end; end it, then try again");
-        }
-    }
-
-    private boolean awaitHere(Duration bound, Condition condition) throws IOException {
-        try {
-            return await(bound, condition);
-        } catch (NotReachableException e) {
-            throw new IllegalStateException(e);
         }
     }
 

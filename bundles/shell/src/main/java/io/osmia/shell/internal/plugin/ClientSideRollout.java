@@ -10,17 +10,17 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /** Changes the nodes from the client, for an older leader that cannot run a rollout. The rollout then ends with the command. */
-record OwnWalk(NodeOrders orders, Rollout.Change change, Rollout rollout) {
+record ClientSideRollout(NodeOrders orders, RolloutRun.Change change, RolloutRun rollout) {
 
-    void over(List<Seen> nodes, int parallelism) {
-        Queue<Seen> left = new ConcurrentLinkedQueue<>(nodes);
-        List<Thread> hands = new ArrayList<>();
-        for (int hand = Math.min(parallelism, nodes.size()); hand > 0; hand--) {
-            hands.add(Thread.ofVirtual().name("rollout-" + hand).start(() -> goOver(left)));
+    void over(List<NodePluginList> nodes, int parallelism) {
+        Queue<NodePluginList> left = new ConcurrentLinkedQueue<>(nodes);
+        List<Thread> workers = new ArrayList<>();
+        for (int worker = Math.min(parallelism, nodes.size()); worker > 0; worker--) {
+            workers.add(Thread.ofVirtual().name("rollout-" + worker).start(() -> goOver(left)));
         }
         try {
-            for (Thread hand : hands) {
-                hand.join();
+            for (Thread worker : workers) {
+                worker.join();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -28,19 +28,19 @@ record OwnWalk(NodeOrders orders, Rollout.Change change, Rollout rollout) {
         }
     }
 
-    private void goOver(Queue<Seen> left) {
-        @Nullable Seen next = next(left);
+    private void goOver(Queue<NodePluginList> left) {
+        @Nullable NodePluginList next = next(left);
         while (next != null) {
             one(next);
             next = next(left);
         }
     }
 
-    private @Nullable Seen next(Queue<Seen> left) {
+    private @Nullable NodePluginList next(Queue<NodePluginList> left) {
         return rollout.isStopped() ? null : left.poll();
     }
 
-    private void one(Seen node) {
+    private void one(NodePluginList node) {
         try {
             rollout.done(node, change.make(orders, node));
         } catch (StatusRuntimeException e) {

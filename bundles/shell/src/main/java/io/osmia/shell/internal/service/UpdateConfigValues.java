@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param flags the common prefix of the flags
  * @param actions the allowed failure actions
  */
-record Replacement(
+record UpdateConfigValues(
         String flags,
         Set<String> actions,
         @Nullable String parallelism,
@@ -23,7 +23,7 @@ record Replacement(
         @Nullable String monitor,
         @Nullable String maxFailureRatio) {
 
-    boolean isSaid() {
+    boolean isGiven() {
         return parallelism != null
                 || delay != null
                 || onFailure != null

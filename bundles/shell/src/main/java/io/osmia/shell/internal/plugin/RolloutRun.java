@@ -21,13 +21,13 @@ import java.util.stream.Collectors;
  * A change of plugins on one node after another. Each node checks the change itself, and by default the first refusal stops the
  * rollout. The leader runs the rollout; this class prints its progress.
  */
-final class Rollout {
+final class RolloutRun {
 
     /** The change of one node. */
     interface Change {
 
         /** The reason why the node needs no change; empty if it needs one. */
-        String unnecessary(Seen node);
+        String unnecessary(NodePluginList node);
 
         /** Writes the change into the request to the leader. */
         void putInto(PluginRollout.Builder rollout);
@@ -36,7 +36,7 @@ final class Rollout {
         Path jar();
 
         /** Changes the node directly, for a leader without rollouts. */
-        PluginChange make(NodeOrders orders, Seen node);
+        PluginChange make(NodeOrders orders, NodePluginList node);
 
         /** The command that undoes the change on the changed nodes. */
         String wayBack(PluginChange made);
@@ -47,24 +47,24 @@ final class Rollout {
     private final Change change;
 
     // all below: guarded by this
-    private final Map<String, Seen> left = new LinkedHashMap<>();
+    private final Map<String, NodePluginList> left = new LinkedHashMap<>();
     private final List<String> done = new ArrayList<>();
     private final List<String> failures = new ArrayList<>();
     private String wayBack = "";
     private boolean stopped;
 
-    Rollout(NodeConnection session, RolloutOptions options, Change change) {
+    RolloutRun(NodeConnection session, RolloutOptions options, Change change) {
         this.session = session;
         this.options = options;
         this.change = change;
     }
 
     /** Changes the nodes. If a node is unreachable and failures stop the rollout, no node is changed. */
-    void over(List<Seen> nodes) {
+    void over(List<NodePluginList> nodes) {
         if (nodes.isEmpty()) {
-            throw Failure.refused("no nodes; 'osmia node ls' shows what there is");
+            throw Failure.refused("no nodes; 'osmia node ls' lists them");
         }
-        for (Seen node : nodes) {
+        for (NodePluginList node : nodes) {
             if (node.away().isEmpty()) {
                 left.put(node.id(), node);
             } else {
@@ -76,7 +76,8 @@ final class Rollout {
                     + "; nothing was changed on any node: wait for it, name the others with --node, or go on without it"
                     + " with --on-failure continue");
         }
-        List<Seen> wanting = left.values().stream().filter(node -> change.unnecessary(node).isEmpty()).toList();
+        List<NodePluginList> wanting =
+                left.values().stream().filter(node -> change.unnecessary(node).isEmpty()).toList();
         if (!wanting.isEmpty()) {
             change(wanting);
         } else if (isForWholeCluster()) {
@@ -102,20 +103,20 @@ final class Rollout {
         }
     }
 
-    private void change(List<Seen> nodes) {
+    private void change(List<NodePluginList> nodes) {
         try {
             byLeader(nodes);
         } catch (StatusRuntimeException e) {
             switch (e.getStatus().getCode()) {
                 case UNIMPLEMENTED ->
-                    new OwnWalk(new NodeOrders(session), change, this).over(nodes, options.parallelism());
+                    new ClientSideRollout(new NodeOrders(session), change, this).over(nodes, options.parallelism());
                 case FAILED_PRECONDITION, INVALID_ARGUMENT, PERMISSION_DENIED -> throw e; // the rollout has not begun
                 default -> throw lost(String.valueOf(e.getStatus().getDescription()));
             }
         }
     }
 
-    private void byLeader(List<Seen> nodes) {
+    private void byLeader(List<NodePluginList> nodes) {
         PluginRollout.Builder rollout = PluginRollout.newBuilder()
                 .setParallelism(options.parallelism())
                 .setCarryOn(!options.stops())
@@ -126,7 +127,7 @@ final class Rollout {
     }
 
     private void heard(RollOutProgress progress) {
-        Seen node = seen(progress.getNodeId());
+        NodePluginList node = seen(progress.getNodeId());
         try {
             done(node, NodeOrders.made(progress));
         } catch (StatusRuntimeException e) {
@@ -134,8 +135,8 @@ final class Rollout {
         }
     }
 
-    private synchronized Seen seen(String id) {
-        Seen node = left.get(id);
+    private synchronized NodePluginList seen(String id) {
+        NodePluginList node = left.get(id);
         if (node == null) {
             throw new IllegalStateException("the leader speaks of node " + id + ", which was not asked for or is done");
         }
@@ -147,24 +148,24 @@ final class Rollout {
         return stopped;
     }
 
-    synchronized void done(Seen node, PluginChange made) {
+    synchronized void done(NodePluginList node, PluginChange made) {
         passOverUntil(node);
         done.add(node.name());
         wayBack = change.wayBack(made);
         say(node, ChangeText.text(made));
     }
 
-    synchronized void failed(Seen node, String why) {
+    synchronized void failed(NodePluginList node, String why) {
         passOverUntil(node);
         failures.add("node " + node.name() + ": " + why);
         stopped |= options.stops();
     }
 
     /** Removes the node from the remaining nodes, and reports the nodes before it that need no change. */
-    private void passOverUntil(Seen node) {
-        Iterator<Seen> next = left.values().iterator();
+    private void passOverUntil(NodePluginList node) {
+        Iterator<NodePluginList> next = left.values().iterator();
         while (left.containsKey(node.id())) {
-            Seen before = next.next();
+            NodePluginList before = next.next();
             String unnecessary = change.unnecessary(before);
             if (before.id().equals(node.id())) {
                 next.remove();
@@ -175,7 +176,7 @@ final class Rollout {
         }
     }
 
-    private void say(Seen node, String text) {
+    private void say(NodePluginList node, String text) {
         Words.print(session.out(), VisibleText.line(node.name()) + ": ", VisibleText.line(text));
         session.out().flush();
     }
@@ -195,7 +196,7 @@ final class Rollout {
         List<String> parts = new ArrayList<>(failures);
         parts.add("nothing more is heard of the rollout: " + why);
         parts.add("done: " + (done.isEmpty() ? "no node" : sorted(done)));
-        parts.add("not heard of: " + sorted(left.values().stream().map(Seen::name).toList()));
+        parts.add("not heard of: " + sorted(left.values().stream().map(NodePluginList::name).toList()));
         parts.add("'osmia plugin ls --all' shows what was done, and the same command again does the rest");
         return Failure.refused(String.join("; ", parts));
     }
@@ -203,7 +204,8 @@ final class Rollout {
     private String summary() {
         List<String> parts = new ArrayList<>(failures);
         if (!left.isEmpty()) {
-            parts.add("stopped there, not touched: " + sorted(left.values().stream().map(Seen::name).toList()));
+            parts.add(
+                    "stopped there, not touched: " + sorted(left.values().stream().map(NodePluginList::name).toList()));
         }
         if (!done.isEmpty() && !options.dryRun) {
             parts.add("done: " + sorted(done) + "; '" + wayBack + "' takes it back");

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The values of an object that {@code --filter} can match, by filter key. */
-final class Traits {
+final class FilterValues {
 
     private static final String LABEL = "label";
     private static final String STATE = "state";
@@ -32,7 +32,7 @@ final class Traits {
     /** Fetched for the first task; other objects do not need the names. */
     private @Nullable NodeNames nodes;
 
-    Traits(NodeConnection session) {
+    FilterValues(NodeConnection session) {
         this.session = session;
         this.slots = new Slots(session);
     }
@@ -51,11 +51,11 @@ final class Traits {
     }
 
     private static Map<String, List<String>> named(String id, Annotations annotations) {
-        Map<String, List<String>> traits = new TreeMap<>();
-        traits.put("id", List.of(id));
-        traits.put("name", List.of(annotations.getName()));
-        traits.put(LABEL, labels(annotations.getLabelsMap()));
-        return traits;
+        Map<String, List<String>> values = new TreeMap<>();
+        values.put("id", List.of(id));
+        values.put("name", List.of(annotations.getName()));
+        values.put(LABEL, labels(annotations.getLabelsMap()));
+        return values;
     }
 
     /** Each label as {@code key} and as {@code key=value}. */
@@ -66,10 +66,10 @@ final class Traits {
     }
 
     private static Map<String, List<String>> of(Service service) {
-        Map<String, List<String>> traits = named(service.getId(), service.getSpec().getAnnotations());
-        traits.put("image", ImageText.forms(service.getSpec().getTask().getContainer().getImage()));
-        traits.put("mode", List.of(mode(service.getSpec())));
-        return traits;
+        Map<String, List<String>> values = named(service.getId(), service.getSpec().getAnnotations());
+        values.put("image", ImageText.forms(service.getSpec().getTask().getContainer().getImage()));
+        values.put("mode", List.of(mode(service.getSpec())));
+        return values;
     }
 
     private static String mode(ServiceSpec spec) {
@@ -82,43 +82,43 @@ final class Traits {
     }
 
     private static Map<String, List<String>> of(Node node) {
-        Map<String, List<String>> traits = named(node.getId(), node.getSpec().getAnnotations());
-        traits.put("name", List.of(NodeName.of(node)));
-        traits.put("role", List.of(node.getSpec().getDesiredRole() == NodeRole.MANAGER ? "manager" : "worker"));
-        traits.put("availability", List.of(node.getSpec().getAvailability().name()));
-        traits.put("membership", List.of(node.getSpec().getMembership().name()));
-        traits.put(STATE, List.of(node.getStatus().getState().name()));
-        return traits;
+        Map<String, List<String>> values = named(node.getId(), node.getSpec().getAnnotations());
+        values.put("name", List.of(NodeName.of(node)));
+        values.put("role", List.of(node.getSpec().getDesiredRole() == NodeRole.MANAGER ? "manager" : "worker"));
+        values.put("availability", List.of(node.getSpec().getAvailability().name()));
+        values.put("membership", List.of(node.getSpec().getMembership().name()));
+        values.put(STATE, List.of(node.getStatus().getState().name()));
+        return values;
     }
 
     private Map<String, List<String>> of(Task task) {
         NodeNames names = nodes == null ? NodeNames.ask(session) : nodes;
         nodes = names;
         Annotations service = task.getServiceAnnotations();
-        Map<String, List<String>> traits = new TreeMap<>();
-        traits.put("id", List.of(task.getId()));
-        traits.put("name", List.of(slots.name(task, task.getNodeId())));
-        traits.put("service", List.of(service.getName(), task.getServiceId()));
-        traits.put(LABEL, labels(service.getLabelsMap()));
-        traits.put("image", ImageText.forms(task.getSpec().getContainer().getImage()));
-        traits.put("node", List.of(names.get(task.getNodeId()), task.getNodeId()));
-        traits.put(STATE, List.of(task.getStatus().getState().name()));
-        traits.put("desired-state", List.of(task.getDesiredState().name()));
-        return traits;
+        Map<String, List<String>> values = new TreeMap<>();
+        values.put("id", List.of(task.getId()));
+        values.put("name", List.of(slots.name(task, task.getNodeId())));
+        values.put("service", List.of(service.getName(), task.getServiceId()));
+        values.put(LABEL, labels(service.getLabelsMap()));
+        values.put("image", ImageText.forms(task.getSpec().getContainer().getImage()));
+        values.put("node", List.of(names.get(task.getNodeId()), task.getNodeId()));
+        values.put(STATE, List.of(task.getStatus().getState().name()));
+        values.put("desired-state", List.of(task.getDesiredState().name()));
+        return values;
     }
 
     /** For other messages: the string and enum fields, by field name. */
     private static Map<String, List<String>> ofFields(Message object) {
-        Map<String, List<String>> traits = new TreeMap<>();
+        Map<String, List<String>> values = new TreeMap<>();
         for (FieldDescriptor field : object.getDescriptorForType().getFields()) {
             boolean isText = field.getJavaType() == FieldDescriptor.JavaType.STRING
                     || field.getJavaType() == FieldDescriptor.JavaType.ENUM;
             if (isText && !field.isRepeated()) {
-                traits.put(
+                values.put(
                         field.getName().replace('_', '-').toLowerCase(Locale.ROOT),
                         List.of(object.getField(field).toString()));
             }
         }
-        return traits;
+        return values;
     }
 }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * The state directory of quickstart. A marker file distinguishes it from other directories, which are never changed. The marker
  * also names the topmost folder that quickstart created.
  */
-record Folder(Path dir) {
+record QuickstartDirectory(Path dir) {
 
     private static final String PRIVATE = "rwx------";
 

@@ -4,7 +4,7 @@ import io.osmia.shell.internal.command.Entry;
 import java.util.List;
 
 /** The commands that read a pipe. None of them opens a file. */
-public final class Filters {
+public final class PipeFilters {
 
     public static final List<Entry> ALL = List.of(
             Entry.command("where", Where::new).callingNothing(),
@@ -14,5 +14,5 @@ public final class Filters {
             Entry.command("grep", Grep::new).callingNothing(),
             Entry.command("head", Head::new).callingNothing());
 
-    private Filters() {}
+    private PipeFilters() {}
 }

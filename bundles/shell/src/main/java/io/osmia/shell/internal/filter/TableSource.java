@@ -4,7 +4,7 @@ import io.osmia.shell.internal.text.TextTable;
 import java.util.Optional;
 
 /** Standard input that can also deliver the table behind its text. */
-public interface GivesTables {
+public interface TableSource {
 
     /** Whether the input comes from another command of the pipe. */
     boolean isPiped();

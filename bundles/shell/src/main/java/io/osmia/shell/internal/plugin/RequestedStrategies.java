@@ -14,12 +14,12 @@ import java.util.TreeMap;
  *
  * @param services the number of services for each strategy; 0 for a strategy that only the cluster names
  */
-record AskedFor(Map<String, Long> services) {
+record RequestedStrategies(Map<String, Long> services) {
 
     private static final String LABEL = "osmia.strategy";
     private static final String OTHERWISE = "spread";
 
-    static AskedFor ask(NodeConnection session) {
+    static RequestedStrategies ask(NodeConnection session) {
         Map<String, Long> services = new TreeMap<>();
         String common = session.control().listClusters(ListClustersRequest.getDefaultInstance()).getClustersList()
                 .stream()
@@ -34,7 +34,7 @@ record AskedFor(Map<String, Long> services) {
                 .getServicesList()) {
             services.merge(named(service.getSpec().getAnnotations(), usual), 1L, Long::sum);
         }
-        return new AskedFor(services);
+        return new RequestedStrategies(services);
     }
 
     /** An empty label counts as absent, as in the scheduler. */

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Queries for details that only Osmia has. The result is empty if the manager is SwarmKit's, or cannot answer at the moment. */
-public final class Answering {
+public final class OptionalQueries {
 
     private static final Set<Status.Code> DOES_NOT_TELL = Set.of(
             Status.Code.UNIMPLEMENTED,
@@ -26,7 +26,7 @@ public final class Answering {
         T ask();
     }
 
-    private Answering() {}
+    private OptionalQueries() {}
 
     /** The id of the connected node. */
     public static String nodeId(NodeConnection session) {

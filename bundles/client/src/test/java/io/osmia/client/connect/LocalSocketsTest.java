@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Which node is meant when nobody names one. All sockets are the test's own. */
-class SocketsHereTest {
+class LocalSocketsTest {
 
     private Path folder;
 
@@ -39,12 +39,12 @@ class SocketsHereTest {
     @Test
     void theFirstPlaceWhereANodeRunsIsMeant() throws IOException {
         List<Path> places = List.of(folder.resolve("usual"), folder.resolve("quickstart"), folder.resolve("other"));
-        assertThat(SocketsHere.running(places)).isEqualTo(places.getFirst());
+        assertThat(LocalSockets.running(places)).isEqualTo(places.getFirst());
         listen("usual").close(); // the file stays, as after kill -9
-        assertThat(SocketsHere.running(places)).isEqualTo(places.getFirst());
+        assertThat(LocalSockets.running(places)).isEqualTo(places.getFirst());
         try (ServerSocketChannel quickstart = listen("quickstart"); ServerSocketChannel other = listen("other")) {
             assertThat(quickstart.isOpen() && other.isOpen()).isTrue();
-            assertThat(SocketsHere.running(places)).isEqualTo(places.get(1));
+            assertThat(LocalSockets.running(places)).isEqualTo(places.get(1));
         }
     }
 
@@ -70,7 +70,7 @@ class SocketsHereTest {
 
     @Test
     void theKernelsTableNamesTheNodes() {
-        assertThat(SocketsHere.listening(List.of(
+        assertThat(LocalSockets.listening(List.of(
                 "Num       RefCount Protocol Flags    Type St Inode Path",
                 "0000000000000000: 00000002 00000000 00010000 0001 01 21731 /srv/osm\u00c3\u00ac a/osmia.sock",
                 "0000000000000000: 00000003 00000000 00000000 0001 03 21732 /srv/connected/osmia.sock",

@@ -1,18 +1,18 @@
 package io.osmia.shell.internal.plugin;
 
 /** A shutdown hook that is registered until it is closed. */
-final class AtExit implements AutoCloseable {
+final class ShutdownHook implements AutoCloseable {
 
     private final Thread hook;
 
-    private AtExit(Thread hook) {
+    private ShutdownHook(Thread hook) {
         this.hook = hook;
     }
 
-    static AtExit run(Runnable work) {
+    static ShutdownHook run(Runnable work) {
         Thread hook = Thread.ofPlatform().name("osmia-exit").unstarted(work);
         Runtime.getRuntime().addShutdownHook(hook);
-        return new AtExit(hook);
+        return new ShutdownHook(hook);
     }
 
     @Override

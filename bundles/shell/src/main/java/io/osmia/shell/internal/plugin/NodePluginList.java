@@ -19,45 +19,45 @@ import java.util.concurrent.CompletableFuture;
  * @param plugins all plugins, including inactive ones
  * @param away why the node could not be asked; empty if it answered
  */
-record Seen(Node node, List<Plugin> plugins, String away) {
+record NodePluginList(Node node, List<Plugin> plugins, String away) {
 
     /** Concurrent calls; well below a manager's limit for one client. */
     private static final int AT_ONCE = 128;
 
-    Seen {
+    NodePluginList {
         plugins = List.copyOf(plugins);
     }
 
-    static List<Seen> of(NodeConnection session, List<Node> nodes) {
-        List<Seen> seen = new ArrayList<>();
+    static List<NodePluginList> of(NodeConnection session, List<Node> nodes) {
+        List<NodePluginList> seen = new ArrayList<>();
         for (int from = 0; from < nodes.size(); from += AT_ONCE) {
             seen.addAll(atOnce(session, nodes.subList(from, Math.min(nodes.size(), from + AT_ONCE))));
         }
         return seen;
     }
 
-    private static List<Seen> atOnce(NodeConnection session, List<Node> nodes) {
+    private static List<NodePluginList> atOnce(NodeConnection session, List<Node> nodes) {
         NodeOrders orders = new NodeOrders(session);
         List<CompletableFuture<List<Plugin>>> answers = new ArrayList<>();
         for (Node node : nodes) {
             answers.add(orders.list(node.getId()));
         }
-        List<Seen> seen = new ArrayList<>();
+        List<NodePluginList> seen = new ArrayList<>();
         for (int at = 0; at < nodes.size(); at++) {
             seen.add(seen(nodes.get(at), answers.get(at)));
         }
         return seen;
     }
 
-    private static Seen seen(Node node, CompletableFuture<List<Plugin>> answer) {
+    private static NodePluginList seen(Node node, CompletableFuture<List<Plugin>> answer) {
         try {
-            return new Seen(node, Upload.join(answer), "");
+            return new NodePluginList(node, Upload.join(answer), "");
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED
                     || e.getStatus().getCode() == Status.Code.PERMISSION_DENIED) {
                 throw e; // these errors concern the leader or the caller, not the node
             }
-            return new Seen(node, List.of(), why(node, e));
+            return new NodePluginList(node, List.of(), why(node, e));
         }
     }
 
@@ -76,7 +76,7 @@ record Seen(Node node, List<Plugin> plugins, String away) {
     }
 
     /** The bundle name of a plugin, from the first node that has it; the given name if no node has it. */
-    static String symbolicName(List<Seen> nodes, String plugin) {
+    static String symbolicName(List<NodePluginList> nodes, String plugin) {
         return nodes.stream()
                 .flatMap(node -> node.active(plugin).stream())
                 .map(Plugin::getSymbolicName)

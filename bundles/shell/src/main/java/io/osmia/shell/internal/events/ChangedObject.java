@@ -18,24 +18,25 @@ import io.osmia.wire.swarmkit.TaskState;
  * @param kind the kind of object; for a resource, the name of its extension
  * @param state empty for objects without a state
  */
-record Changed(String kind, String name, String id, Meta meta, String state) {
+record ChangedObject(String kind, String name, String id, Meta meta, String state) {
 
-    static Changed of(Object object, SeenNodes nodes, Slots slots) {
+    static ChangedObject of(Object object, NodeNameCache nodes, Slots slots) {
         return switch (object.getObjectCase()) {
             case NODE -> {
                 Node node = object.getNode();
                 nodes.see(node);
-                yield new Changed("node", NodeName.of(node), node.getId(), node.getMeta(), state(node));
+                yield new ChangedObject("node", NodeName.of(node), node.getId(), node.getMeta(), state(node));
             }
             case SERVICE -> {
                 Service service = object.getService();
-                yield new Changed("service", service.getSpec().getAnnotations().getName(), service.getId(),
+                yield new ChangedObject("service", service.getSpec().getAnnotations().getName(), service.getId(),
                         service.getMeta(), state(service));
             }
             case TASK -> {
                 Task task = object.getTask();
                 String node = nodes.name(task.getNodeId());
-                yield new Changed("task", slots.name(task, node), task.getId(), task.getMeta(), state(task, node));
+                yield new ChangedObject("task", slots.name(task, node), task.getId(), task.getMeta(),
+                        state(task, node));
             }
             case NETWORK -> {
                 var network = object.getNetwork();
@@ -65,12 +66,12 @@ record Changed(String kind, String name, String id, Meta meta, String state) {
                 var resource = object.getResource();
                 yield named(resource.getKind(), resource.getAnnotations(), resource.getId(), resource.getMeta());
             }
-            case OBJECT_NOT_SET -> new Changed("unknown", "", "", Meta.getDefaultInstance(), "");
+            case OBJECT_NOT_SET -> new ChangedObject("unknown", "", "", Meta.getDefaultInstance(), "");
         };
     }
 
-    private static Changed named(String kind, Annotations annotations, String id, Meta meta) {
-        return new Changed(kind, annotations.getName(), id, meta, "");
+    private static ChangedObject named(String kind, Annotations annotations, String id, Meta meta) {
+        return new ChangedObject(kind, annotations.getName(), id, meta, "");
     }
 
     private static String state(Node node) {

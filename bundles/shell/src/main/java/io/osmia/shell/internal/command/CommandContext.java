@@ -14,19 +14,19 @@ import org.jspecify.annotations.Nullable;
  * @param more additional commands of this context
  * @param refusals receives the name of each refused command
  */
-public record Standing(@Nullable ClientRole role, List<Entry> more, Consumer<String> refusals) {
+public record CommandContext(@Nullable ClientRole role, List<Entry> more, Consumer<String> refusals) {
 
     /** Matches the start of a command that a message quotes, unless only the command line has that command. */
     private static final Pattern COMMANDS_HERE =
             Pattern.compile("'osmia (?!node -|node leave|cluster re|quickstart|shell)");
 
-    public static final Standing COMMAND_LINE = new Standing(null, List.of());
+    public static final CommandContext COMMAND_LINE = new CommandContext(null, List.of());
 
-    public Standing {
+    public CommandContext {
         more = List.copyOf(more);
     }
 
-    public Standing(@Nullable ClientRole role, List<Entry> more) {
+    public CommandContext(@Nullable ClientRole role, List<Entry> more) {
         this(role, more, command -> {});
     }
 

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Prints messages as protobuf's JSON, with the field names of the .proto files. */
-public final class Json {
+public final class ProtoJson {
 
     private static final JsonFormat.Printer PRINTER = JsonFormat.printer()
             .preservingProtoFieldNames()
@@ -23,7 +23,7 @@ public final class Json {
     private static final Map<String, Character> PLAIN =
             Map.of("003d", '=', "003c", '<', "003e", '>', "0026", '&', "0027", '\'');
 
-    private Json() {}
+    private ProtoJson() {}
 
     public static String object(Message message) {
         return print(PRINTER, message);

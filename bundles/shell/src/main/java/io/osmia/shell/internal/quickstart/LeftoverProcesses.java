@@ -11,11 +11,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds the processes and supervisors of tasks that still run after the node has ended. */
-final class LeftProcesses {
+final class LeftoverProcesses {
 
     private final Path executor;
 
-    LeftProcesses(Folder folder) {
+    LeftoverProcesses(QuickstartDirectory folder) {
         this.executor = folder.worker().resolve("process");
     }
 

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Finds the control sockets of this machine. */
-final class SocketsHere {
+final class LocalSockets {
 
     private static final Path TABLE = Path.of("/proc/net/unix");
     /** The flags of a listening socket in that table; below, the indexes of the columns for flags and path. */
@@ -19,7 +19,7 @@ final class SocketsHere {
     private static final int FLAGS = 3;
     private static final int PATH = 7;
 
-    private SocketsHere() {}
+    private LocalSockets() {}
 
     /** The first socket that answers, else the first that exists, else the first. */
     static Path running(List<Path> places) {

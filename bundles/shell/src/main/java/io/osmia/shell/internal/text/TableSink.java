@@ -1,7 +1,7 @@
 package io.osmia.shell.internal.text;
 
 /** An output stream that also receives the printed tables, so that a filter need not parse their text. */
-public interface TakesTables {
+public interface TableSink {
 
     /** Called before the text of the table is printed. */
     void take(TextTable table);

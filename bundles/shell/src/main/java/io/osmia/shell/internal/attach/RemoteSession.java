@@ -20,13 +20,13 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /** The client's end of a shell session in a node: sends the input, and prints the output. */
-final class Attached {
+final class RemoteSession {
 
     private static final int KEYS = 4_096;
 
     private final Surroundings surroundings;
 
-    Attached(Surroundings surroundings) {
+    RemoteSession(Surroundings surroundings) {
         this.surroundings = surroundings;
     }
 
@@ -42,7 +42,7 @@ final class Attached {
     }
 
     /** Runs a session at a terminal. Returns the exit code. */
-    int sit(ShellsGrpc.ShellsStub shells, ShellStart start, RawTerminal terminal) throws IOException {
+    int runAtTerminal(ShellsGrpc.ShellsStub shells, ShellStart start, RawTerminal terminal) throws IOException {
         Call call = begin(shells, start);
         RawTerminal.onResize(() -> resize(terminal, call.input()));
         pass(surroundings.in(), call.input());
