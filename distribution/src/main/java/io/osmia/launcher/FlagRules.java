@@ -61,7 +61,8 @@ final class FlagRules {
         }
         if (isOn(values, NodeFlag.FORCE_NEW_CLUSTER) && joins) {
             throw new UsageException(
-                    "--force-new-cluster goes on alone and --join-addr joins others; give one of them");
+                    "--force-new-cluster continues without other managers, and --join-addr joins them;"
+                            + " give only one of these flags");
         }
         if (isOn(values, NodeFlag.AUTOLOCK) && joins) {
             throw new UsageException(

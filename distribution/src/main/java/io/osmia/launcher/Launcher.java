@@ -28,7 +28,7 @@ public final class Launcher {
      */
     public static void main(String[] args) {
         int code = run(List.of(args), System.err);
-        LastWords.say(System.err);
+        ExitMessage.say(System.err);
         // Felix and netty leave non-daemon threads behind that would keep the JVM alive. Osmia's own components are
         // closed at this point.
         Runtime.getRuntime().halt(code);
@@ -61,8 +61,8 @@ public final class Launcher {
             Logger log = Logger.getLogger(Launcher.class.getName());
             state.raiseFormat();
             FelixRuntime runtime = new FelixRuntime(home, state.path(), properties);
-            System.setOut(LastWords.untilThen(System.out, runtime::isToldToStop));
-            Carriers.watch(LOOK, log::warning);
+            System.setOut(ExitMessage.untilThen(System.out, runtime::isToldToStop));
+            CarrierWatchdog.watch(LOOK, log::warning);
             return runtime.run();
         } catch (UsageException e) {
             Terminal.error(err, "osmia node: " + e.getMessage());

@@ -72,7 +72,7 @@ final class Leave {
                             + STOP.toSeconds() + " s; look at its log. It leaves when it ends");
         }
         if (Files.exists(request)) {
-            throw new UsageException("the node ended before it had left; start it and say this again");
+            throw new UsageException("the node stopped before it had left; start it and repeat this command");
         }
     }
 

@@ -13,46 +13,47 @@ enum NodeFlag {
             "osmia.listen.remote",
             "where other nodes and clients connect (0.0.0.0:4242); port 0 takes a free one"),
     ADVERTISE_REMOTE_API(
-            "--advertise-remote-api", "HOST:PORT", "osmia.advertise.remote", "how other nodes reach that address"),
+            "--advertise-remote-api", "HOST:PORT", "osmia.advertise.remote",
+            "address that other nodes use for the remote API"),
     LISTEN_RAFT_API(
             "--listen-raft-api", "HOST:PORT", "osmia.listen.raft",
             "where other managers reach raft (the port after the remote API's)"),
     ADVERTISE_RAFT_API(
-            "--advertise-raft-api", "HOST:PORT", "osmia.advertise.raft", "how other managers reach that address"),
+            "--advertise-raft-api", "HOST:PORT", "osmia.advertise.raft", "address that other managers use for raft"),
     JOIN_ADDR(
             "--join-addr", "HOST:PORT", "osmia.join.addr",
             "a manager of the cluster to join; without it, a new node founds one"),
     JOIN_TOKEN(
             "--join-token", "TOKEN|@FILE", "osmia.join.token",
-            "what 'osmia cluster join-token' prints; better in OSMIA_JOIN_TOKEN"),
+            "the token from 'osmia cluster join-token'; safer in OSMIA_JOIN_TOKEN"),
     AUTOLOCK(
             "--autolock", "", "osmia.autolock",
             "found a cluster whose managers need the unlock key to start again"),
     UNLOCK_KEY(
             "--unlock-key", "KEY|@FILE", "osmia.unlock.key",
-            "opens a locked manager; better in OSMIA_UNLOCK_KEY"),
+            "key that unlocks a locked manager; safer in OSMIA_UNLOCK_KEY"),
     FORCE_NEW_CLUSTER(
             "--force-new-cluster", "", "osmia.force.new.cluster",
-            "go on alone with the state on disk, giving up the other managers"),
+            "continue as the only manager, with the state on disk"),
     EXPIRED_GRACE(
             "--expired-grace", "TIME", "osmia.expired.grace",
-            "how long after its end a certificate may be renewed (168h); 0: never"),
+            "how long after its expiry a certificate may be renewed (168h); 0: never"),
     LISTEN_CONTROL_API(
             "--listen-control-api", "PATH", "osmia.listen.control",
             "unix socket of the local API (STATE_DIR/osmia.sock)"),
     LISTEN_SSH(
             "--listen-ssh", "[HOST]:PORT", "osmia.ssh.listen",
-            "open 'osmia shell' to SSH there; without HOST to this machine alone (off)"),
+            "serve 'osmia shell' over SSH; without HOST on loopback only (off)"),
     SSH_AUTHORIZED_KEYS(
             "--ssh-authorized-keys", "FILE", "osmia.ssh.authorized.keys",
-            "who may come in by SSH, and as what (STATE_DIR/conf/authorized_keys)"),
+            "file with the SSH keys and their roles (STATE_DIR/conf/authorized_keys)"),
     LISTEN_METRICS(
             "--listen-metrics", "[HOST]:PORT", "osmia.metrics.listen",
-            "serve metrics for Prometheus there; without HOST to this machine alone (off)"),
-    HOSTNAME("--hostname", "NAME", "osmia.hostname", "name to describe this node with (the machine's)"),
+            "serve metrics for Prometheus; without HOST on loopback only (off)"),
+    HOSTNAME("--hostname", "NAME", "osmia.hostname", "name of this node in the cluster (the machine's host name)"),
     AVAILABILITY(
             "--availability", "active|pause|drain", "osmia.availability",
-            "availability of a node that is new (active)"),
+            "availability with which the node joins (active)"),
     ALLOW_HOST_PROCESSES(
             "--allow-host-processes",
             "",
@@ -60,17 +61,17 @@ enum NodeFlag {
             "let services of image osmia/host run programs of this machine"),
     EXECUTOR(
             "--executor", "docker|podman", "osmia.executor",
-            "what runs the containers of this node (docker if it is there, else podman)"),
+            "executor for containers (docker if it is installed, else podman)"),
     GENERIC_NODE_RESOURCES(
             "--generic-node-resources",
             "KIND=N|NAME,...",
             "osmia.generic.resources",
-            "what else tasks can reserve here, such as gpu=2 or gpu=FIRST,gpu=SECOND"),
+            "generic resources that tasks can reserve, such as gpu=2 or gpu=FIRST,gpu=SECOND"),
     STOP_TASKS_ON_EXIT(
             "--stop-tasks-on-exit", "", "osmia.stop.tasks",
             "end the tasks when the node stops, instead of leaving them"),
     LOG_LEVEL("--log-level", "error|warn|info|debug", "osmia.log.level",
-            "least level that is logged (info); short: -l");
+            "lowest level that is logged (info); short: -l");
 
     private final String flag;
     private final String argument;

@@ -47,7 +47,7 @@ public final class OnDisk {
     /** Returns the exit code. */
     private static int command(String name, List<String> flags, Map<String, String> env, PrintStream out)
             throws UsageException, IOException, InterruptedException {
-        Words words = Words.of(name, flags, env);
+        OnDiskArguments words = OnDiskArguments.of(name, flags, env);
         switch (name) {
             case LEAVE -> new Leave(words.stateDir(), words.has("--force"), out).run();
             case RECOVER -> new Recover(words.stateDir(), words.unlockKey(), out).run();

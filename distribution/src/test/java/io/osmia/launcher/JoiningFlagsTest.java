@@ -101,7 +101,7 @@ class JoiningFlagsTest {
 
     @Test
     void goingOnAloneAndJoiningExcludeEachOther() throws UsageException {
-        refuses("--force-new-cluster goes on alone", Map.of(),
+        refuses("--force-new-cluster continues without other managers", Map.of(),
                 "--force-new-cluster", "--join-addr=h:1", "--join-token=" + TOKEN);
         assertThat(parse(Map.of(), "--force-new-cluster=false", "--join-addr=h:1"))
                 .containsEntry("osmia.force.new.cluster", "false");

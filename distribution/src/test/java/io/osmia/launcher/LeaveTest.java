@@ -109,7 +109,7 @@ class LeaveTest {
         node("only ends");
         assertThat(leave()).isEqualTo(1);
         assertThat(said())
-                .isEqualTo("osmia node leave: the node ended before it had left; start it and say this again\n");
+                .isEqualTo("osmia node leave: the node stopped before it had left; start it and repeat this command\n");
         assertThat(state.resolve("leave")).exists();
     }
 

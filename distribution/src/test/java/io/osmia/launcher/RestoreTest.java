@@ -121,7 +121,7 @@ class RestoreTest {
         assertThat(restore(backup)).isEqualTo(1);
         refused("a backup of format 9");
         assertThat(run("cluster", "restore", "--state-dir", state.toString())).isEqualTo(1);
-        refused("wants the FILE");
+        refused("needs the FILE");
     }
 
     @Test
@@ -130,7 +130,7 @@ class RestoreTest {
         assertThat(said()).contains("holds no raft state");
         assertThat(restore(backup)).as(said()).isZero();
         assertThat(run("cluster", "recover", "--state-dir", state.toString())).isEqualTo(1);
-        assertThat(said()).contains("only tells what would be, with --dry-run").contains("--force-new-cluster");
+        assertThat(said()).contains("needs --dry-run").contains("--force-new-cluster");
         assertThat(run("cluster", "recover", "--dry-run", "--force", "--state-dir", state.toString())).isEqualTo(1);
         try (StateDirectory held = StateDirectory.open(state)) {
             assertThat(recover()).isEqualTo(1);

@@ -16,7 +16,7 @@ import jdk.management.VirtualThreadSchedulerMXBean;
  *
  * <p>Needed until Osmia requires a Java that has a solution for JDK-8369238; spinning plugins then still cost carriers.
  */
-final class Carriers implements Runnable {
+final class CarrierWatchdog implements Runnable {
 
     /** Number of checks without trouble after which the normal number of carriers is restored. */
     private static final int CALM = 20;
@@ -37,7 +37,7 @@ final class Carriers implements Runnable {
      * @param look interval of the checks; a virtual thread may take twice as long
      * @param said receives a message when the number of carriers was increased
      */
-    Carriers(Duration look, Consumer<String> said) {
+    CarrierWatchdog(Duration look, Consumer<String> said) {
         this.scheduler = ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
         this.look = look;
         this.said = said;
@@ -47,7 +47,7 @@ final class Carriers implements Runnable {
     /** Runs the checks on a thread of its own until the JVM ends. */
     static void watch(Duration look, Consumer<String> said) {
         // Creates the object first, so that its classes are loaded now: during a deadlock that might be impossible.
-        Thread.ofPlatform().daemon().name("carriers").start(() -> new Carriers(look, said).run());
+        Thread.ofPlatform().daemon().name("carriers").start(() -> new CarrierWatchdog(look, said).run());
     }
 
     @Override

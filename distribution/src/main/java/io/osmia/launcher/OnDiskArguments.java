@@ -16,14 +16,14 @@ import java.util.Set;
  * @param on the given flags without a value
  * @param file the file argument; empty when the command has none
  */
-record Words(Path stateDir, Set<String> on, String file, Optional<byte[]> unlockKey) {
+record OnDiskArguments(Path stateDir, Set<String> on, String file, Optional<byte[]> unlockKey) {
 
     /**
      * @param name full name of the command, including {@code osmia}
      * @param given the arguments after it
      * @throws UsageException when an argument is unknown or missing
      */
-    static Words of(String name, List<String> given, Map<String, String> env) throws UsageException {
+    static OnDiskArguments of(String name, List<String> given, Map<String, String> env) throws UsageException {
         List<String> words = new ArrayList<>(given);
         Set<String> on = new HashSet<>();
         for (String flag : List.of("--force", "--dry-run")) {
@@ -38,7 +38,7 @@ record Words(Path stateDir, Set<String> on, String file, Optional<byte[]> unlock
         check(name, on, file, rest.values().keySet());
         Path stateDir = rest.stateDir(env, System.getProperty("user.name"), System.getProperty("user.home"));
         Optional<byte[]> key = Optional.ofNullable(rest.values().get(NodeFlag.UNLOCK_KEY)).map(UnlockKey::parse);
-        return new Words(stateDir, on, file, key);
+        return new OnDiskArguments(stateDir, on, file, key);
     }
 
     /** Only the unlock key is taken from the environment; the other secrets there are for nodes. */
@@ -77,15 +77,15 @@ record Words(Path stateDir, Set<String> on, String file, Optional<byte[]> unlock
                         name);
                 require(
                         on.contains("--dry-run"),
-                        "only tells what would be, with --dry-run; 'osmia node --state-dir DIR"
-                                + " --force-new-cluster' does it",
+                        "needs --dry-run; to recover, run 'osmia node --state-dir DIR"
+                                + " --force-new-cluster'",
                         name);
             }
             default -> {
                 others.remove(NodeFlag.UNLOCK_KEY);
                 require(others.isEmpty() && on.isEmpty(), "takes --state-dir, --unlock-key and the backup's FILE",
                         name);
-                require(!file.isEmpty(), "wants the FILE that 'osmia cluster backup' wrote", name);
+                require(!file.isEmpty(), "needs the FILE that 'osmia cluster backup' wrote", name);
             }
         }
     }

@@ -11,7 +11,7 @@ import jdk.management.VirtualThreadSchedulerMXBean;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
-class CarriersTest {
+class CarrierWatchdogTest {
 
     private static final Duration LOOK = Duration.ofMillis(100);
 
@@ -23,7 +23,7 @@ class CarriersTest {
     @Test
     void whenAllCarriersAreKeptThereAreMoreUntilTheyAreFree() throws Exception {
         AtomicBoolean free = new AtomicBoolean();
-        Thread carriers = Thread.ofPlatform().daemon().start(new Carriers(LOOK, said::add));
+        Thread carriers = Thread.ofPlatform().daemon().start(new CarrierWatchdog(LOOK, said::add));
         try {
             CountDownLatch kept = new CountDownLatch(normal);
             for (int i = 0; i < normal; i++) {

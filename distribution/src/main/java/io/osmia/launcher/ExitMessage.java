@@ -8,7 +8,7 @@ import java.util.function.BooleanSupplier;
 /**
  * Prints the reason why the node has failed as the last line, after everything that its components log while they stop.
  */
-final class LastWords {
+final class ExitMessage {
 
     /** System property in which a bundle that stops the framework stores the reason. */
     static final String EXIT_REASON = "osmia.exit.reason";
@@ -16,7 +16,7 @@ final class LastWords {
     /** System property that the node sets when its start is complete. */
     static final String READY = "osmia.ready";
 
-    private LastWords() {}
+    private ExitMessage() {}
 
     /**
      * Wraps standard output, and discards it once the node has failed or was stopped before it was ready. Declarative

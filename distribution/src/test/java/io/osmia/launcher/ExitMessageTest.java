@@ -10,7 +10,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class LastWordsTest {
+class ExitMessageTest {
 
     private final Logger root = Logger.getLogger("");
     private final Handler[] before = root.getHandlers();
@@ -27,8 +27,8 @@ class LastWordsTest {
     @AfterEach
     void restore() {
         System.setErr(standardError);
-        System.clearProperty(LastWords.EXIT_REASON);
-        System.clearProperty(LastWords.READY);
+        System.clearProperty(ExitMessage.EXIT_REASON);
+        System.clearProperty(ExitMessage.READY);
         for (Handler handler : root.getHandlers()) {
             root.removeHandler(handler);
         }
@@ -39,9 +39,9 @@ class LastWordsTest {
 
     @Test
     void theReasonOfTheEndIsTheLastLine() {
-        System.setProperty(LastWords.EXIT_REASON, "the port is taken; give another");
+        System.setProperty(ExitMessage.EXIT_REASON, "the port is taken; give another");
         root.info("strategy spread is gone");
-        LastWords.say(err);
+        ExitMessage.say(err);
         root.severe("a thread that still runs");
         assertThat(written.toString(StandardCharsets.UTF_8))
                 .contains("strategy spread is gone")
@@ -50,25 +50,25 @@ class LastWordsTest {
 
     @Test
     void theFrameworkIsNotHeardOnceTheNodeHasGivenUp() {
-        PrintStream out = LastWords.untilThen(err, () -> false);
+        PrintStream out = ExitMessage.untilThen(err, () -> false);
         out.println("before");
-        System.setProperty(LastWords.EXIT_REASON, "the port is taken");
+        System.setProperty(ExitMessage.EXIT_REASON, "the port is taken");
         out.println("WARN : Could not get service");
         assertThat(written.toString(StandardCharsets.UTF_8)).isEqualTo("before\n");
     }
 
     @Test
     void theFrameworkIsHeardDuringAStopOnlyIfTheStartWasComplete() {
-        PrintStream out = LastWords.untilThen(err, () -> true);
+        PrintStream out = ExitMessage.untilThen(err, () -> true);
         out.println("ERROR : Error during instantiation");
-        System.setProperty(LastWords.READY, "true");
+        System.setProperty(ExitMessage.READY, "true");
         out.println("ERROR : The deactivate method has thrown");
         assertThat(written.toString(StandardCharsets.UTF_8)).isEqualTo("ERROR : The deactivate method has thrown\n");
     }
 
     @Test
     void aNodeThatWasToldToStopSaysNothing() {
-        LastWords.say(err);
+        ExitMessage.say(err);
         assertThat(written.toString(StandardCharsets.UTF_8)).isEmpty();
     }
 }
