@@ -69,7 +69,8 @@ class CommandRolesTest {
     @Test
     void theseAreForNobody() {
         assertThat(of("nobody"))
-                .containsExactly("cluster certificate", "cluster recover", "cluster restore", "node doctor",
+                .containsExactly("cluster certificate", "cluster import", "cluster recover", "cluster restore",
+                        "node doctor",
                         "node leave",
                         "quickstart", "shell");
     }
