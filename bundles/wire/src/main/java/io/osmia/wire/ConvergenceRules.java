@@ -64,6 +64,11 @@ public final class ConvergenceRules {
             List<Node> nodes,
             Predicate<Node> meetsConstraints) {
         ConvergenceRules rules = new ConvergenceRules(service, tasks, nodes, meetsConstraints);
+        if (ScheduleLabels.isPeriodic(service.getSpec())) {
+            // A change starts no run, and the next one may be a month away.
+            return rules.result(State.CONVERGED, List.of(), List.of(), new WaitingTasks(service, List.of()))
+                    .setJob(true).build();
+        }
         return isJob(service) ? rules.ofJob() : rules.ofService(isUpToDate);
     }
 

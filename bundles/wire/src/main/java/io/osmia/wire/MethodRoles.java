@@ -8,6 +8,7 @@ import io.osmia.wire.osmia.AuditProto;
 import io.osmia.wire.osmia.ClientAccess;
 import io.osmia.wire.osmia.ConvergenceProto;
 import io.osmia.wire.osmia.ExecProto;
+import io.osmia.wire.osmia.JobsProto;
 import io.osmia.wire.osmia.OptionsProto;
 import io.osmia.wire.osmia.OsmiaProto;
 import io.osmia.wire.osmia.PlacementProto;
@@ -51,6 +52,7 @@ public record MethodRoles(List<String> roles, boolean insecure, ClientAccess.Rol
             OsmiaProto.getDescriptor(),
             PlacementProto.getDescriptor(),
             ConvergenceProto.getDescriptor(),
+            JobsProto.getDescriptor(),
             AccessProto.getDescriptor(),
             RegistryProto.getDescriptor(),
             TrialProto.getDescriptor(),

@@ -51,7 +51,7 @@ class PeriodicJobIT {
 
             leader.kill();
             awaitSuccesses(other, id, successes() + 3);
-            assertThat(other.cli("service", "update", "tick", "--schedule-suspended").code()).isZero();
+            assertThat(other.cli("service", "update", "tick", "--schedule-suspended", "--wait").code()).isZero();
             Awaitility.await("the last run has ended").atMost(Node.SOON).ignoreExceptions()
                     .until(() -> collect(other, id).stream()
                             .noneMatch(run -> run.getResult() == JobRun.Result.RUNNING));
