@@ -53,7 +53,7 @@ class ImportIT {
                   placement: {constraints: [node.labels.zone==east]}
               probe:
                 image: IMAGE
-                command: [sh, -c, "until wget -T 2 -O /tmp/got web/password; do sleep 0.2; done; cat /motd /tmp/got; echo; exec sleep 9999"]
+                command: [sh, -c, "until timeout 2 wget -O /tmp/got web/password 2>/dev/null; do sleep 0.2; done; cat /motd /tmp/got; echo; exec sleep 9999"]
                 stop_signal: KILL
                 networks: [backend]
                 configs: [motd]
