@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * What a new node presents to join (rule 7.4). A token is bound to the cluster's root and to a role. The server
+ * The token that a new node presents to join (rule 7.4). It is bound to the cluster's root and to a role. The server
  * compares the whole text.
  *
  * @param version 1, or 2 for clusters that support FIPS

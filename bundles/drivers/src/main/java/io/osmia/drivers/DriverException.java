@@ -2,7 +2,7 @@ package io.osmia.drivers;
 
 import java.io.Serial;
 
-/** Why a driver gives no value. The message never contains one. */
+/** A secret driver has failed. The message never contains a secret's value. */
 public final class DriverException extends Exception {
 
     @Serial

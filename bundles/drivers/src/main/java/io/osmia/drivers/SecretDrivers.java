@@ -7,7 +7,7 @@ import io.osmia.wire.swarmkit.Task;
 /** The plugins on this machine that provide secrets. Thread-safe; each method blocks, for some seconds at most. */
 public interface SecretDrivers {
 
-    /** Ends normally if there is a plugin of this name that provides secrets. */
+    /** Throws unless a plugin of this name provides secrets. */
     void check(String driver) throws DriverException;
 
     /** Asks the driver of the secret for the value that the task gets. */
@@ -18,7 +18,7 @@ public interface SecretDrivers {
      */
     record Value(ByteString data, boolean reusable) {
 
-        /** Without the data, so that they get into no log. */
+        /** Omits the data, to keep it out of logs. */
         @Override
         public String toString() {
             return "Value[reusable=" + reusable + "]";

@@ -5,10 +5,10 @@ import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 
-/** How often something took how long, since the start of the node. Thread-safe. */
+/** A histogram of durations since the start of the node. Thread-safe. */
 final class DurationHistogram {
 
-    /** Upper bounds in seconds: the ones that SwarmKit has, which are Prometheus's usual ones. */
+    /** Upper bounds in seconds: Prometheus's default buckets, which SwarmKit uses too. */
     private static final double[] BOUNDS =
             {0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, Double.POSITIVE_INFINITY};
 

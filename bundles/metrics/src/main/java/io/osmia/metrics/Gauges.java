@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
 
-/** The numbers, with the names that SwarmKit gives them (rule 9.4). */
+/** The node's gauges, with SwarmKit's metric names (rule 9.4). */
 final class Gauges {
 
     private Gauges() {}
@@ -67,7 +67,7 @@ final class Gauges {
                 each -> counts.getOrDefault(each, 0));
     }
 
-    /** There may be 100,000; the store has an index by state, whose lists know their size. */
+    /** Counts through the store's index by state, which is fast even for 100,000 tasks. */
     private static MetricSnapshot tasks(Optional<View> state) {
         return byState("swarm_manager_tasks_total", "Tasks of the cluster by state", TaskState.values(),
                 each -> state.map(view -> view.find(Table.TASKS, By.observed(each)).size()).orElse(0));
@@ -97,7 +97,10 @@ final class Gauges {
                 state.map(view -> view.count(table)).orElse(0));
     }
 
-    /** Each state that the protocol has, also those without objects: a series that comes and goes is hard to use. */
+    /**
+     * Has a series for every state of the protocol, also without objects, because series that disappear are hard to
+     * query.
+     */
     private static <S extends Enum<S>> MetricSnapshot byState(
             String name, String help, S[] states, ToIntFunction<S> count) {
         GaugeSnapshot.Builder gauge = GaugeSnapshot.builder().name(name).help(help);

@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves the metrics of this node if the settings say where, whichever roles it has. A node without metrics is better than
- * none, so an address that is taken is only logged.
+ * Serves the node's metrics if an address is configured, in any role. An address that is in use is only logged, so that
+ * the node still starts.
  */
 @Component(service = {}, immediate = true)
 public final class MetricsComponent {
@@ -55,7 +55,7 @@ public final class MetricsComponent {
     }
 
     private @Nullable MetricsServer open(HostPort wanted) {
-        // Other machines see them only where that was said.
+        // Other machines can read the metrics only if the setting names a host.
         HostPort address = wanted.host().isEmpty() ? wanted.withHost("127.0.0.1") : wanted;
         try {
             MetricsServer opened = new MetricsServer(address, this::metrics);
@@ -76,7 +76,7 @@ public final class MetricsComponent {
                 Stream.concat(Stream.of(delay.snapshot()), log.snapshot().stream()).toList());
     }
 
-    /** Where they are served; empty if they are not. */
+    /** The address of the metrics server; empty if none runs. */
     Optional<HostPort> address() {
         return Optional.ofNullable(server).map(MetricsServer::address);
     }

@@ -39,7 +39,7 @@ final class MetricsServer implements AutoCloseable {
     private final HttpServer server;
 
     /**
-     * Listens when it returns.
+     * Starts the server, which listens when the constructor returns.
      *
      * @param metrics called for each request, by several threads
      * @throws IOException if it cannot listen; the message has the address and what to do
@@ -72,7 +72,7 @@ final class MetricsServer implements AutoCloseable {
         }
     }
 
-    /** With the port that it has, also if any was wanted. */
+    /** The bound address, with the actual port if port 0 was requested. */
     HostPort address() {
         return new HostPort(server.getAddress().getAddress().getHostAddress(), server.getAddress().getPort());
     }

@@ -29,7 +29,7 @@ public final class SchedulingDelay implements Reactor {
         return Set.of(Table.TASKS);
     }
 
-    /** After commits that were missed: tasks that began to run in these are not counted. */
+    /** Called after missed commits; tasks that began to run in those are not counted. */
     @Override
     public void start(View view, Instant now) {}
 

@@ -11,7 +11,7 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
-/** Feeds the {@link SchedulingDelay} while this manager leads, if anybody can see it. */
+/** Feeds the {@link SchedulingDelay} while this manager leads and serves metrics. */
 @Component(service = {})
 public final class SchedulingDelayLoop {
 

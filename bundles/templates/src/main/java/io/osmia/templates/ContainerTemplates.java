@@ -35,7 +35,7 @@ public final class ContainerTemplates {
         return new ContainerTemplates(data, false).container(container);
     }
 
-    /** As {@link #expand} would do it; also refuses names that do not exist in branches that this data does not reach. */
+    /** Like {@link #expand}, and also refuses unknown names in branches that this data does not reach. */
     public static ContainerSpec check(ContainerSpec container, TaskData example) throws TemplateException {
         return new ContainerTemplates(example, true).container(container);
     }
@@ -51,7 +51,7 @@ public final class ContainerTemplates {
         return expanded.setHostname(text("expanding hostname failed", container.getHostname())).build();
     }
 
-    /** Only what follows the first {@code =} is a template; an entry without one never is. */
+    /** Expands the part after the first {@code =}; an entry without {@code =} is returned unchanged. */
     private String env(String entry) throws TemplateException {
         int equals = entry.indexOf('=');
         if (equals < 0) {

@@ -5,9 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * A value with a fixed set of fields: a template that names another one is wrong.
+ * A value with a fixed set of fields; using another field is an error.
  *
- * @param byName in their order; each value is a text, a map of texts, or has fields itself
+ * @param byName the fields in order; each value is a string, a map of strings, or another such value
  */
 public record Fields(Map<String, Object> byName) {
 

@@ -6,9 +6,6 @@ import java.util.Optional;
 @FunctionalInterface
 public interface Lookup {
 
-    /**
-     * The text in UTF-8; empty when there is none. In that case, and when it is something else, the expansion ends with an
-     * error.
-     */
+    /** The text in UTF-8; empty when the name is unknown. An unknown name or invalid UTF-8 makes the expansion fail. */
     Optional<byte[]> find(String name);
 }

@@ -10,7 +10,7 @@ import java.util.Set;
 /** Expands the data of secrets and configs (rule 9.6.4). */
 public final class PayloadTemplates {
 
-    /** The functions that such templates have beside the built-in ones. */
+    /** Names of the functions that payload templates have in addition to the built-in functions. */
     public static final String SECRET = "secret";
     public static final String CONFIG = "config";
     public static final String ENV = "env";
@@ -21,7 +21,10 @@ public final class PayloadTemplates {
 
     private PayloadTemplates() {}
 
-    /** Refuses what no task could expand. Whether the targets that the template names exist depends on the task. */
+    /**
+     * Refuses a template that fails for every task. Whether the secrets and configs that it names exist depends on the
+     * task.
+     */
     public static void check(Driver templating, ByteString data) throws TemplateException {
         Map<String, String> labels = Map.of();
         TaskData example = new TaskData(
@@ -29,9 +32,7 @@ public final class PayloadTemplates {
         template(templating, data).check(example.fields(), LOOKUPS);
     }
 
-    /**
-     * @param lookups for each of the functions
-     */
+    /** @param lookups the implementations of the additional functions, by name */
     public static ByteString expand(Driver templating, ByteString data, TaskData task, Map<String, Lookup> lookups)
             throws TemplateException {
         ByteString expanded = ByteString.copyFromUtf8(template(templating, data).expand(task.fields(), lookups));

@@ -4,7 +4,7 @@ import io.osmia.wire.swarmkit.Annotations;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** What templates know of a task (rule 9.6.2). */
+/** The data of a task that templates can use (rule 9.6.2). */
 public record TaskData(Service service, Node node, Task task) {
 
     public record Service(String id, String name, Map<String, String> labels) {}

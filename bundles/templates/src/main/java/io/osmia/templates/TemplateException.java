@@ -2,7 +2,7 @@ package io.osmia.templates;
 
 import java.io.Serial;
 
-/** Why a template cannot be read or expanded. Nothing in it comes from the values that the template is expanded with. */
+/** A template cannot be parsed or expanded. The message contains no values of the template's data. */
 public final class TemplateException extends Exception {
 
     @Serial
@@ -25,7 +25,7 @@ public final class TemplateException extends Exception {
         return new TemplateException(reason + (subject.isEmpty() ? "" : ": " + subject), reason);
     }
 
-    /** The same with the field that the template stands in. */
+    /** A copy whose message names the field that contains the template. */
     TemplateException in(String field) {
         return new TemplateException(field + ": " + message, field + ": " + bare);
     }

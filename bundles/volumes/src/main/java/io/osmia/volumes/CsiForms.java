@@ -5,7 +5,7 @@ import io.osmia.wire.csi.VolumeCapability.AccessMode.Mode;
 import io.osmia.wire.swarmkit.Topology;
 import io.osmia.wire.swarmkit.VolumeAccessMode;
 
-/** What drivers and the cluster both name, in the form of the other side. */
+/** Converts between the cluster's messages and those of CSI. */
 public final class CsiForms {
 
     private CsiForms() {}

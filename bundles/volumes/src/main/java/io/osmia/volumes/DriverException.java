@@ -5,13 +5,13 @@ import java.io.IOException;
 import java.io.Serial;
 import java.util.Set;
 
-/** A storage driver is not there, or has refused something. The message names the driver. */
+/** A storage driver is unavailable or has refused a request. The message names the driver. */
 public final class DriverException extends IOException {
 
     @Serial
     private static final long serialVersionUID = 1L;
 
-    /** The codes with which a driver says of a new volume that it will never make it, and has not done so. */
+    /** Status codes of CreateVolume which mean that no volume was created and that a retry is useless. */
     private static final Set<Status.Code> FINAL =
             Set.of(Status.Code.INVALID_ARGUMENT, Status.Code.OUT_OF_RANGE, Status.Code.ALREADY_EXISTS);
 
@@ -22,7 +22,7 @@ public final class DriverException extends IOException {
         this.code = code;
     }
 
-    /** Whether the same request for a new volume can never succeed, and nothing is left of it. */
+    /** Whether CreateVolume has failed permanently, without creating storage. */
     public boolean neverMade() {
         return FINAL.contains(code);
     }

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Where a storage driver can mount volumes, and by which paths it knows these places. */
+/** The folders in which a storage driver can mount volumes, and their paths as the driver sees them. */
 public interface DriverPaths {
 
     /** For a driver that sees the files of the machine. */
@@ -15,7 +15,7 @@ public interface DriverPaths {
         Files.createDirectories(folder);
     }
 
-    /** The path for requests to the driver of an entry in such a folder. */
+    /** The path of an entry of such a folder, as the driver sees it. */
     default String inDriver(Path entry) {
         return entry.toString();
     }

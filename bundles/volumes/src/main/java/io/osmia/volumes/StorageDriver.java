@@ -51,7 +51,7 @@ public final class StorageDriver implements AutoCloseable {
     }
 
     /**
-     * What the driver offers.
+     * The services that the driver offers.
      *
      * @throws DriverException as {@link #checkReady}
      */
@@ -88,7 +88,7 @@ public final class StorageDriver implements AutoCloseable {
                 NodeGrpc.newBlockingStub(channel).withDeadlineAfter(WORK_SECONDS, TimeUnit.SECONDS)));
     }
 
-    /** How the driver sees this machine. */
+    /** The driver's id and topology of this machine. */
     public NodeGetInfoResponse nodeInfo() throws DriverException {
         return node(calls -> calls.withDeadlineAfter(QUERY_SECONDS, TimeUnit.SECONDS)
                 .nodeGetInfo(NodeGetInfoRequest.getDefaultInstance()));

@@ -38,7 +38,7 @@ public final class StorageDrivers implements AutoCloseable {
         return stateDir.resolve("csi");
     }
 
-    /** Names of the drivers that are there, in order. */
+    /** The names of the installed drivers, sorted. */
     public List<String> names() {
         if (!Files.isDirectory(folder)) {
             return List.of();
@@ -55,8 +55,7 @@ public final class StorageDrivers implements AutoCloseable {
     }
 
     /**
-     * Connects to a driver. The connection is for a few calls, to be closed after them: so the driver may be replaced at any
-     * time.
+     * Connects to a driver. Close the connection after a few calls, so that the driver can be replaced at any time.
      *
      * @throws DriverException when there is no such driver
      */
@@ -86,7 +85,7 @@ public final class StorageDrivers implements AutoCloseable {
                         .build());
     }
 
-    /** Where the driver can mount volumes. Call it after {@link #connect}, which says when there is no such driver. */
+    /** The mount paths of the driver. Call it after {@link #connect}, which reports a missing driver. */
     public DriverPaths paths(String name) throws IOException {
         Path socket = folder.resolve(name + ENDING);
         // The first call to a driver reports a link that leads nowhere.

@@ -44,8 +44,8 @@ public record Identity(byte[] rootPem, List<X509Certificate> roots, List<X509Cer
     }
 
     /**
-     * Whose signatures this node trusts: the roots, and those that a root vouches for in the node's own chain. So it finds its
-     * managers again when it was off at the end of a rotation of the root and another one has begun.
+     * The trust anchors of this node: the roots, and the CA certificates in its own chain that a root has signed. With
+     * those, a node that was off while one root rotation ended and the next began still trusts its managers.
      */
     public List<X509Certificate> anchors() {
         return Stream.concat(roots.stream(), chain.stream().skip(1)).toList();

@@ -107,8 +107,8 @@ public final class Issuer {
     }
 
     /**
-     * A certificate for a person or a program. Without the purpose and the names of a server, it can be mistaken for no node. It
-     * expires no later than its issuer.
+     * A certificate for a person or a program. It has neither the key usage nor the names of a server, so it cannot
+     * pass as a node. It expires no later than its issuer.
      */
     public static X509Certificate client(
             X509Certificate issuer, PrivateKey issuerKey, PublicKey key, Subject subject, Instant until, Instant now) {

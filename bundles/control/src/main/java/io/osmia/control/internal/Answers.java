@@ -7,12 +7,12 @@ import io.osmia.control.internal.rules.RefusedException;
 import io.osmia.store.StoreException;
 import java.util.function.Function;
 
-/** The one place where answers and refusals become gRPC. */
+/** Converts results and refusals to gRPC responses. */
 final class Answers {
 
     private Answers() {}
 
-    /** Makes a call and answers it. An exception that is no refusal is a defect and left to gRPC, which says UNKNOWN. */
+    /** Runs a call and sends its result. Other exceptions than refusals are defects, which gRPC reports as UNKNOWN. */
     static <Q, A> void unary(Q request, Function<Q, A> call, StreamObserver<A> answer) {
         A result;
         try {
@@ -29,8 +29,9 @@ final class Answers {
     }
 
     /**
-     * What the store refuses is UNKNOWN to SwarmKit's clients (rules 1.1.5 and 12.1). Ours are a full disk, a full cluster, and that
-     * nobody knows whether the change was made: whoever passed the call on must not make it again, and does not after an answer.
+     * Refusals of the store have the code UNKNOWN, as in SwarmKit (rules 1.1.5 and 12.1). A full disk, a full cluster
+     * and an unknown outcome have codes of their own. A manager that forwarded the call does not repeat it after any of
+     * them.
      */
     private static Status status(StoreException refused) {
         Status.Code code =

@@ -25,7 +25,7 @@ public final class Attachments implements BindableService {
 
     private final AttachmentCalls calls;
 
-    /** @param founded there is a cluster to speak of */
+    /** @param founded delays activation until the cluster object exists */
     @Activate
     public Attachments(
             @Reference Founded founded,

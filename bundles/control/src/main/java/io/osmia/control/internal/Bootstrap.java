@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Founds the cluster at the beginning of each leadership, and then says so with a {@link Founded} service. Waits for the
- * commit on a thread of its own, so that whoever announces the leadership is not held up.
+ * Creates the cluster's initial objects at the start of each leadership, then registers the {@link Founded} service.
+ * Waits for the commit on its own thread, so that the thread that registers the leadership is not blocked.
  */
 @Component(service = {}, immediate = true)
 @Capability(namespace = "osgi.service", attribute = "objectClass:List<String>=\"io.osmia.control.internal.Founded\"", effective = "active")
@@ -40,7 +40,7 @@ public final class Bootstrap {
 
     private final CountDownLatch over = new CountDownLatch(1);
 
-    /** How to take the announcement back; null before it is made. */
+    /** Unregisters the {@link Founded} service; null before it is registered. */
     private final AtomicReference<@Nullable Runnable> retraction = new AtomicReference<>();
 
     @Activate
@@ -76,7 +76,7 @@ public final class Bootstrap {
         }
     }
 
-    /** Tries once. What the store refuses now, on a full disk say, it may take later in the same leadership. */
+    /** Makes one attempt. A refusal of the store, such as a full disk, may end later in the same leadership. */
     private boolean founded(Trouble trouble) {
         try {
             store.update(term, founding::carryOut);

@@ -8,7 +8,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** What the cluster's labels say of plugins, as this manager's copy of the state has them. */
+/** The policy for plugins, read from the cluster's labels in this manager's copy of the state. */
 @Component
 public final class ClusterPluginPolicy implements PluginPolicy {
 

@@ -6,17 +6,17 @@ import io.grpc.ServiceDescriptor;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Takes the Control service apart: who reads and who changes is not the same component. */
+/** Splits the Control service into reads and writes, which different components serve. */
 final class ControlMethods {
 
     private ControlMethods() {}
 
-    /** Those that change nothing. */
+    /** The methods that change nothing. */
     static ServerServiceDefinition reads(ServerServiceDefinition whole) {
         return only(whole, ControlMethods::isRead);
     }
 
-    /** The others. */
+    /** The methods that change the state. */
     static ServerServiceDefinition writes(ServerServiceDefinition whole) {
         return only(whole, method -> !isRead(method));
     }

@@ -56,7 +56,7 @@ import io.osmia.wire.swarmkit.ListTasksResponse;
 import io.osmia.wire.swarmkit.ListVolumesRequest;
 import io.osmia.wire.swarmkit.ListVolumesResponse;
 
-/** Hands each read to the class of its kind of object. */
+/** Delegates each read to the class for its kind of object. */
 final class ControlReadCalls extends ControlGrpc.ControlImplBase {
 
     private final NodeQueries nodes;

@@ -20,7 +20,7 @@ public final class ControlReads implements BindableService {
 
     private final ControlReadCalls calls;
 
-    /** @param manager only its presence counts */
+    /** @param manager restricts the component to managers */
     @Activate
     public ControlReads(
             @Reference ManagerRole manager,

@@ -62,7 +62,7 @@ import io.osmia.wire.swarmkit.UpdateServiceResponse;
 import io.osmia.wire.swarmkit.UpdateVolumeRequest;
 import io.osmia.wire.swarmkit.UpdateVolumeResponse;
 
-/** Hands each change to the class of its kind of object. Calls block their thread until the change is committed. */
+/** Delegates each change to the class for its kind of object. Calls block until the change is committed. */
 final class ControlWriteCalls extends ControlGrpc.ControlImplBase {
 
     private final NodeCalls nodes;

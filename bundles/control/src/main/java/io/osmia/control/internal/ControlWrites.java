@@ -29,7 +29,7 @@ public final class ControlWrites implements BindableService {
 
     private final ControlWriteCalls calls;
 
-    /** @param founded there is a cluster to speak of */
+    /** @param founded delays activation until the cluster object exists */
     @Activate
     public ControlWrites(
             @Reference Founded founded,

@@ -20,8 +20,7 @@ import io.osmia.wire.swarmkit.RootCA;
 import java.util.Locale;
 
 /**
- * The first objects of a cluster (rules 0.5, 0.6 and 1.8.4). What exists is left alone, so that doing it again changes
- * nothing.
+ * Creates the initial objects of a cluster (rules 0.5, 0.6 and 1.8.4). Idempotent: existing objects are not changed.
  */
 final class FirstObjects {
 
@@ -39,7 +38,7 @@ final class FirstObjects {
     }
 
     /**
-     * Creates what is missing.
+     * Creates the missing objects.
      *
      * @return the cluster id
      * @throws IllegalStateException when there is no cluster and this node holds no root key to found one with

@@ -28,7 +28,7 @@ public final class PlacementReasons extends PlacementsGrpc.PlacementsImplBase {
     private final Store store;
     private final ShadowDecisions shadows;
 
-    /** @param manager only its presence counts */
+    /** @param manager restricts the component to managers */
     @Activate
     public PlacementReasons(
             @Reference ManagerRole manager,

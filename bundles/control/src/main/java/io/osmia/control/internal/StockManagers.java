@@ -19,13 +19,15 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** Tells managers of SwarmKit's kind that they cannot be managers here; ours join in another way. */
+/**
+ * Refuses SwarmKit managers that ask to join the raft group. Osmia's managers join through {@code osmia.v1.Managers}.
+ */
 @Component(service = BindableService.class)
 public final class StockManagers implements BindableService {
 
     private final StockNodes nodes;
 
-    /** @param founded there is a cluster to speak of */
+    /** @param founded delays activation until the cluster object exists */
     @Activate
     public StockManagers(
             @Reference Founded founded,

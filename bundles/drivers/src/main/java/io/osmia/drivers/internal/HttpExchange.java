@@ -67,7 +67,7 @@ final class HttpExchange {
             Thread.sleep(bound);
             channel.close();
         } catch (InterruptedException | IOException ended) {
-            // It has ended before, or its socket is broken.
+            // The exchange has ended already, or its socket is broken.
         }
     }
 

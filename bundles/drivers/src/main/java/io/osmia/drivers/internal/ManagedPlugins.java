@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  */
 record ManagedPlugins(Path engine, List<Path> folders, Duration timeout) {
 
-    /** A reference like that of an image, without anything that could change the path of the request. */
+    /** The syntax of image references, without characters that could change the path of the request. */
     private static final Pattern NAME = Pattern.compile("(?!.*(\\.\\.|//))[a-zA-Z0-9][a-zA-Z0-9_.:/@-]{0,511}");
     private static final Pattern ID = Pattern.compile("[0-9a-f]{64}");
     private static final int OK = 200;

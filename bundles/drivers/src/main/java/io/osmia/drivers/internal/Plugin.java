@@ -20,7 +20,7 @@ record Plugin(String name, Path socket, Duration patience) {
     private static final int LONGEST_COMPLAINT = 300;
     private static final int OK = 200;
 
-    /** What the plugin can do. */
+    /** The interfaces that the plugin implements. */
     Set<String> implementations() throws DriverException {
         JsonObject manifest = call("Plugin.Activate", new JsonObject());
         Set<String> all = new HashSet<>();
@@ -30,7 +30,7 @@ record Plugin(String name, Path socket, Duration patience) {
         return all;
     }
 
-    /** The answer, which reports no error. */
+    /** Returns the plugin's response; throws if it reports an error. */
     JsonObject call(String method, JsonObject request) throws DriverException {
         HttpExchange.Answer answer;
         try {
@@ -55,7 +55,7 @@ record Plugin(String name, Path socket, Duration patience) {
         return object;
     }
 
-    /** Null when the text is something else. */
+    /** Null when the body is not a JSON object. */
     private static @Nullable JsonObject object(byte[] body) {
         try {
             JsonElement element = JsonParser.parseString(new String(body, StandardCharsets.UTF_8));

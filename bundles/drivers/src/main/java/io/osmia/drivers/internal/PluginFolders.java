@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  */
 record PluginFolders(List<Path> folders) {
 
-    /** Without anything that could lead out of the folders. */
+    /** Excludes names that could lead out of the plugin folders. */
     private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9_.-]*");
 
     private static final int LARGEST_FILE = 16 << 10;
@@ -70,7 +70,7 @@ record PluginFolders(List<Path> folders) {
                 return Path.of(path);
             }
         } catch (IllegalArgumentException e) {
-            // Answered below.
+            // Reported below.
         }
         throw new DriverException(file + " has to have the address of a unix socket (unix:///PATH)");
     }

@@ -19,14 +19,14 @@ import org.osgi.service.metatype.annotations.Designate;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 
 /**
- * The secrets of Docker's plugins. Plugins may come and go at any time, so each call looks for its plugin, and takes at most
- * twice the time that a plugin has to answer.
+ * Fetches secrets from Docker's plugins. Plugins may be installed and removed at any time, so each call looks its
+ * plugin up, and takes at most twice the plugin's timeout.
  */
 @Component(service = SecretDrivers.class, configurationPid = "io.osmia.drivers")
 @Designate(ocd = PluginSecrets.Config.class)
 public final class PluginSecrets implements SecretDrivers {
 
-    /** What Docker calls a plugin that provides secrets. */
+    /** Docker's name for the capability of providing secrets. */
     private static final String CAPABILITY = "secretprovider";
 
     private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -70,7 +70,7 @@ public final class PluginSecrets implements SecretDrivers {
     private Plugin plugin(String driver) throws DriverException {
         Optional<Path> socket = folders.socket(driver);
         if (socket.isEmpty()) {
-            // The engine knows what such a plugin provides; the plugin need not answer Plugin.Activate.
+            // The engine knows the capabilities of a managed plugin, which need not answer Plugin.Activate.
             return new Plugin(
                     driver,
                     managed.socket(driver, CAPABILITY)

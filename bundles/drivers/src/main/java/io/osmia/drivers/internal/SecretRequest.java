@@ -9,7 +9,7 @@ import io.osmia.wire.swarmkit.Secret;
 import io.osmia.wire.swarmkit.Task;
 import java.util.Map;
 
-/** What a driver is told of the task that needs a secret (rule 9.5.1). What is empty is left out. */
+/** The request to a secret driver, with the data of the task (rule 9.5.1). Empty fields are omitted. */
 final class SecretRequest {
 
     private final JsonObject json = new JsonObject();

@@ -3,10 +3,10 @@ package io.osmia.templates.internal;
 /** Limits the work of the expansions that share it: characters that are read and written, and steps. */
 public final class Budget {
 
-    /** Several times the longest payload (rule 1.7.2). */
+    /** The total budget, in characters: several times the longest payload (rule 1.7.2). */
     private static final long ALL = 8L << 20;
 
-    /** A step takes as long as so many characters. */
+    /** Cost of one step, in characters. */
     private static final int STEP = 16;
 
     private long left = ALL;

@@ -18,7 +18,7 @@ import java.util.Set;
 /** Finds names that do not exist, in all branches of a template. */
 public final class Checker {
 
-    /** A value that only an expansion could tell. */
+    /** Placeholder for a value that is only known during an expansion. */
     private static final Object UNKNOWN = new Object();
 
     private final Set<String> lookups;
@@ -46,7 +46,7 @@ public final class Checker {
                     variables.declare(assign.variable(), value(assign.value(), dot));
                 case Assign assign -> {
                     value(assign.value(), dot);
-                    // It may have another value after the block that this is in.
+                    // The variable may have another value after the enclosing block.
                     variables.set(assign.at(), assign.variable(), UNKNOWN);
                 }
                 case Block block -> check(block, dot);

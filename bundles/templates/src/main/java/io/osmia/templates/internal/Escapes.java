@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.function.IntFunction;
 
-/** How Go's functions {@code html}, {@code js} and {@code urlquery} write a code point. */
+/** The escaping of Go's template functions {@code html}, {@code js} and {@code urlquery}. */
 final class Escapes {
 
     private static final HexFormat HEX = HexFormat.of().withUpperCase();

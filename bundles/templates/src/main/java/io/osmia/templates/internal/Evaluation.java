@@ -143,7 +143,7 @@ public final class Evaluation {
             Object value = value(argument, dot);
             arguments.add(value);
             budget.characters(argument.at(), Functions.weight(value));
-            // The others are not evaluated, as in Go.
+            // The remaining arguments are not evaluated, as in Go.
             if (Functions.decides(call.function(), value)) {
                 return value;
             }

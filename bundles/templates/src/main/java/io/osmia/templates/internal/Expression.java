@@ -2,10 +2,10 @@ package io.osmia.templates.internal;
 
 import java.util.List;
 
-/** Something with a value. A pipeline is a call whose last argument is what comes before the bar. */
+/** An expression of a template. A pipeline is a call whose last argument is the expression before the bar. */
 sealed interface Expression {
 
-    /** Where it begins in the text of the template. */
+    /** The index of its start in the template. */
     int at();
 
     /** A text, an integer, a floating-point number or a truth value. */
@@ -16,7 +16,7 @@ sealed interface Expression {
 
     record Variable(int at, String name) implements Expression {}
 
-    /** Fields of the value, each of the one before, or entries of maps. */
+    /** A chain of field names or map keys, applied to the root value. */
     record Path(int at, Expression root, List<String> names) implements Expression {}
 
     record Call(int at, String function, List<Expression> arguments) implements Expression {}

@@ -2,7 +2,7 @@ package io.osmia.templates.internal;
 
 import java.io.Serial;
 
-/** Ends parsing or expansion. It is an answer about the template, not a defect, so it has no stack trace. */
+/** Ends parsing or expansion because of an error in the template. That is no defect, so it has no stack trace. */
 public final class Fault extends RuntimeException {
 
     @Serial

@@ -49,7 +49,7 @@ final class Functions {
         }
     }
 
-    /** Zero and what is empty are false. */
+    /** Zero and empty values are false. */
     static boolean truth(Object value) {
         return switch (value) {
             case Boolean truth -> truth;
@@ -61,7 +61,7 @@ final class Functions {
         };
     }
 
-    /** What it costs to read the value. */
+    /** The cost of reading the value, for the budget. */
     static int weight(Object value) {
         return switch (value) {
             case String text -> text.length();
@@ -70,7 +70,7 @@ final class Functions {
         };
     }
 
-    /** Whether this argument is the result, whatever the following ones are. */
+    /** Whether this argument short-circuits {@code and} or {@code or}. */
     static boolean decides(String function, Object argument) {
         return truth(argument) ? function.equals("or") : function.equals("and");
     }
@@ -116,7 +116,7 @@ final class Functions {
         };
     }
 
-    /** An entry that does not exist is empty, unlike in {@code .Service.Labels.key}. */
+    /** A missing entry gives an empty string, whereas {@code .Service.Labels.key} fails. */
     private static Object index(int at, Object value, Object key) {
         return switch (value) {
             case Map<?, ?> map when key instanceof String -> map.get(key) instanceof Object found ? found : "";

@@ -39,7 +39,7 @@ final class Lexer {
         tokens.add(new Token(type, content, start, spaced));
     }
 
-    /** Up to the next action, and that action. */
+    /** Reads the text up to the next action, and then that action. */
     private void text() {
         int opening = text.indexOf(OPENING, at);
         int start = trims ? skipSpace(at, opening < 0 ? text.length() : opening) : at;
@@ -94,7 +94,7 @@ final class Lexer {
         }
     }
 
-    /** Goes past the end of the action, if it is here. */
+    /** Consumes the closing braces of the action, if they come next. */
     private boolean closes() {
         if (isSpace(at) && text.startsWith("-" + CLOSING, at + 1)) {
             trims = true;
@@ -151,7 +151,7 @@ final class Lexer {
         }
     }
 
-    /** What begins with a dot or a dollar sign. */
+    /** Reads a token that begins with a dot or a dollar sign. */
     private void named(char first, boolean spaced) {
         int start = at++;
         if (first == '.') {
@@ -165,9 +165,7 @@ final class Lexer {
         }
     }
 
-    /**
-     * @param prefix what stands before the match already
-     */
+    /** @param prefix the part of the token that was read already */
     private boolean matches(Pattern pattern, Type type, String prefix, boolean spaced) {
         Matcher matcher = pattern.matcher(text).region(at, text.length());
         if (!matcher.lookingAt()) {

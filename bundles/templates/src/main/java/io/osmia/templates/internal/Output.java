@@ -1,9 +1,9 @@
 package io.osmia.templates.internal;
 
-/** A text that grows within a limit. */
+/** A string builder with a length limit. */
 final class Output {
 
-    /** No payload is longer (rule 1.7.2). */
+    /** The maximum length of a payload (rule 1.7.2). */
     private static final int LONGEST = 1_024_000;
 
     private final StringBuilder text = new StringBuilder();
@@ -13,9 +13,7 @@ final class Output {
         this.budget = budget;
     }
 
-    /**
-     * @param at where the template has asked for this
-     */
+    /** @param at index in the template, for the error */
     Output append(int at, String more) {
         budget.characters(at, more.length());
         if (text.length() + more.length() > LONGEST) {

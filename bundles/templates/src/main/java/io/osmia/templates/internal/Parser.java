@@ -16,10 +16,10 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Makes statements of a text. */
+/** Parses a template into statements. */
 public final class Parser {
 
-    /** How deep blocks, parentheses and pipelines may be, together. */
+    /** Maximum combined nesting depth of blocks, parentheses and pipelines. */
     private static final int DEEPEST = 100;
 
     private static final Set<String> NOT_SUPPORTED = Set.of("define", "template", "block", "break", "continue");
@@ -131,7 +131,7 @@ public final class Parser {
         if (accept(Type.WORD, "else")) {
             Kind chained = kind == Kind.WITH && peek().is(Type.WORD, word(Kind.WITH)) ? Kind.WITH : Kind.IF;
             if (accept(Type.WORD, word(chained))) {
-                // It also ends this block.
+                // The end of the chained block also ends this block.
                 otherwise = List.of(block(chained, opening));
                 depth--;
                 return new Block(kind, opening.at(), variables, value, then, otherwise);
@@ -147,7 +147,7 @@ public final class Parser {
         return new Block(kind, opening.at(), variables, value, then, otherwise);
     }
 
-    /** The variables that a block declares, up to this many. */
+    /** Parses the variables that a block declares, at most this number. */
     private List<String> variables(int most) {
         int start = index;
         List<String> names = new ArrayList<>();

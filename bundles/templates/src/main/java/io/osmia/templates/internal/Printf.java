@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Formats values by the verbs of Go's package fmt; a verb that does not fit its value is reported in the result, as there.
- * What Go can format and this class cannot is a fault.
+ * Formats values with the verbs of Go's package fmt. As in Go, a verb that does not fit its value is reported in the
+ * result. Formats that only Go supports cause a {@link Fault}.
  */
 final class Printf {
 
@@ -150,7 +150,7 @@ final class Printf {
                 .formatHex(bytes, 0, precision < 0 ? bytes.length : Math.min(precision, bytes.length));
     }
 
-    /** It does not quote the format, which may come from a secret. */
+    /** The error does not quote the format, which may come from a secret. */
     private static Fault unsupported(int at) {
         return new Fault(at, "printf does not support this verb or flag for this value");
     }

@@ -61,12 +61,12 @@ final class Quoted {
         }
         try {
             int number = to - from < digits(kind) ? -1 : Integer.parseInt(text, from, to, octal ? 8 : 16);
-            // Go's \x and octal escapes are bytes, which are characters only up to here.
+            // Go's \x and octal escapes are bytes, which equal characters only in the ASCII range.
             if (Character.isValidCodePoint(number) && (number < ASCII || kind == 'u' || kind == 'U')) {
                 return number;
             }
         } catch (NumberFormatException e) {
-            // Answered below.
+            // Reported below.
         }
         throw new Fault(at, "this escape sequence is not a character", text.substring(at, to));
     }

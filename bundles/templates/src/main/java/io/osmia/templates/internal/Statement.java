@@ -14,7 +14,7 @@ public sealed interface Statement {
      */
     record Assign(int at, String variable, boolean declares, Expression value) implements Statement {}
 
-    /** What {@link Block} does with its value. */
+    /** The keyword of a {@link Block}. */
     enum Kind {
         IF,
         WITH,
@@ -23,7 +23,7 @@ public sealed interface Statement {
 
     /**
      * @param variables names that it declares; two only for a range
-     * @param otherwise what follows {@code else}
+     * @param otherwise the statements after {@code else}
      */
     record Block(
             Kind kind, int at, List<String> variables, Expression value, List<Statement> then,

@@ -31,7 +31,7 @@ final class Texts {
         };
     }
 
-    /** The text that these bytes are in UTF-8; a fault with this reason when they are none. */
+    /** Decodes UTF-8; throws a fault with this reason for invalid bytes. */
     static String decoded(int at, ByteBuffer bytes, String reason) {
         try {
             return StandardCharsets.UTF_8.newDecoder().decode(bytes).toString();
@@ -40,7 +40,7 @@ final class Texts {
         }
     }
 
-    /** The shortest digits that give the number back. */
+    /** The fewest digits that parse back to the number. */
     private static String number(double number) {
         if (!Double.isFinite(number)) {
             return Double.isNaN(number) ? "NaN" : number > 0 ? "+Inf" : "-Inf";

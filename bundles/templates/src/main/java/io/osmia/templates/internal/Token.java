@@ -10,7 +10,7 @@ package io.osmia.templates.internal;
 record Token(Type type, String text, int at, boolean spaced) {
 
     enum Type {
-        /** What is outside of actions. */
+        /** Text outside of actions. */
         TEXT,
         OPEN,
         CLOSE,

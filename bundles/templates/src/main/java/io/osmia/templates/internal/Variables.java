@@ -23,7 +23,7 @@ final class Variables {
         return entries.size();
     }
 
-    /** Forgets what was declared since the mark. */
+    /** Removes the variables that were declared since the mark. */
     void reset(int mark) {
         entries.subList(mark, entries.size()).clear();
     }

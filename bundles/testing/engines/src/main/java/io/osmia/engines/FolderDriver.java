@@ -79,7 +79,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FolderDriver implements AutoCloseable {
 
-    /** Calls that this driver offers only if it is told to. */
+    /** Optional capabilities of the driver. */
     public enum Ability {
         CONTROLLER,
         PUBLISH,
@@ -107,9 +107,9 @@ public final class FolderDriver implements AutoCloseable {
     /**
      * Starts the driver.
      *
-     * @param socket where it listens; a file that an earlier one left is replaced
+     * @param socket the socket to listen on; an existing file is replaced
      * @param folder for the volumes; drivers of several nodes may share it
-     * @param nodeId how it calls its own node
+     * @param nodeId the driver's id of its node
      */
     public FolderDriver(Path socket, Path folder, String nodeId, Set<Ability> abilities) throws IOException {
         this.folder = folder;
@@ -131,7 +131,7 @@ public final class FolderDriver implements AutoCloseable {
                 .start();
     }
 
-    /** The next calls of this method, such as {@code CreateVolume}, fail like this, one after the other. */
+    /** Makes the next calls of this method, such as {@code CreateVolume}, fail with these statuses, in order. */
     public synchronized void fail(String method, Status... with) {
         failures.computeIfAbsent(method, m -> new ArrayDeque<>()).addAll(List.of(with));
     }
@@ -155,17 +155,17 @@ public final class FolderDriver implements AutoCloseable {
         return Map.copyOf(timeLimits);
     }
 
-    /** Names of the volumes that there are. */
+    /** The names of the existing volumes. */
     public synchronized Set<String> volumes() {
         return new TreeSet<>(volumes.keySet());
     }
 
-    /** What the volume was made from. */
+    /** The request that created the volume. */
     public synchronized @Nullable CreateVolumeRequest request(String name) {
         return volumes.get(name);
     }
 
-    /** Nodes that may reach the volume, as the driver calls them. */
+    /** The driver's ids of the nodes on which the volume is published. */
     public synchronized Set<String> nodesOf(String name) {
         return new TreeSet<>(reachable.getOrDefault(name, Set.of()));
     }
@@ -186,7 +186,7 @@ public final class FolderDriver implements AutoCloseable {
         return queue == null ? null : queue.poll();
     }
 
-    /** Ends calls that are to fail before they reach their method, but records them. */
+    /** Records the calls that are scripted to fail, and ends them before they reach their method. */
     private final class Failing implements ServerInterceptor {
         @Override
         public <Q, A> ServerCall.Listener<Q> interceptCall(
@@ -206,7 +206,7 @@ public final class FolderDriver implements AutoCloseable {
         calls.add(call);
     }
 
-    /** An answer that may be a refusal. */
+    /** Computes a response, or throws a refusal. */
     private interface Answer<A> {
         A get() throws StatusException, IOException;
     }

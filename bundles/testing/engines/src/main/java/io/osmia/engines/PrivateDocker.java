@@ -21,7 +21,7 @@ public final class PrivateDocker extends PrivateEngine {
 
     private static final Pattern ID = Pattern.compile("\"Id\":\"([0-9a-f]{64})\"");
 
-    /** On a machine of a test the engine writes its firewall rules, as it does for users. */
+    /** Whether the engine writes its firewall rules. It does so on a test host, as it does for users. */
     private final boolean firewall;
     private final boolean remapped;
 
@@ -35,7 +35,7 @@ public final class PrivateDocker extends PrivateEngine {
         return startOn(List.of());
     }
 
-    /** @param machine the words that run a command on a machine of a test */
+    /** @param machine command prefix that runs a program on a test host */
     public static PrivateDocker startOn(List<String> machine) throws Exception {
         return start(machine, false);
     }
@@ -106,7 +106,9 @@ public final class PrivateDocker extends PrivateEngine {
         }
     }
 
-    /** The words before a command that gets its own files with the ranges of ids; those of the machine stay as they are. */
+    /**
+     * A command prefix that gives the program private files of subordinate ids, leaving those of the machine unchanged.
+     */
     private List<String> withSubordinateIds() throws IOException {
         Files.setPosixFilePermissions(dir(), PosixFilePermissions.fromString("rwx--x--x"));
         Path uids = Files.writeString(dir().resolve("subuid"), "daemon:200000:65536\n");

@@ -38,7 +38,7 @@ public abstract sealed class PrivateEngine implements AutoCloseable permits Priv
     /**
      * @param prefix prefix of its folder's name; keep it short, because the paths of its sockets are limited to 107
      *     bytes
-     * @param machine the words that run a command on a machine of a test; empty for a new namespace
+     * @param machine command prefix that runs a program on a test host; empty for a new namespace
      */
     PrivateEngine(String prefix, List<String> machine) throws IOException {
         this.machine = machine;

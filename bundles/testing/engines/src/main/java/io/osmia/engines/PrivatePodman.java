@@ -22,7 +22,7 @@ public final class PrivatePodman extends PrivateEngine {
         return startOn(List.of());
     }
 
-    /** @param machine the words that run a command on a machine of a test */
+    /** @param machine command prefix that runs a program on a test host */
     public static PrivatePodman startOn(List<String> machine) throws Exception {
         Wanted.root();
         Programs.want("podman", "podman");

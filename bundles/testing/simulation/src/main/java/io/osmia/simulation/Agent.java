@@ -36,7 +36,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
-/** A node: a machine with workloads, and an agent that speaks with the leader's dispatcher as section 6 of the rules has it. */
+/**
+ * A simulated node: a machine with workloads, and an agent that follows the dispatcher protocol of section 6 of the
+ * rules.
+ */
 final class Agent {
 
     private static final String KIND = "simulated";
@@ -47,17 +50,17 @@ final class Agent {
     private final String id;
     private final SortedMap<String, Job> jobs = new TreeMap<>();
 
-    /** What the agent would find on its disk. */
+    /** The task statuses that survive a restart of the agent. */
     private final Map<String, TaskStatus> journal = new TreeMap<>();
 
     private final Set<String> unreported = new HashSet<>();
-    /** The volumes that the manager has given to this node, and those that it has asked back. */
+    /** The volumes that the manager has assigned to this node, and those that it has asked the node to release. */
     private final Set<String> volumes = new HashSet<>();
     private final Set<String> leaving = new TreeSet<>();
     private boolean running;
     private boolean cutOff;
 
-    /** Which connection this is: what a former one says is not heard. */
+    /** Number of the current connection; messages of earlier connections are ignored. */
     private long connection;
 
     /** Streams of this connection. */
@@ -69,14 +72,14 @@ final class Agent {
     private boolean reporting;
     private int failures;
 
-    /** Runs any image, and knows networks. */
+    /** An engine that runs any image and supports networks. */
     private static final EngineDescription ENGINE = EngineDescription.newBuilder()
             .putAllLabels(new ExecutorClaims(KIND, true, Set.of(ExecutorClaims.ANY_IMAGE), Set.of(), true).labels())
             .addPlugins(PluginDescription.newBuilder().setType("Executor").setName(KIND + "@1"))
             .addPlugins(PluginDescription.newBuilder().setType("Network").setName("overlay"))
             .build();
 
-    /** A container engine without an agent of ours. */
+    /** A Docker Engine in swarm mode, without Osmia's agent. */
     static final EngineDescription STOCK = EngineDescription.newBuilder()
             .setEngineVersion("28.5.2")
             .addPlugins(PluginDescription.newBuilder().setType("Network").setName("overlay"))
@@ -98,7 +101,7 @@ final class Agent {
         return running;
     }
 
-    /** Workloads that run on this machine, whoever still knows of them. */
+    /** The workloads that run on this machine, including those that the agent or the manager has lost track of. */
     List<Task> workloads() {
         return jobs.values().stream().filter(Job::runs).map(Job::task).toList();
     }
@@ -116,7 +119,7 @@ final class Agent {
                         && Rules.sameSlot(other.task(), job.task()));
     }
 
-    /** Tasks that it has not forgotten yet, also those that ended. */
+    /** The ids of the tasks that the agent tracks, including ended tasks. */
     Set<String> tasks() {
         return jobs.keySet();
     }
@@ -131,7 +134,7 @@ final class Agent {
         connect();
     }
 
-    /** The agent ends, workloads run on. */
+    /** Kills the agent; its workloads keep running. */
     void kill() {
         running = false;
         disconnect();
@@ -148,7 +151,7 @@ final class Agent {
         jobs.values().forEach(Job::machineEnds);
     }
 
-    /** One of its workloads dies. */
+    /** Kills one of the workloads. */
     void killWorkload() {
         List<Job> alive = jobs.values().stream().filter(Job::runs).toList();
         if (running && !alive.isEmpty()) {
@@ -165,13 +168,13 @@ final class Agent {
         return !found.isEmpty();
     }
 
-    /** The machine changes; its agent tells that with a new session. */
+    /** Changes the node's description; the agent reports it in a new session. */
     void describe(UnaryOperator<NodeDescription.Builder> change) {
         description = change.apply(description.toBuilder()).build();
         lost(connection);
     }
 
-    /** Nothing that this node sends arrives any more, and nothing arrives here. */
+    /** Drops all messages from and to this node, or ends that. */
     void cutOff(boolean so) {
         cutOff = so;
     }
@@ -193,7 +196,7 @@ final class Agent {
         expect(mine, () -> !session.isEmpty() && !applied.isEmpty());
     }
 
-    /** Begins anew when it is not so after a while. */
+    /** Reconnects if the condition is still false after a timeout. */
     private void expect(long mine, BooleanSupplier so) {
         cluster.after(PATIENCE, () -> {
             if (mine == connection && running && !so.getAsBoolean()) {
@@ -215,7 +218,7 @@ final class Agent {
                 });
     }
 
-    /** The manager does not know the session any more. */
+    /** Whether the status means that the manager no longer knows the session. */
     private static boolean isOver(Status status) {
         return status.getCode() == Status.Code.NOT_FOUND || status.getCode() == Status.Code.INVALID_ARGUMENT;
     }
@@ -235,7 +238,7 @@ final class Agent {
         });
     }
 
-    /** The manager learns of it, if anything gets there. */
+    /** Ends the connection. The manager notices that if the network works. */
     private void disconnect() {
         connection++;
         List<Line<?>> closed = List.copyOf(lines);
@@ -246,7 +249,7 @@ final class Agent {
         }
     }
 
-    /** A call on its way; it may get lost, and then the connection is. */
+    /** Sends a call to the dispatcher. If the call is lost, the connection breaks. */
     private void call(long mine, Consumer<Dispatching> message) {
         if (cutOff || cluster.messageIsLost()) {
             cluster.after(PATIENCE, () -> lost(mine));
@@ -305,7 +308,7 @@ final class Agent {
 
             @Override
             public void onCompleted() {
-                // There is one answer.
+                // The call has a single response.
             }
         };
     }
@@ -345,7 +348,7 @@ final class Agent {
         report(mine);
     }
 
-    /** Resumes the jobs that wait, and gives back the volumes that no job uses any more. */
+    /** Resumes the waiting tasks, and releases the volumes that no task uses any more. */
     private void proceed() {
         if (!running) {
             return;
@@ -406,7 +409,7 @@ final class Agent {
         if (job == null || forgetIfGone(task, job)) {
             return;
         }
-        // A crash may lose what was written last.
+        // A crash may lose the last write.
         if (!cluster.messageIsLost()) {
             journal.put(task, job.status());
         }

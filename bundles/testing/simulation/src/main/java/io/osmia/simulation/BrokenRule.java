@@ -2,7 +2,7 @@ package io.osmia.simulation;
 
 import java.io.Serial;
 
-/** Something was so that must never be so. */
+/** An invariant was violated. */
 final class BrokenRule extends RuntimeException {
 
     @Serial

@@ -2,7 +2,7 @@ package io.osmia.simulation;
 
 import java.io.Serial;
 
-/** A run in which a rule was broken, with what a person needs to see it again. */
+/** A random run violated an invariant. The message has the seed and the history. */
 public final class BrokenRun extends RuntimeException {
 
     @Serial

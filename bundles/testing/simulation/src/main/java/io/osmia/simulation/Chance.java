@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
-/** All that is left to chance, from one seed. */
+/** The source of all random decisions of a simulation, from one seed. */
 final class Chance {
 
     private final SplittableRandom random;
@@ -14,7 +14,7 @@ final class Chance {
         this.random = new SplittableRandom(seed);
     }
 
-    /** One that does not disturb this one, however much is asked of it. */
+    /** An independent generator; using it does not change the numbers of this generator. */
     RandomGenerator split() {
         return random.split();
     }

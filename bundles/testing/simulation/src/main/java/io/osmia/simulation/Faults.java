@@ -1,11 +1,11 @@
 package io.osmia.simulation;
 
 /**
- * What goes wrong by itself.
+ * The rates of random faults.
  *
- * @param latencyMillis the longest time that a message takes
- * @param lostOneIn how many messages there are for each that is lost; 0 when none is
- * @param deathOneIn how many moments before and after writes there are for each at which the leader dies; 0 when it lives
+ * @param latencyMillis maximum delay of a message
+ * @param lostOneIn one in this number of messages is lost; 0 for none
+ * @param deathOneIn the leader crashes at one in this number of points before and after writes; 0 for never
  */
 record Faults(int latencyMillis, int lostOneIn, int deathOneIn) {
 

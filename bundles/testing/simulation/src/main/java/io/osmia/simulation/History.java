@@ -7,7 +7,7 @@ import java.util.ArrayDeque;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** What happened, for people; the last part of it. It becomes text when somebody reads it: of most runs nobody does. */
+/** The latest events of a run, for failure reports. They are formatted only when read, since most runs pass. */
 final class History {
 
     private static final int LINES = 5_000;
@@ -29,7 +29,7 @@ final class History {
         this.now = now;
     }
 
-    /** @param parts of the text, which do not change any more */
+    /** @param parts arguments of the text; they must be immutable */
     void add(String text, Object... parts) {
         if (events.size() == LINES) {
             events.removeFirst();

@@ -9,7 +9,10 @@ import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
 import java.time.Instant;
 
-/** A task on its node: the agent's own rules of progress above a workload that does what its {@link Program} says. */
+/**
+ * A task on a simulated node. It advances by the real agent's rules, and its workload behaves as its {@link Program}
+ * says.
+ */
 final class Job {
 
     private final SimulatedCluster cluster;
@@ -20,12 +23,12 @@ final class Job {
     private Recovery workload = new Recovery.Gone();
     private boolean removed;
 
-    /** Grows with each step: the outcome of one that was given up is nobody's. */
+    /** Number of the current step; the result of an abandoned step is ignored. */
     private int step;
 
     private Step underWay = Step.REST;
 
-    /** @param told after the status has changed */
+    /** @param told called after each change of the status */
     Job(SimulatedCluster cluster, Agent agent, Task task, Runnable told) {
         this.agent = agent;
         this.cluster = cluster;
@@ -46,7 +49,7 @@ final class Job {
         return workload instanceof Recovery.Running;
     }
 
-    /** Whether nothing is left of it. */
+    /** Whether the task has been removed completely. */
     boolean gone() {
         return removed && !runs() && underWay == Step.REST;
     }
@@ -61,7 +64,7 @@ final class Job {
         return runs() || underWay == Step.START;
     }
 
-    /** Whether it is to start, and its agent has not admitted it yet. */
+    /** Whether the task waits for its agent's permission to start. */
     boolean waits() {
         return underWay == Step.REST && TaskMachine.next(status.getState(), desired()) != Step.REST;
     }
@@ -74,7 +77,7 @@ final class Job {
         return removed ? TaskState.REMOVE : task.getDesiredState();
     }
 
-    /** The manager wants it otherwise, or tells it again. */
+    /** Applies a new or repeated assignment from the manager. */
     void assign(Task again) {
         boolean changed = again.getDesiredState() != task.getDesiredState();
         task = again;
@@ -84,7 +87,7 @@ final class Job {
         goOn();
     }
 
-    /** It is no longer this node's. */
+    /** Removes the task, which is no longer assigned to this node. */
     void remove() {
         removed = true;
         giveUp();
@@ -148,7 +151,7 @@ final class Job {
         goOn();
     }
 
-    /** The workload ends, and nobody did it. */
+    /** The workload exits by itself. */
     void end(int exitCode) {
         if (runs()) {
             giveUp();
@@ -156,7 +159,7 @@ final class Job {
         }
     }
 
-    /** The agent ends; calls that are under way end with it, and may have done their work or not. */
+    /** The agent crashes. Executor calls in progress end with it, and may or may not have taken effect. */
     void agentEnds() {
         if (underWay == Step.START && cluster.chance().in(2)) {
             begin();
@@ -164,16 +167,16 @@ final class Job {
         giveUp();
     }
 
-    /** The machine ends. */
+    /** The machine crashes. */
     void machineEnds() {
         giveUp();
         workload = new Recovery.Gone();
     }
 
     /**
-     * The agent is there again, and looks for the workload.
+     * Recovers the workload after a restart of the agent.
      *
-     * @param former what it had written down last; may be older than what it had reported
+     * @param former the last status in the agent's journal, which may be older than the last reported status
      */
     void recover(TaskStatus former) {
         Instant now = cluster.clock().now();

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What is so after each commit that touched tasks of a job (rule 3.3). */
+/** Invariants that hold after each commit that changes tasks of a job (rule 3.3). */
 final class JobRules {
 
     private JobRules() {}

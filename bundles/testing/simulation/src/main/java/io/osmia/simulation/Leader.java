@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The control loops of one leadership. Each sees the commits when it is its turn, and not before. */
+/** The control loops of one leadership. A loop sees new commits only when the simulation runs it. */
 final class Leader implements AutoCloseable {
 
     private final SimulatedCluster cluster;
@@ -122,7 +122,7 @@ final class Leader implements AutoCloseable {
         return term;
     }
 
-    /** Has the dispatcher's loop do something. */
+    /** Runs a message on the dispatcher's loop. */
     void tell(Consumer<Dispatching> message) {
         if (alive) {
             guard(() -> message.accept(dispatching));
@@ -130,7 +130,7 @@ final class Leader implements AutoCloseable {
         }
     }
 
-    /** Whatever happens in it happens to this leader. */
+    /** Runs code of this leader, and handles a simulated crash in it. */
     private void guard(Runnable part) {
         try {
             part.run();
@@ -156,13 +156,13 @@ final class Leader implements AutoCloseable {
         return true;
     }
 
-    /** When one of the loops wants to act without being told; null for never. */
+    /** The earliest timer of the loops; null if they have none. */
     @Nullable
     Instant deadline() {
         return loops.deadline().orElse(null);
     }
 
-    /** Ends it without a word to anybody. */
+    /** Stops the leader without notifying the nodes. */
     @Override
     public void close() {
         alive = false;

@@ -2,7 +2,9 @@ package io.osmia.simulation;
 
 import java.io.Serial;
 
-/** The manager that leads ends here and now. An error, since nothing may catch it that goes on afterwards. */
+/**
+ * Simulates a crash of the leader. It is an Error, so that code which catches exceptions and continues does not see it.
+ */
 final class LeaderDies extends Error {
 
     @Serial

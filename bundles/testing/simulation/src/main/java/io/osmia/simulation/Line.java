@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** One direction of a stream: messages take their time, and arrive in order or not at all. */
+/** One direction of a stream. Messages are delayed, and arrive in order or not at all. */
 final class Line<T> implements Sink<T> {
 
     private final SimulatedCluster cluster;
@@ -53,7 +53,9 @@ final class Line<T> implements Sink<T> {
         });
     }
 
-    /** A message is lost, and all after it: the connection is gone, and the other end notices that some time. */
+    /**
+     * Breaks the connection: this message and all later ones are lost, and the other end notices that after a delay.
+     */
     private void breaks() {
         if (!over) {
             over = true;
@@ -61,7 +63,7 @@ final class Line<T> implements Sink<T> {
         }
     }
 
-    /** That the other end is gone is noticed late. */
+    /** The sender notices with a delay that the receiver is gone. */
     @Override
     public boolean cancelled() {
         return false;

@@ -54,7 +54,7 @@ final class MachineRules {
                 && cluster.view().get(Table.SERVICES, task.getServiceId()) != null;
     }
 
-    /** Whether the machine has what the task and the others reserve. */
+    /** Whether the machine's resources cover the reservations of the task and of the other tasks. */
     static boolean fits(Task task, List<Task> others, Resources machine) {
         return Stream.<ToLongFunction<Resources>>of(
                 Resources::getMemoryBytes, Resources::getNanoCpus, MachineRules::devices)
@@ -83,7 +83,7 @@ final class MachineRules {
         return HostPorts.of(task.getEndpoint()).stream().map(PortConfig::getPublishedPort).toList();
     }
 
-    /** Whether the node may have the task beside the others, by the limit of replicas per node. */
+    /** Whether the limit of replicas per node allows the task beside the other tasks. */
     static boolean isBelowLimit(Task task, List<Task> others) {
         long most = task.getSpec().getPlacement().getMaxReplicas();
         return most == 0 || others.stream().filter(other -> other.getServiceId().equals(task.getServiceId()))

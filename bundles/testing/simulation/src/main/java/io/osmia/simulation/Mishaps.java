@@ -5,7 +5,7 @@ import io.osmia.wire.swarmkit.NodeSpec.Availability;
 import java.time.Duration;
 import java.util.List;
 
-/** What may happen to a cluster in a random run, whatever runs there. */
+/** Injects random faults of machines, agents, the network and leaders, independent of the workload. */
 final class Mishaps {
 
     static final List<String> NODES = List.of("a", "b", "c", "d");
@@ -20,7 +20,7 @@ final class Mishaps {
         this.chance = cluster.chance();
     }
 
-    /** From now on messages are late or get lost, and leaders die. */
+    /** Enables delayed and lost messages, and crashes of leaders. */
     void begin() {
         cluster.faults(new Faults(
                 1 + chance.below(200),
@@ -32,7 +32,10 @@ final class Mishaps {
         return chance.of(List.copyOf(cluster.agents())).id();
     }
 
-    /** The node connects again with its new certificate. A demoted manager may have been the leader. */
+    /**
+     * Changes the role of a node, which then reconnects with its new certificate. A demoted manager may have been the
+     * leader.
+     */
     void role() {
         String node = anyNode();
         NodeRole role = chance.of(List.of(NodeRole.MANAGER, NodeRole.WORKER));
@@ -95,7 +98,7 @@ final class Mishaps {
         cluster.agent(anyNode()).killWorkload();
     }
 
-    /** The trouble ends: machines and network work, and all nodes take tasks. */
+    /** Ends all faults: machines and network work, and all nodes accept tasks. */
     void end() {
         cluster.history().add("the trouble ends");
         cluster.faults(Faults.NONE);
@@ -109,7 +112,7 @@ final class Mishaps {
         cluster.run(Duration.ofSeconds(30));
     }
 
-    /** Something breaks once more, and the leader may die with it; nobody helps. */
+    /** Injects one more fault, possibly with a crash of the leader. The cluster has to recover without users. */
     void once() {
         Agent agent = cluster.agent(anyNode());
         cluster.faults(new Faults(2, 0, 3 + chance.below(50)));
@@ -131,7 +134,7 @@ final class Mishaps {
                 agent.killWorkload();
             }
             default -> {
-                // The next leader has never heard of it.
+                // The next leader has never had a session with this node.
                 cluster.history().add("the machine %s and the leader are lost for good", agent.id());
                 agent.killMachine();
                 cluster.leaderFails();

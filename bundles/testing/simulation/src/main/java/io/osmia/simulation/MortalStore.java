@@ -13,7 +13,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The store as one leader has it: it may die before any write, and after it, when nobody has heard of it yet. */
+/**
+ * The store as one leader sees it. The leader may crash before any write, or after the commit but before it learns the
+ * result.
+ */
 final class MortalStore implements Store {
 
     private final Store store;

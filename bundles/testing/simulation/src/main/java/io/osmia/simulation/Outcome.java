@@ -20,25 +20,28 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** What a cluster without trouble has to come to. */
+/** Checks the state that a cluster has to reach once faults have ended. */
 final class Outcome {
 
-    /** How long it may take: a service whose tasks do not stop is updated slot by slot, a minute each. */
+    /**
+     * Time limit for convergence: a service whose tasks ignore the stop signal takes a minute for each slot of an
+     * update.
+     */
     private static final Duration PATIENCE = Duration.ofMinutes(20);
 
     private static final Duration STEP = Duration.ofSeconds(15);
 
-    /** Longer than anything that loops wait for. */
+    /** Longer than every timer of the control loops. */
     private static final Duration QUIET = Duration.ofSeconds(75);
 
     private Outcome() {}
 
-    /** A task that waits for a node says why, and there is none that would do. */
+    /** Requires that each pending task has a reason, and that no node suits it. */
     static void requireReasons(SimulatedCluster cluster) {
         Set<String> waiting = cluster.view().find(Table.TASKS, By.observed(TaskState.PENDING)).stream()
                 .map(Task::getId)
                 .collect(Collectors.toSet());
-        // What began to wait just now has not been looked at yet.
+        // The scheduler may not have seen the newest pending tasks yet.
         cluster.run(Duration.ofSeconds(1));
         List<Node> nodes = cluster.view().find(Table.NODES, By.ALL).stream()
                 .filter(node -> node.getStatus().getState() == NodeStatus.State.READY)
@@ -57,7 +60,7 @@ final class Outcome {
         }
     }
 
-    /** Says no for a task with volumes: those are judged when all tasks have to run. */
+    /** False for a task with volumes; such tasks are checked at the end, when all tasks have to run. */
     private static boolean suits(SimulatedCluster cluster, Node node, Task task) {
         List<Task> there =
                 cluster.view().find(Table.TASKS, By.node(node.getId())).stream().filter(Rejections::isOnNode).toList();
@@ -68,7 +71,7 @@ final class Outcome {
                 && MachineRules.isBelowLimit(task, there);
     }
 
-    /** Soon each service has what it asks for, nothing else runs anywhere, and nobody writes any more. */
+    /** Waits until each service has its desired tasks, no other workloads run, and no loop writes any more. */
     static void await(SimulatedCluster cluster) {
         Instant end = cluster.now().plus(PATIENCE);
         while (true) {
@@ -82,7 +85,7 @@ final class Outcome {
                 }
             }
         }
-        // An update watches its last tasks for a while, and then says that it is done.
+        // An update completes only after it has monitored its last tasks.
         cluster.run(QUIET);
         require(cluster);
         long version = cluster.view().version();
@@ -124,7 +127,7 @@ final class Outcome {
         require(real.equals(wanted), "on the machines runs what is asked for", "wanted " + wanted + ", runs " + real);
     }
 
-    /** Each slot, or each node of a global job, has completed once, and nothing more is to run. */
+    /** Requires that each slot, or each node of a global job, has completed once, and that no task is left to run. */
     private static void job(Service job, List<Task> tasks, long nodes) {
         List<Task> current =
                 tasks.stream().filter(task -> JobRules.isCurrent(job, task)).toList();
@@ -142,16 +145,16 @@ final class Outcome {
         for (Task task : tasks) {
             require(!Rules.wanted(task) || JobRules.isComplete(task), "nothing of a job runs on", state(task));
         }
-        // The others have had no task since, and it is a new one that makes the oldest go.
+        // History is only trimmed when a slot gets a new task, so slots without a current task are not checked.
         Set<String> used = current.stream().map(task -> JobRules.place(job, task)).collect(Collectors.toSet());
-        // What counts for the job is no history.
+        // Tasks that count as completions of the job are not part of the history.
         history(tasks.stream()
                 .filter(task -> used.contains(JobRules.place(job, task)))
                 .filter(task -> !current.contains(task) || !JobRules.isComplete(task))
                 .toList());
     }
 
-    /** Rule 6.2.2 for those that a new leader has never heard of. */
+    /** Checks rule 6.2.2 for nodes that have not connected to a new leader. */
     private static void nodes(SimulatedCluster cluster) {
         for (Agent agent : cluster.agents()) {
             Node node = cluster.view().get(Table.NODES, agent.id());

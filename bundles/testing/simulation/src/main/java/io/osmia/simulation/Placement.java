@@ -13,7 +13,7 @@ import io.osmia.strategy.spread.SpreadStrategy;
 import io.osmia.wire.swarmkit.Node;
 import org.osgi.framework.Version;
 
-/** The plugins that come with the distribution, and what they say of nodes. */
+/** The placement plugins of the distribution, for the simulated scheduler. */
 final class Placement {
 
     private final ConstraintCompiler plugins;

@@ -13,11 +13,11 @@ import java.util.OptionalInt;
 enum Program {
     /** Runs until it is told to end. */
     STEADY,
-    /** The same, and takes its time to stop. */
+    /** Like STEADY, but stops slowly. */
     SLOW,
     /** Ends by itself after some seconds, with an error. */
     CRASHING,
-    /** Ends by itself after some seconds, and all is well. */
+    /** Exits successfully after some seconds. */
     FINISHING,
     /** Does not stop when it is told to. */
     STUBBORN,
@@ -31,7 +31,7 @@ enum Program {
 
     private final String word = name().toLowerCase(Locale.ROOT);
 
-    /** One that a name does not fit is steady. */
+    /** The program for an image name; STEADY for unknown names. */
     static Program of(String image) {
         for (Program program : ALL) {
             if (image.startsWith(program.word)) {

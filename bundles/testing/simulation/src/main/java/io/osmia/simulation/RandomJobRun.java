@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * The same for jobs as {@link RandomRun} for services: {@link JobRules} hold throughout, and after all trouble each job comes to its
- * end.
+ * Like {@link RandomRun}, for jobs: {@link JobRules} hold throughout, and each job completes after the faults have
+ * ended.
  */
 public final class RandomJobRun {
 
@@ -112,7 +112,7 @@ public final class RandomJobRun {
         }
     }
 
-    /** Each job once more, with a program that does its work sooner or later. */
+    /** Runs each job again, with a program that eventually succeeds. */
     private void runAll() {
         cluster.history().add("all jobs run again");
         cluster.view().find(Table.SERVICES, By.ALL).forEach(job -> users.update(

@@ -15,8 +15,9 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * People, machines and the network do what they like for a while; then all is well again, and the cluster has to come to what was
- * asked for. So it has to when something breaks after that, this time without people. The seed decides everything.
+ * Applies random changes by users and random faults of machines and network. Then the faults end, and the cluster has
+ * to converge. It has to converge again after one more fault, without help from users. The seed determines the whole
+ * run.
  */
 public final class RandomRun {
 
@@ -152,7 +153,7 @@ public final class RandomRun {
         }
     }
 
-    /** The trouble ends: machines, network and images work, and what was paused is submitted again. */
+    /** Ends the faults of machines, network and images, and submits paused updates again. */
     private void heal() {
         mishaps.end();
         cluster.view().find(Table.SERVICES, By.ALL).forEach(service -> users.update(

@@ -31,7 +31,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What is so after each commit, whatever happened before. */
+/** Invariants that hold after every commit. */
 final class Rules {
 
     /** How many ended tasks a slot keeps. */
@@ -42,13 +42,13 @@ final class Rules {
     private final SimulatedCluster cluster;
     private final Subscription commits;
 
-    /** By service, slots that its update has emptied and not filled yet; each by the task that had to go. */
+    /** By service, the slots that its update has emptied and not refilled, each represented by the replaced task. */
     private final Map<String, List<Task>> emptied = new HashMap<>();
 
-    /** What each node has been. */
+    /** All versions of each node so far. */
     private final Map<String, List<Node>> forms = new HashMap<>();
 
-    /** Tasks that are prepared while others before them stop. */
+    /** Replacement tasks that are being prepared while their predecessors stop. */
     private final Map<String, Successor> successors = new HashMap<>();
 
     private long seen;
@@ -60,7 +60,7 @@ final class Rules {
         this.commits = cluster.store().subscribe("rules", CAPACITY);
     }
 
-    /** Looks at all commits since the last time. */
+    /** Checks the commits since the last call. */
     void look() {
         if (cluster.view().version() == seen) {
             return;
@@ -83,7 +83,7 @@ final class Rules {
         }
     }
 
-    /** Looks at what the commit touched: the rest is as it was. */
+    /** Checks only the objects that the commit has changed. */
     private void look(Commit commit) {
         Map<String, List<Change<Task>>> services = new TreeMap<>();
         for (Change<?> change : commit.changes()) {
@@ -156,12 +156,12 @@ final class Rules {
         return task.getId().replaceFirst("^0+", "");
     }
 
-    /** As people know it: {@code web.1}, or {@code agent.node-1} of a global service. */
+    /** The slot's name as users see it: {@code web.1}, or {@code agent.node-1} of a global service. */
     static String slot(Task task) {
         return task.getServiceId() + "." + (task.getSlot() == 0 ? task.getNodeId() : task.getSlot());
     }
 
-    /** Whether it has that name; the first slot of a replicated job, 0, is known by its number too. */
+    /** Whether the task's slot has this name. Slot 0 of a replicated job is also found by its number. */
     static boolean isCalled(Task task, String name) {
         return slot(task).equals(name) || (task.hasJobIteration() && name.equals(task.getServiceId() + ".0"));
     }
@@ -178,8 +178,8 @@ final class Rules {
     }
 
     /**
-     * A task that runs is rejected when its node has changed so that it does not suit any more. What its service asks for since,
-     * and the node never had, is for the update.
+     * A running task may be rejected only if its node has changed and no longer suits it. New requirements of the
+     * service are applied by the update instead.
      */
     private void suits(Task former, Task task, View view) {
         Service service = view.get(Table.SERVICES, task.getServiceId());
@@ -195,7 +195,7 @@ final class Rules {
                 "a task that suits its node is not rejected", slot(task));
     }
 
-    /** Whether the node met that once, and does not now. */
+    /** Whether an earlier version of the node met the placement, and the current version does not. */
     private boolean changed(Placement placement, String node) {
         List<Match> matches = forms.getOrDefault(node, List.of()).stream()
                 .map(form -> cluster.placement().check(placement, form))
@@ -203,7 +203,7 @@ final class Rules {
         return matches.contains(Match.YES) && matches.getLast() == Match.NO;
     }
 
-    /** Whether the node had more once. */
+    /** Whether an earlier version of the node had more resources. */
     private boolean shrank(String node) {
         List<Resources> had = forms.getOrDefault(node, List.of()).stream()
                 .map(form -> form.getDescription().getResources())
@@ -277,7 +277,7 @@ final class Rules {
         return node.getStatus().getState() == NodeStatus.State.DOWN;
     }
 
-    /** Nobody else has an address of a task that may still run. */
+    /** Requires that no other object has an address of a task that may still run. */
     private static void addresses(Task task, View view) {
         if (ended(task)) {
             return;
@@ -296,7 +296,7 @@ final class Rules {
         }
     }
 
-    /** A slot has one task that is wanted; with start-first another one until the first is replaced. */
+    /** Requires one desired task per slot, or two while a start-first update replaces the first. */
     private static void slots(Service service, List<Change<Task>> changes, List<Task> tasks) {
         int most = startsFirst(service.getSpec()) ? 2 : 1;
         for (Change<Task> change : changes) {
@@ -318,7 +318,7 @@ final class Rules {
                 || spec.getRollback().getOrder() == UpdateOrder.START_FIRST;
     }
 
-    /** An update takes down no more at once than it may. */
+    /** Requires that an update stops no more tasks at once than its parallelism allows. */
     private void parallelism(Service service, List<Change<Task>> changes, List<Task> tasks, View view) {
         List<Task> slots = emptied.computeIfAbsent(service.getId(), any -> new ArrayList<>());
         for (Change<Task> change : changes) {
@@ -343,7 +343,7 @@ final class Rules {
         return config.getParallelism() == 0 ? Long.MAX_VALUE : config.getParallelism();
     }
 
-    /** Whether a task that did its work had to go for one of another spec. */
+    /** Whether a working task was shut down for a task with another spec. */
     private static boolean isReplaced(Task former, Task task, List<Task> tasks, View view) {
         return wanted(former)
                 && !wanted(task)

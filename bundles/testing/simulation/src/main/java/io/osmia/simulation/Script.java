@@ -20,9 +20,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Plays what a text tells, line by line, and puts under each {@code show} what there is then. The words: see {@link #play(String)}.
+ * Runs a scenario line by line, and writes the cluster's state under each {@code show}. {@link #play(String)} lists the
+ * commands.
  *
- * <p>Everything that is not said goes well, and messages take no time to speak of.
+ * <p>There are no faults except those in the script, and messages have almost no delay.
  */
 public final class Script {
 

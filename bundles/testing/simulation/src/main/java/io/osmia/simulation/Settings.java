@@ -22,7 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
-/** What a line of a {@link Script} says of a service or a machine, word by word: {@code name=value}. */
+/** Parses the {@code name=value} words that describe a service or a machine in a {@link Script}. */
 final class Settings {
 
     private Settings() {}
@@ -31,7 +31,7 @@ final class Settings {
         return Duration.parse("PT" + text.toUpperCase(Locale.ROOT));
     }
 
-    /** What the command line asks for when nothing else is said. */
+    /** Sets the defaults of the command line. */
     static ServiceSpec.Builder usual(ServiceSpec.Builder spec) {
         spec.getTaskBuilder()
                 .getRestartBuilder()
@@ -58,7 +58,7 @@ final class Settings {
     private static boolean ofService(ServiceSpec.Builder spec, String name, String value) {
         switch (name) {
             case "global" -> {
-                // said when it is made
+                // The mode is set when the service is created.
             }
             case "completions" -> {
                 long completions = Long.parseLong(value);
@@ -142,7 +142,7 @@ final class Settings {
         return true;
     }
 
-    /** What a machine is and has, as its agent tells it. */
+    /** Applies a setting to the description of a machine. */
     static NodeDescription.Builder set(NodeDescription.Builder machine, List<String> settings) {
         for (String setting : settings) {
             String[] parts = setting.split("=", 2);

@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Managers, of which one leads, and nodes. All on the caller's thread; the same seed and the same calls give the same history. Not
- * thread-safe.
+ * A simulated cluster with one leader and its nodes. It runs on the caller's thread; the same seed and the same calls
+ * give the same history. Not thread-safe.
  */
 final class SimulatedCluster {
 
@@ -27,7 +27,7 @@ final class SimulatedCluster {
 
     private static final Instant START = Instant.parse("2026-03-01T12:00:00Z");
 
-    /** Steps at one instant after which something surely turns in circles. */
+    /** More steps than this at one instant count as an endless loop. */
     private static final int PATIENCE = 100_000;
 
     private final VirtualClock clock = new VirtualClock(START);
@@ -87,12 +87,12 @@ final class SimulatedCluster {
         return history;
     }
 
-    /** The time that loops measure with. */
+    /** The monotonic time of the control loops. */
     Instant now() {
         return timeline.now();
     }
 
-    /** The time of day; somebody may set it. */
+    /** The wall clock, which tests may set. */
     VirtualClock clock() {
         return clock;
     }
@@ -129,7 +129,7 @@ final class SimulatedCluster {
 
     // managers
 
-    /** Null while none leads. */
+    /** Null while there is no leader. */
     @Nullable
     Leader leader() {
         return leader;
@@ -171,8 +171,8 @@ final class SimulatedCluster {
     }
 
     /**
-     * There are jobs from now on. Without any there is no loop for them: chance decides which loop is next, so one more would
-     * change the histories of all seeds.
+     * Enables the loop for jobs. It is off by default: the next loop to run is chosen at random, so an additional loop
+     * would change the histories of all seeds.
      */
     void haveJobs() {
         if (!jobs && leader != null) {
@@ -215,7 +215,7 @@ final class SimulatedCluster {
 
     // nodes
 
-    /** The node with that name; made when it is not there. */
+    /** The node with this name, created on first use. */
     Agent agent(String id) {
         return agents.computeIfAbsent(id, name -> new Agent(this, name));
     }
@@ -225,7 +225,7 @@ final class SimulatedCluster {
         agents.remove(id);
     }
 
-    /** What really runs on the machine; nothing if there is no such machine. */
+    /** The workloads that run on the machine; none for an unknown machine. */
     List<Task> workloads(String id) {
         Agent agent = agents.get(id);
         return agent == null ? List.of() : agent.workloads();
@@ -237,7 +237,7 @@ final class SimulatedCluster {
 
     // time
 
-    /** Lets so much time pass, and all happen that happens meanwhile. */
+    /** Advances the time, and runs all events that become due. */
     void run(Duration time) {
         Instant until = now().plus(time);
         settle();
@@ -257,7 +257,7 @@ final class SimulatedCluster {
         return told == null || (due != null && due.isBefore(told)) ? due : told;
     }
 
-    /** All that is due now: messages and loops in whatever order. False when there was nothing. */
+    /** Delivers the due messages and runs the due loops, in random order. Returns false when nothing was due. */
     private boolean settle() {
         int steps = 0;
         boolean more = true;
@@ -276,7 +276,7 @@ final class SimulatedCluster {
         return leader != null && leader.step();
     }
 
-    /** What happened, and how the nodes stand. */
+    /** The history of the run and the state of the nodes. */
     @Override
     public String toString() {
         return history + agents.values().stream().map(Agent::toString).collect(Collectors.joining("\n", "\n", ""));

@@ -6,7 +6,10 @@ import java.time.Instant;
 import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
-/** What is to happen, one thing after the other, on a clock that goes from one to the next. Of two at one time the first comes first. */
+/**
+ * A queue of timed events with a virtual clock that jumps to the next event. Events of the same time run in the order
+ * of their addition.
+ */
 final class Timeline {
 
     private final PriorityQueue<Entry> entries = new PriorityQueue<>();
@@ -26,7 +29,7 @@ final class Timeline {
         this.clock = clock;
     }
 
-    /** A steady time: nobody sets it. */
+    /** The monotonic time. */
     Instant now() {
         return clock.steady().now();
     }
@@ -35,18 +38,18 @@ final class Timeline {
         at(now().plus(time), what);
     }
 
-    /** What lies in the past happens now. */
+    /** Schedules an event; a time in the past means now. */
     void at(Instant time, Runnable what) {
         entries.add(new Entry(time.isBefore(now()) ? now() : time, number++, what));
     }
 
-    /** When the next thing is due; null when there is none. */
+    /** The time of the next event; null when there is none. */
     @Nullable
     Instant next() {
         return entries.isEmpty() ? null : entries.element().at();
     }
 
-    /** Does one thing that is due; false when none is. */
+    /** Runs one due event; returns false when none is due. */
     boolean doNext() {
         if (entries.isEmpty() || entries.element().at().isAfter(now())) {
             return false;

@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** What people do to a cluster, stored as the control API stores it. Names are ids. */
+/** The changes that users make, stored as the control API stores them. An object's name is also its id. */
 final class Users {
 
     private final SimulatedCluster cluster;
@@ -38,7 +38,7 @@ final class Users {
 
     private void write(Consumer<Tx> body) {
         Leader leader = cluster.leader();
-        // Without one the client tries again until there is one; nothing else depends on when that is.
+        // A real client would retry until there is a leader; the delay does not matter, so the write is made at once.
         cluster.store().update(leader == null ? cluster.term() : leader.term(), tx -> {
             body.accept(tx);
             return 0;
@@ -52,7 +52,7 @@ final class Users {
         return object;
     }
 
-    /** Whether a service that was removed still has tasks: in a real cluster no other one gets its id. */
+    /** Whether a removed service still has tasks. Its name must not be reused then, since real ids are never reused. */
     boolean hasRemains(String service) {
         return !hasService(service)
                 && !cluster.view().find(Table.TASKS, By.service(service)).isEmpty();
@@ -117,7 +117,7 @@ final class Users {
         });
     }
 
-    /** Rule 1.4.18; nothing when there is nothing to go back to. */
+    /** Rolls the service back (rule 1.4.18); does nothing without a previous spec. */
     void rollBack(String name) {
         write(tx -> {
             Service service = there(tx.get(Table.SERVICES, name), name);
@@ -172,7 +172,7 @@ final class Users {
         });
     }
 
-    /** A node joins: its certificate makes the record, and its agent starts. */
+    /** Creates the node object, as issuing its certificate would, and starts its agent. */
     void join(String name) {
         write(tx -> tx.create(
                 Table.NODES,
@@ -184,7 +184,7 @@ final class Users {
         cluster.agent(name).start();
     }
 
-    /** By force, as rule 1.5.4 has it, and after its machine was switched off. */
+    /** Switches the machine off, then removes the node by force (rule 1.5.4). */
     void removeNode(String name) {
         write(tx -> {
             for (Task task : tx.find(Table.TASKS, By.node(name))) {
@@ -199,7 +199,7 @@ final class Users {
         cluster.removeMachine(name);
     }
 
-    /** Does what the role manager does in the end; the simulation has no raft group. */
+    /** Sets the role directly, as the role manager eventually would; the simulation has no raft group. */
     void role(String node, NodeRole role) {
         write(tx -> {
             Node.Builder changed = there(tx.get(Table.NODES, node), node).toBuilder().setRole(role);

@@ -33,8 +33,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has drivers do what their volumes need (rule 9.7.4). Every call may be repeated, so it does not matter whether a former
- * leader has already made it. What a driver does not offer is done at once.
+ * Calls the controller service of a volume's driver (rule 9.7.4). All calls are idempotent, so a former leader may have
+ * made them already. An operation that the driver does not offer succeeds at once.
  */
 final class ControllerCalls {
 
@@ -47,7 +47,7 @@ final class ControllerCalls {
     /**
      * Blocks until the driver has answered.
      *
-     * @return what is to be written then
+     * @return the transaction that stores the result
      */
     Consumer<Tx> meet(View view, Volume volume, Need need) throws DriverException {
         try (StorageDriver driver = drivers.connect(volume.getSpec().getDriver().getName())) {
@@ -205,7 +205,10 @@ final class ControllerCalls {
                 .build()));
     }
 
-    /** Whether a node has the volume or is getting it. One that waits until another has left it does not count. */
+    /**
+     * Whether the volume is or is being published on a node. A node that waits for another node to release it does not
+     * count.
+     */
     private static boolean isNeeded(Volume volume) {
         return volume.getPublishStatusList().stream().anyMatch(status -> switch (status.getState()) {
             case PENDING_UNPUBLISH -> false;

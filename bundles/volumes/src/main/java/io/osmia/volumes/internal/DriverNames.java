@@ -20,15 +20,15 @@ final class DriverNames {
         return volume.getSpec().getAnnotations().containsLabels(VolumeKeys.ADOPT);
     }
 
-    /** The name of storage that is there already. */
+    /** The name of the existing storage for a volume. */
     static String existing(Volume volume) {
         String adopted = volume.getSpec().getAnnotations().getLabelsOrDefault(VolumeKeys.ADOPT, "");
         return adopted.isEmpty() ? volume.getSpec().getAnnotations().getName() : adopted;
     }
 
     /**
-     * The name for CreateVolume. A driver answers with existing storage of that name and does not say so, therefore only the id
-     * keeps a new volume away from foreign data (rule 9.7.13).
+     * The name for CreateVolume. A driver silently returns existing storage of the same name, so the name includes the
+     * volume's id to keep a new volume away from other data (rule 9.7.13).
      */
     static String toCreate(Volume volume) {
         if (isAdopted(volume)) {
@@ -49,7 +49,7 @@ final class DriverNames {
                         .findFirst();
     }
 
-    /** The id under which the node was given the volume. */
+    /** The driver's id of the node at the time when the volume was published there. */
     static Optional<String> ofHolder(View view, Volume volume, String nodeId) {
         return volume.getPublishStatusList().stream()
                 .filter(status -> status.getNodeId().equals(nodeId))

@@ -6,23 +6,24 @@ import io.osmia.wire.swarmkit.VolumePublishStatus;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What the driver of a volume has to do for it next. */
+/** The next operation that a volume's driver has to perform. */
 public sealed interface Need {
 
     record Create() implements Need {}
 
     record Delete() implements Need {}
 
-    /** The node is to reach the volume. */
+    /** Attaches the volume to the node. */
     record Publish(String nodeId) implements Need {}
 
-    /** The node is to reach it no more. */
+    /** Detaches the volume from the node. */
     record Unpublish(String nodeId) implements Need {}
 
-    /** All that is to be done now; a volume in good order needs nothing (rule 9.7.4). */
+    /** The operations that are due; none for a volume in its desired state (rule 9.7.4). */
     static List<Need> of(Volume volume) {
         if (volume.getVolumeInfo().getVolumeId().isEmpty()) {
-            // Also for a volume that is to be deleted: only so do we learn how the driver calls one that an earlier leader made.
+            // Also for a volume that is to be deleted: an earlier leader may have created it, and only CreateVolume
+            // returns its id.
             return List.of(new Create());
         }
         if (volume.getPendingDelete()) {
@@ -39,7 +40,10 @@ public sealed interface Need {
         };
     }
 
-    /** A volume for one node moves to the next one when the former has left it: entries are in the order of their beginning. */
+    /**
+     * A single-node volume is published on the next node after the previous node has released it. Entries are sorted by
+     * age.
+     */
     static boolean mayReach(Volume volume, VolumePublishStatus status) {
         return volume.getSpec().getAccessMode().getScope() != VolumeAccessMode.Scope.SINGLE_NODE
                 || volume.getPublishStatus(0).equals(status);

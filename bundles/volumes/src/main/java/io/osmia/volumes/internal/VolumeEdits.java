@@ -9,7 +9,7 @@ import io.osmia.wire.swarmkit.VolumePublishStatus.State;
 import java.util.Map;
 import java.util.function.ObjIntConsumer;
 
-/** What is written after a driver has answered. A volume that has moved on since then is left alone. */
+/** Stores the results of driver calls. A volume whose state has changed during the call is not modified. */
 public final class VolumeEdits {
 
     private VolumeEdits() {}
@@ -39,7 +39,7 @@ public final class VolumeEdits {
         change(tx, id, nodeId, State.PENDING_UNPUBLISH, Volume.Builder::removePublishStatus);
     }
 
-    /** The entry stays as it is and says what hinders it. */
+    /** Stores an error message in the node's entry, without changing its state. */
     static void hindered(Tx tx, String id, String nodeId, State state, String message) {
         change(tx, id, nodeId, state, (volume, index) -> volume.getPublishStatusBuilder(index).setMessage(message));
     }

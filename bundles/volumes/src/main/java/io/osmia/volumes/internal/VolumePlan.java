@@ -29,8 +29,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which nodes are to have which volumes: those with tasks that use them (rules 4.6.3 and 4.6.4). Also ends tasks whose
- * volume is drained (rule 9.7.11).
+ * Publishes volumes on the nodes whose tasks use them, and unpublishes them elsewhere (rules 4.6.3 and 4.6.4). Also
+ * ends tasks whose volume is drained (rule 9.7.11).
  */
 public final class VolumePlan implements Reconciler {
 
@@ -90,7 +90,7 @@ public final class VolumePlan implements Reconciler {
         return task.getDesiredState().getNumber() <= TaskState.COMPLETE_VALUE;
     }
 
-    /** The volume with the entries that its users call for; empty when it has them. */
+    /** The volume with the publish statuses that its tasks need; empty when no change is necessary. */
     private static Optional<Volume> settled(View view, Volume volume) {
         Set<String> nodes = users(view, volume.getId()).stream()
                 .map(Task::getNodeId)
@@ -113,13 +113,14 @@ public final class VolumePlan implements Reconciler {
     }
 
     /**
-     * The way back is taken to its end, even if a task wants the volume again meanwhile: that one then gets a new entry.
+     * The next state of an entry that no task uses. Unpublishing always runs to its end; a task that needs the volume
+     * meanwhile gets a new entry.
      *
-     * @param present whether there is still a node that could take leave of the volume
+     * @param present whether the node still exists, and can therefore unmount the volume
      */
     private static State unused(State state, boolean present) {
         return switch (state) {
-            // The driver may have begun, and nobody has told the node yet.
+            // The driver may have begun to attach the volume, but the node has not been told to mount it.
             case PENDING_PUBLISH -> State.PENDING_UNPUBLISH;
             case PUBLISHED, PENDING_NODE_UNPUBLISH -> present ? State.PENDING_NODE_UNPUBLISH : State.PENDING_UNPUBLISH;
             case PENDING_UNPUBLISH, UNRECOGNIZED -> state;

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 
-/** What hinders volumes at the moment, for those who ask: {@code osmia.v1.Volumes} of the leader. Thread-safe. */
+/** The current errors of volumes, served by the leader as {@code osmia.v1.Volumes}. Thread-safe. */
 final class VolumeTroubles extends VolumesGrpc.VolumesImplBase {
 
     private final Map<String, String> reasons = new ConcurrentSkipListMap<>();
 
-    /** @param reason empty when nothing hinders it any more */
+    /** @param reason empty to clear the error */
     void tell(String volumeId, String reason) {
         if (reason.isEmpty()) {
             reasons.remove(volumeId);
@@ -23,7 +23,7 @@ final class VolumeTroubles extends VolumesGrpc.VolumesImplBase {
         }
     }
 
-    /** Of volumes that were removed unseen nobody would tell any more. */
+    /** Clears all errors; otherwise those of volumes that were removed unnoticed would stay. */
     void clear() {
         reasons.clear();
     }

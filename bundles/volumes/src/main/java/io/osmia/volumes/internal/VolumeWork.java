@@ -31,8 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has the drivers of volumes do what is to be done, and tries again what fails, after pauses that grow (rule 9.7.3). The
- * loop keeps the timetable; the calls block, and run on other threads, one at a time for each volume.
+ * Runs the pending driver operations of volumes, and retries failures with a growing delay (rule 9.7.3). The loop
+ * schedules them; the blocking calls run on other threads, one at a time for each volume.
  */
 final class VolumeWork implements Reactor {
 
@@ -40,21 +40,21 @@ final class VolumeWork implements Reactor {
 
     private static final Duration FIRST_PAUSE = Duration.ofMillis(200);
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
-    /** A driver that is unavailable counts as so many failures at most, a pause of 3.2 s: no event tells of its arrival. */
+    /** Caps the retry delay for an unavailable driver at 3.2 s, because no event reports its return. */
     private static final int MOST_FAILURES_OF_UNAVAILABLE = 5;
-    /** So many volumes are worked on at the same time. */
+    /** Maximum number of volumes with a call in progress. */
     private static final int MOST_AT_ONCE = 16;
 
     /**
-     * When to look at a volume.
+     * The next check of a volume.
      *
-     * @param failures how often that failed in a row
-     * @param trouble what went wrong the last time, or empty
+     * @param failures number of consecutive failures
+     * @param trouble the last error, or empty
      */
     private record Appointment(Instant at, int failures, String trouble) {}
 
     /**
-     * @param trouble what went wrong, or empty
+     * @param trouble the error, or empty
      * @param unavailable whether the driver was unavailable
      */
     private record Attempt(String trouble, boolean unavailable) {}
@@ -74,9 +74,9 @@ final class VolumeWork implements Reactor {
     private final Set<String> busy = new HashSet<>();
 
     /**
-     * @param troubles told what goes wrong
-     * @param threads runs calls, which block
-     * @param wake has the loop call {@link #tick} soon
+     * @param troubles receives the errors
+     * @param threads runs the blocking calls
+     * @param wake makes the loop call {@link #tick} soon
      */
     VolumeWork(
             Store store,
@@ -133,7 +133,7 @@ final class VolumeWork implements Reactor {
         }
     }
 
-    /** A message about trouble is no reason to try again at once. */
+    /** Ignores error messages, so that storing one does not cause an immediate retry. */
     private static boolean sameTask(Volume former, Volume volume) {
         return withoutMessages(former).equals(withoutMessages(volume));
     }
@@ -157,7 +157,7 @@ final class VolumeWork implements Reactor {
                 int failures = Math.min(
                         done.former().failures() + 1,
                         done.attempt().unavailable() ? MOST_FAILURES_OF_UNAVAILABLE : Integer.MAX_VALUE);
-                // What has changed in the meantime is looked at sooner.
+                // A volume that has changed during the call is checked earlier.
                 Instant next = now.plus(Backoff.doubling(FIRST_PAUSE, failures, LONGEST_PAUSE));
                 appointments.putIfAbsent(done.volumeId(), new Appointment(next, failures, trouble));
             }
@@ -181,7 +181,7 @@ final class VolumeWork implements Reactor {
             } catch (StoreException e) {
                 attempt = new Attempt(String.valueOf(e.getMessage()), false);
             } catch (RuntimeException e) {
-                // Without a result the volume would never be looked at again.
+                // Without a result the volume would never be checked again.
                 LOG.error("volume {}: failed, it is tried again", volumeId, e);
                 attempt = new Attempt(e.toString(), false);
             }
@@ -195,7 +195,7 @@ final class VolumeWork implements Reactor {
         });
     }
 
-    /** Does all that the volume needs. */
+    /** Runs all pending operations of the volume. */
     private Attempt work(String volumeId) {
         View view = store.view();
         @Nullable Volume volume = view.get(Table.VOLUMES, volumeId);

@@ -17,7 +17,7 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
-/** Cares for the cluster volumes, on the leader. */
+/** Runs the control loops for cluster volumes on the leader. */
 @Component(service = BindableService.class, immediate = true)
 public final class VolumesComponent implements BindableService {
 

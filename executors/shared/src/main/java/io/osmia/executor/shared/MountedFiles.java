@@ -89,7 +89,7 @@ public record MountedFiles(Path folder) {
         }
     }
 
-    /** The file gets its name last: when it exists, it is complete. */
+    /** Writes under a temporary name first, so a file with the final name is complete. */
     private static void write(TaskFile file, Path path) throws ExecutorException, IOException, InterruptedException {
         byte[] content = file.content().read();
         Path temporary = Files.createTempFile(path.getParent(), "", ".new");

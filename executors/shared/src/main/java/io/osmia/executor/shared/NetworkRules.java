@@ -1,6 +1,6 @@
 package io.osmia.executor.shared;
 
-/** What applies to tasks with a network on every container engine. */
+/** Constants for tasks with a network, shared by the container executors. */
 public final class NetworkRules {
 
     /** Where the container sees the file of {@link io.osmia.api.executor.TaskNetwork#resolvConf}. */

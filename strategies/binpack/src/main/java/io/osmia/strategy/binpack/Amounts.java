@@ -27,7 +27,10 @@ final class Amounts {
         return share;
     }
 
-    /** A node that describes none of a resource has no share of it; after its description shrank, less than none is free. */
+    /**
+     * The reserved share. It is 0 for a resource that the node lacks; the free amount may be negative after the node
+     * has shrunk.
+     */
     private static double share(long total, long free) {
         return total <= 0 ? 0 : Math.clamp((double) (total - free) / total, 0, 1);
     }

@@ -14,10 +14,10 @@ import org.osgi.service.component.annotations.Component;
 @Component(service = SchedulingStrategy.class)
 public final class BinpackStrategy implements PackingStrategy {
 
-    /** Number of recent failures of a service from which on a node is avoided for it (rule 4.2.3). */
+    /** A node with this number of recent failures of a service is avoided for that service (rule 4.2.3). */
     private static final int DOUBTFUL = 5;
 
-    /* The rank is made of three numbers with so many bits. Larger numbers count as the largest. */
+    /* Bit widths of the three numbers in a rank. Larger numbers are capped. */
     private static final int FAILURE_BITS = 11;
     private static final int SHARE_BITS = 32;
     private static final int TASK_BITS = 20;
@@ -40,7 +40,7 @@ public final class BinpackStrategy implements PackingStrategy {
         return Comparator.comparingLong((Room free) -> Amounts.room(free, group.reservation())).reversed();
     }
 
-    /** Appends a number that decides between equal ranks. */
+    /** Appends a number to the rank as a tie-breaker; larger numbers rank first. */
     private static long mostFirst(long rank, int bits, long number) {
         return rank << bits | (largest(bits) - Math.min(number, largest(bits)));
     }

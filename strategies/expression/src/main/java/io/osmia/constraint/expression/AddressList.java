@@ -2,7 +2,7 @@ package io.osmia.constraint.expression;
 
 import java.util.List;
 
-/** An address in one of several ranges. */
+/** Matches an address that is in one of several ranges. */
 record AddressList(List<AddressRange> ranges) implements Condition {
 
     static AddressList of(String list) {

@@ -8,10 +8,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Whether a node has certain tasks, or has none of them.
+ * Matches nodes that run certain tasks, or nodes that run none of them.
  *
- * @param wanted what they are, for people
- * @param names what is compared of the tasks of a node
+ * @param wanted describes those tasks in messages
+ * @param names gives the names to compare for the tasks of a node
  */
 record Affinity(Operator operator, String wanted, Function<NodeTasks, Stream<String>> names, TextPattern pattern)
         implements AffinityPredicate {
@@ -25,7 +25,7 @@ record Affinity(Operator operator, String wanted, Function<NodeTasks, Stream<Str
                 operator, "image " + value, tasks -> tasks.images().stream().flatMap(Affinity::forms), pattern);
     }
 
-    /** As written, without its digest, and without its tag. */
+    /** The image reference as written, without its digest, and without its tag. */
     private static Stream<String> forms(String image) {
         String tagged = image.replaceFirst("@.*", "");
         return Stream.of(image, tagged, tagged.replaceFirst(":[^/:]*$", ""));

@@ -3,7 +3,7 @@ package io.osmia.constraint.expression;
 import java.util.Arrays;
 import java.util.List;
 
-/** The list of an {@code in}. */
+/** Parses the list of values after {@code in}. */
 final class Alternatives {
 
     private Alternatives() {}

@@ -1,6 +1,6 @@
 package io.osmia.constraint.expression;
 
-/** What the value of a node is compared with. */
+/** A condition on the value of a node's attribute. */
 interface Condition {
 
     /** The result for one value. */

@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** A number on one side of a limit. */
+/** Compares a number with a limit. */
 record NumberLimit(Comparison comparison, BigDecimal limit) implements Condition {
 
     /** Limited in length, because the time for reading a number grows faster than its length. */

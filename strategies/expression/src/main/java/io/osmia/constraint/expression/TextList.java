@@ -2,7 +2,7 @@ package io.osmia.constraint.expression;
 
 import java.util.List;
 
-/** One of several texts, ignoring case. */
+/** Matches one of several strings, ignoring case. */
 record TextList(List<String> texts) implements Condition {
 
     static TextList of(String list) {

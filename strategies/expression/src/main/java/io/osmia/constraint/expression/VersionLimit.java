@@ -6,8 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A version on one side of a limit. Only the numbers at the beginning count: {@code v5.15.0-91-generic} is 5.15.0, and equal
- * to 5.15.
+ * Compares a version with a limit. Only the leading numbers count: {@code v5.15.0-91-generic} is 5.15.0, and equal to
+ * 5.15.
  */
 record VersionLimit(Comparison comparison, long[] limit) implements Condition {
 

@@ -6,19 +6,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Imagines that tasks arrive at each node at random times, as independent Poisson processes of the same rate. The node with
- * the earliest next arrival is then a random one, each with the same probability, although only the number of its own
- * tasks distinguishes one choice from the next.
+ * Models the arrival of tasks at the nodes as independent Poisson processes of the same rate. The node with the
+ * earliest next arrival is then uniformly random, although a node's rank only changes with its own number of tasks.
  */
 final class Arrivals {
 
     private final long seed;
-    /** The last answer for each node; the next one is usually about the same number of tasks, or one more. */
+    /** The last computed arrival of each node; the next call usually has the same number of tasks, or one more. */
     private final Map<String, Arrival> known = new HashMap<>();
 
     /**
-     * @param failures of the service on the node; after a failure there are other numbers, so that the next attempt is not
-     *     on the same node again
+     * @param failures of the service on the node; they change the random numbers, so that a retry may choose another
+     *     node
      * @param number of tasks that arrived before
      */
     private record Arrival(int failures, int number, double time) {
@@ -32,7 +31,7 @@ final class Arrivals {
         this.seed = seed;
     }
 
-    /** When the node gets its next task of the service. */
+    /** The arrival time of the node's next task of the service. */
     double next(Candidate candidate) {
         String node = candidate.node().id();
         long source = mix(mix(seed + node.hashCode()) + candidate.recentFailures());

@@ -13,7 +13,7 @@ import org.osgi.service.component.annotations.Component;
 @Component
 public final class RandomStrategy implements SchedulingStrategy {
 
-    /** Number of recent failures of a service from which on a node is avoided for it (rule 4.2.3). */
+    /** A node with this number of recent failures of a service is avoided for that service (rule 4.2.3). */
     private static final int DOUBTFUL = 5;
 
     @Override

@@ -12,10 +12,10 @@ import org.osgi.service.component.annotations.Component;
 @Component(service = SchedulingStrategy.class)
 public final class SpreadStrategy implements RankingStrategy {
 
-    /** Number of recent failures of a service from which on a node is avoided for it (rule 4.2.3). */
+    /** A node with this number of recent failures of a service is avoided for that service (rule 4.2.3). */
     static final int DOUBTFUL = 5;
 
-    /** The rank is made of three numbers, so many bits apart. Larger ones, which no node reaches, count as the largest. */
+    /** Bit width of each of the three numbers in a rank. Larger numbers, which no real node reaches, are capped. */
     private static final int BITS = 24;
 
     private static final int MOST_TASKS = (1 << BITS) - 1;

@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Renewals besides the plan: their reason and time (rules 7.6.2, 7.6.3). Times are of {@link System#nanoTime}. Not
- * thread-safe.
+ * The requested renewals and retries outside of the regular schedule (rules 7.6.2, 7.6.3). Times are of {@link
+ * System#nanoTime}. Not thread-safe.
  */
 public final class RenewalWish {
 
@@ -17,7 +17,7 @@ public final class RenewalWish {
     private String expected = "";
     private boolean forced;
     private int failures;
-    /** Certificates in a row that were due for renewal from the start. */
+    /** Number of consecutive certificates that were due for renewal on arrival. */
     private int fleeting;
     private long due;
     private int triggers;
@@ -59,7 +59,7 @@ public final class RenewalWish {
     }
 
     /**
-     * A renewal has brought a certificate.
+     * Records a successful renewal.
      *
      * @return whether it has the expected role; otherwise it counts as a failure
      */
@@ -76,8 +76,8 @@ public final class RenewalWish {
     }
 
     /**
-     * Says whether the certificate of a successful renewal lasts. One that is due again at once was issued by a clock that
-     * differs from this one, and so may the next be: it waits like the one after a failure.
+     * Records whether a new certificate is due for renewal at once. In that case the issuer's clock differs from this
+     * node's, and the next renewal is delayed as after a failure.
      */
     public void lasts(boolean lasting, long now) {
         fleeting = lasting ? 0 : fleeting + 1;

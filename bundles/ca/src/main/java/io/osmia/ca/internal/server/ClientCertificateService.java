@@ -43,7 +43,10 @@ import org.osgi.service.component.annotations.Reference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Certificates for people and programs, from the leader, which can sign and knows which names are revoked. */
+/**
+ * Issues and revokes certificates of people and programs. Runs on the leader, which can sign and knows the revoked
+ * names.
+ */
 @Component(service = BindableService.class)
 public final class ClientCertificateService extends ClientCertificatesGrpc.ClientCertificatesImplBase {
 
@@ -51,7 +54,7 @@ public final class ClientCertificateService extends ClientCertificatesGrpc.Clien
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._@-]{0,63}");
 
-    /** Names of nodes and of their roles: the same lists of certificates name both. */
+    /** Node ids and role names, which clients must not use because nodes and clients share the blacklist. */
     private static final Pattern OF_NODES = Pattern.compile("[0-9a-z]{25}|(?i:swarm-.*)");
 
     private final Store store;
@@ -196,7 +199,8 @@ public final class ClientCertificateService extends ClientCertificatesGrpc.Clien
         try {
             store.update(term, tx -> {
                 Cluster cluster = tx.get(Table.CLUSTERS, clusterId);
-                // Without an end the entry stays: nobody knows when the last certificate of this name ends.
+                // An entry without an expiry is kept, because it is unknown when the last certificate of this name
+                // expires.
                 return cluster == null || cluster.containsBlacklistedCertificates(name)
                         ? cluster
                         : tx.update(Table.CLUSTERS, cluster.toBuilder()

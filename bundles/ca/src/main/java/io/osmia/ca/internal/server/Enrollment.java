@@ -98,7 +98,8 @@ final class Enrollment {
 
     private IssueNodeCertificateResponse join(
             Tx tx, Cluster cluster, NodeRole role, IssueNodeCertificateRequest request) {
-        // The answer to its first request was lost. Another node of it would never come, and hold up each rotation of the root.
+        // The node may repeat a request whose response was lost. A second node object for it would never connect, and
+        // would block every root rotation.
         Optional<Node> again = tx.find(Table.NODES, By.ALL).stream()
                 .filter(node -> !node.hasDescription() && node.getRole() == role)
                 .filter(node -> node.getCertificate().getCsr().equals(request.getCsr()))

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import io.osmia.ca.RootCa;
 import java.util.List;
 
-/** The functions of external CAs that a change of the cluster's root needs (rules 7.10.3, 7.10.4). */
+/** The operations of external CAs that a root rotation needs (rules 7.10.3, 7.10.4). */
 public interface ExternalCas {
 
     /** Whether the server at this URL presents a certificate of that root. */

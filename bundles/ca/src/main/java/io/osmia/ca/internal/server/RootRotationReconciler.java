@@ -97,7 +97,8 @@ final class RootRotationReconciler implements Reactor {
             LOG.error("cluster {}: its root cannot be rotated: {}", clusterId, unreadable.getMessage());
             return;
         }
-        // One that was told twice, as it is when the leader changes, would not notice when it is told again for the next root.
+        // Resets the rotate request of nodes that have the new certificate. A node that was told twice, as after a
+        // change of leader, would otherwise miss the request for the next root.
         Predicate<Node> arrived = node -> target.isReachedBy(node) && isTold(node);
         Predicate<Node> behind = node -> !target.isReachedBy(node) && !isOnItsWay(node);
         List<Node> nodes = view.find(Table.NODES, By.ALL);
@@ -116,7 +117,7 @@ final class RootRotationReconciler implements Reactor {
         }
     }
 
-    /** @param still what must hold for the node now, too */
+    /** @param still condition that the node's current object has to meet */
     private static void tell(Tx tx, String nodeId, Predicate<Node> still, IssuanceStatus.State what) {
         Node node = tx.get(Table.NODES, nodeId);
         if (node != null && still.test(node)) {

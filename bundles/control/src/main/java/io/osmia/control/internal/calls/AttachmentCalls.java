@@ -20,7 +20,10 @@ import io.osmia.wire.swarmkit.TaskState;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Nodes ask for addresses of containers that are not tasks (rules 1.9.5 and 1.9.6). Each has a task without a service. */
+/**
+ * Calls by which nodes attach containers that are not tasks to networks (rules 1.9.5 and 1.9.6). Each attachment is
+ * stored as a task without a service.
+ */
 public final class AttachmentCalls {
 
     private static final Pattern CONTAINER = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9_.-]{0,250}");
@@ -47,7 +50,7 @@ public final class AttachmentCalls {
             TaskSpec.Builder spec = TaskSpec.newBuilder()
                     .addNetworks(config.toBuilder().setTarget(network.getId()));
             spec.getAttachmentBuilder().setContainerId(request.getContainerId());
-            // Whoever does not know whether the call was heard makes it again.
+            // A node repeats the call when it has lost the response.
             return present(tx, nodeId, spec.build()).orElseGet(() -> tx.create(Table.TASKS, task(id, nodeId, spec)));
         });
         return AttachNetworkResponse.newBuilder().setAttachmentId(attachment.getId()).build();
@@ -99,7 +102,7 @@ public final class AttachmentCalls {
     }
 
     /**
-     * The task goes when its node has disconnected the container: until then nobody else may have the address.
+     * Marks the task for removal. Its address stays reserved until the node has disconnected the container.
      *
      * @param nodeId the node that asks
      */

@@ -43,7 +43,7 @@ final class Blacklist {
                 && Timestamps.compare(entry.getExpiry(), bound) < 0;
     }
 
-    /** When the node's certificate ends; empty when it has none that can be read. */
+    /** The expiry of the node's certificate; empty when it has no readable certificate. */
     static Optional<Timestamp> expiry(Certificate certificate) {
         try {
             X509Certificate leaf = (X509Certificate) CertificateFactory.getInstance("X.509")

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Changes of the cluster object (rule 1.8). No answer holds a key. */
+/** Changes of the cluster object (rule 1.8). Responses contain no keys. */
 public final class ClusterCalls {
 
     private final StoreAccess store;
@@ -48,7 +48,7 @@ public final class ClusterCalls {
                 .build();
     }
 
-    /** The stored cluster, if it is the one that the request speaks of and nothing is asked that nobody honours. */
+    /** Returns the stored cluster after checking that the request names it and sets no unsupported field. */
     private static Cluster existing(@Nullable Cluster stored, UpdateClusterRequest request) {
         if (stored == null) {
             throw Refusal.notFound(Table.CLUSTERS.kind(), request.getClusterId()).exception();
@@ -59,7 +59,10 @@ public final class ClusterCalls {
         return stored;
     }
 
-    /** Asks external CAs perhaps, and so is done before the transaction, which takes it for this version only. */
+    /**
+     * Computes the next root. This may call external CAs, so it runs before the transaction, which checks that the
+     * cluster's version is unchanged.
+     */
     private RootCA nextRoot(Cluster seen, UpdateClusterRequest request) {
         try {
             return ca.next(seen.getRootCa(), seen.getSpec().getCaConfig(), request.getSpec().getCaConfig());

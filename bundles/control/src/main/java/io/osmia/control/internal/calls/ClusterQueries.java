@@ -8,7 +8,7 @@ import io.osmia.wire.swarmkit.GetClusterResponse;
 import io.osmia.wire.swarmkit.ListClustersRequest;
 import io.osmia.wire.swarmkit.ListClustersResponse;
 
-/** The cluster object as it is shown (rule 1.8.3). No answer holds a key. */
+/** Reads of the cluster object (rule 1.8.3). Responses contain no keys. */
 public final class ClusterQueries {
 
     private final StoreAccess store;

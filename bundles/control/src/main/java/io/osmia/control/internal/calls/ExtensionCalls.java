@@ -19,7 +19,7 @@ public final class ExtensionCalls {
 
     private static final Refusal NO_ID = Refusal.invalid("extension ID must be provided");
 
-    /** How many resources a refusal names. */
+    /** Maximum number of resources that a refusal lists. */
     private static final int NAMED = 10;
 
     private final StoreAccess store;

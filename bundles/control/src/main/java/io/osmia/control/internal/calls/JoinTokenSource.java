@@ -12,12 +12,12 @@ public final class JoinTokenSource {
 
     private final RandomGenerator random;
 
-    /** @param random must be fit for secrets */
+    /** @param random a cryptographically secure source */
     public JoinTokenSource(RandomGenerator random) {
         this.random = random;
     }
 
-    /** A token that is like the given one but for its secret, which is the last part. */
+    /** The same token with a new secret, which is its last part. */
     String successor(String token) {
         byte[] secret = new byte[SECRET_BYTES];
         random.nextBytes(secret);

@@ -41,7 +41,7 @@ public final class NetworkCalls {
                 .build();
     }
 
-    /** Clients try a word as an id first, so a predefined network must not hide a stored one with its name. */
+    /** Clients first try a name as an id, so a predefined network must not hide a stored network of the same name. */
     private static Network existing(View view, String id) {
         return PredefinedNetworks.get(id)
                 .filter(any -> view.find(Table.NETWORKS, By.name(id)).isEmpty())
@@ -90,7 +90,7 @@ public final class NetworkCalls {
 
     private static Optional<Refusal> overlapping(Tx tx, Subnet subnet) {
         for (Network other : tx.find(Table.NETWORKS, By.ALL)) {
-            // Until the allocator has seen it, a network only has what it asks for.
+            // A network that is not allocated yet only has the subnet of its spec.
             IPAMOptions ipam = other.hasIpam() ? other.getIpam() : other.getSpec().getIpam();
             Optional<Subnet> taken = ipam.getConfigsList().stream()
                     .flatMap(config -> Subnet.parse(config.getSubnet()).stream())

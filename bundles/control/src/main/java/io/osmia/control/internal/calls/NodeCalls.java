@@ -73,7 +73,7 @@ public final class NodeCalls {
                 && request.getSpec().getDesiredRole() == NodeRole.WORKER;
     }
 
-    /** Why a manager may not become a worker now. */
+    /** Why the manager cannot be demoted now. */
     private Optional<Refusal> objection(Tx tx, Node node) {
         if (isLastManager(tx, node)) {
             return Optional.of(Refusal.precondition("attempting to demote the last manager of the swarm"));
@@ -89,7 +89,7 @@ public final class NodeCalls {
                         "can't remove member from the raft: this would result in a loss of quorum " + loss));
     }
 
-    /** Of several that are demoted at once, all are still managers, but the last one is not to follow the others. */
+    /** Counts desired roles, so that concurrent demotions cannot remove all managers. */
     private static boolean isLastManager(Tx tx, Node node) {
         return tx.find(Table.NODES, new By.Role(NodeRole.MANAGER)).stream()
                 .filter(other -> !other.getId().equals(node.getId()))

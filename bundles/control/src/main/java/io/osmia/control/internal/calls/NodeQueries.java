@@ -14,7 +14,7 @@ import io.osmia.wire.swarmkit.NodeSpec;
 import io.osmia.wire.swarmkit.RaftMemberStatus.Reachability;
 import java.util.List;
 
-/** Nodes as they are shown (rule 1.5). */
+/** Reads of nodes (rule 1.5). */
 public final class NodeQueries {
 
     private final StoreAccess store;
@@ -70,7 +70,7 @@ public final class NodeQueries {
         return membership == NodeSpec.Membership.UNRECOGNIZED ? Selection.NOTHING : new By.Membership(membership);
     }
 
-    /** With its place in the raft group as it is now, which is never stored (rule 1.5.1). */
+    /** Adds the node's current status in the raft group, which is never stored (rule 1.5.1). */
     static Node shown(Node node, List<Membership.Member> members) {
         Node.Builder shown = node.toBuilder().setVXLANUDPPort(Redaction.vxlanPort(node.getVXLANUDPPort()));
         members.stream()

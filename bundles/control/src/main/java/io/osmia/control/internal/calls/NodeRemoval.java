@@ -18,7 +18,7 @@ import io.osmia.wire.swarmkit.TaskStatus;
 import java.util.List;
 import java.util.Optional;
 
-/** Removes a node: its certificate is worth nothing any more, its tasks are orphans (rule 1.5.4). */
+/** Removes a node: blacklists its certificate and marks its tasks as orphaned (rule 1.5.4). */
 final class NodeRemoval {
 
     private static final String ORPHANED = "Task belonged to a node that has been deleted";

@@ -15,14 +15,14 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** What is done with secrets and configs alike (rule 1.7): objects with a name and data that never change. */
+/** The calls that secrets and configs have in common (rule 1.7). The name and the data of both are immutable. */
 final class Payloads<T extends Message> {
 
     /**
-     * One of the two kinds.
+     * The differences between secrets and configs.
      *
-     * @param labelled the object with these labels instead of its own
-     * @param users services that use the object of this id
+     * @param labelled replaces the labels of an object
+     * @param users query for the services that use the object with this id
      */
     record Kind<T extends Message>(
             Table<T> table,
@@ -59,7 +59,7 @@ final class Payloads<T extends Message> {
     }
 
     /**
-     * Rule 1.7.4: only the labels; data that is not given is not to be changed.
+     * Updates the labels (rule 1.7.4). The data has to be empty or equal to the stored data.
      *
      * @param complete whether the request has a version and a spec
      */

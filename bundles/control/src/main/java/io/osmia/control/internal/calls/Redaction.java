@@ -6,7 +6,7 @@ import io.osmia.wire.swarmkit.Secret;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** What callers may see of objects that hold secrets. */
+/** Removes keys and secret data from objects before they are sent to callers. */
 public final class Redaction {
 
     private static final String DEFAULT_POOL = "10.0.0.0/8";
@@ -15,7 +15,7 @@ public final class Redaction {
 
     private Redaction() {}
 
-    /** Rule 1.8.3: what is not named there, a key of a later version included, is left out. */
+    /** Copies only the fields of rule 1.8.3, so that a key added by a later version is not exposed. */
     public static Cluster cluster(Cluster cluster) {
         Cluster.Builder shown = Cluster.newBuilder()
                 .setId(cluster.getId())
@@ -47,12 +47,12 @@ public final class Redaction {
                 .setSubnetSize(cluster.getSubnetSize() == 0 ? DEFAULT_SUBNET_SIZE : cluster.getSubnetSize());
     }
 
-    /** The port in use, also where none was chosen. */
+    /** The stored VXLAN port, or the default. */
     static int vxlanPort(int stored) {
         return stored == 0 ? DEFAULT_VXLAN_PORT : stored;
     }
 
-    /** What the caller of the current call may see of a response (rule 1.7.8). */
+    /** The redaction of responses for the caller of the current call (rule 1.7.8). */
     public static <T> UnaryOperator<T> forCaller() {
         return Caller.isViewer()
                 ? ViewerRedaction::of

@@ -100,7 +100,7 @@ public final class ResourceCalls {
     /** Absent parts keep their values. */
     private static Resource changed(Resource stored, UpdateResourceRequest request) {
         if (stored.getMeta().getVersion().getIndex() != request.getResourceVersion().getIndex()) {
-            // Unlike that of any other update (rule 1.1.5).
+            // Other updates report a stale version as UNKNOWN (rule 1.1.5).
             throw Refusal.invalid(StoreException.Reason.OUT_OF_SEQUENCE.text()).exception();
         }
         Resource.Builder changed = stored.toBuilder();

@@ -23,7 +23,7 @@ import io.osmia.wire.swarmkit.UpdateSecretResponse;
 import java.util.Map;
 import java.util.Optional;
 
-/** Calls about secrets (rule 1.7). No answer holds the payload. */
+/** Calls about secrets (rule 1.7). Responses never contain the data. */
 public final class SecretCalls {
 
     private final StoreAccess store;
@@ -67,9 +67,7 @@ public final class SecretCalls {
                 .build();
     }
 
-    /**
-     * @param drivers those that this manager can reach
-     */
+    /** @param drivers the secret drivers of this manager */
     public CreateSecretResponse create(CreateSecretRequest request, SecretDrivers drivers) {
         StoreAccess.need(request.hasSpec());
         Refusal.raise(PayloadRules.check(request.getSpec()));

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
  */
 final class Selection<T extends Message> {
 
-    /** For a value that no object can have, e.g. of a newer protocol. */
+    /** Matches no object; used for values that this version does not know. */
     static final By NOTHING = By.or(List.of());
 
     private final Table<T> table;
@@ -24,9 +24,7 @@ final class Selection<T extends Message> {
     private final List<Predicate<T>> tests = new ArrayList<>();
     private By index = By.ALL;
 
-    /**
-     * @param name what name filters compare with
-     */
+    /** @param name gives the name that name filters compare */
     Selection(Table<T> table, Function<T, String> name) {
         this.table = table;
         this.name = name;
@@ -44,7 +42,7 @@ final class Selection<T extends Message> {
         return filter(prefixes, By::idPrefix, object -> startsWithAny(table.id(object), prefixes));
     }
 
-    /** One more filter; without values it is not given and lets everything pass. */
+    /** Adds a filter. A filter without values matches all objects. */
     <V> Selection<T> filter(List<V> values, Function<V, By> term, Predicate<T> test) {
         if (!values.isEmpty()) {
             if (index == By.ALL) {

@@ -81,7 +81,8 @@ public final class ServiceCalls {
         ServiceSpec spec = request.getSpec();
         Refusal.raise(ServiceRules.check(spec));
         Refusal.raise(ConstraintRules.check(spec, ServiceSpec.getDefaultInstance(), placement));
-        // Told after rule breaks, so that a user is not sent away to wait for what would be refused anyway.
+        // Invalid specs are reported first, so that users do not wait for a feature with a spec that would be refused
+        // anyway.
         Refusal.raise(UnsupportedFields.in(SupportedFields.SERVICE, spec));
         Service service = Service.newBuilder()
                 .setId(store.ids().next())
@@ -113,7 +114,7 @@ public final class ServiceCalls {
         return UpdateServiceResponse.newBuilder().setService(updated).build();
     }
 
-    /** Rule 1.4.18: what changes between the specs is judged before the version, as SwarmKit does. */
+    /** Checks the differences between the specs before the version, as SwarmKit does (rule 1.4.18). */
     private Service update(Tx tx, UpdateServiceRequest request) {
         Service stored = StoreAccess.existing(tx, Table.SERVICES, request.getServiceId());
         Refusal.raise(ServiceNetworks.conflict(tx, stored.getId(), request.getSpec(), stored.getSpec()));
@@ -136,7 +137,7 @@ public final class ServiceCalls {
     private Service rollBack(Tx tx, Service stored, UpdateServiceRequest request) {
         Refusal.raise(ServiceChange.objectionToRollback(stored));
         StoreAccess.sameVersion(Table.SERVICES, stored, request.getServiceVersion());
-        // They may have been removed since, because only the current spec counts as use.
+        // Secrets and configs of the previous spec may have been removed, because only the current spec protects them.
         Refusal.raise(ServicePayloads.missing(tx, stored.getPreviousSpec()));
         Refusal.raise(ServiceNetworks.conflict(tx, stored.getId(), stored.getPreviousSpec(), stored.getSpec()));
         ServiceNetworks.prepare(tx, stored.getPreviousSpec(), stored.getSpec(), store.ids());
@@ -144,7 +145,7 @@ public final class ServiceCalls {
         return tx.update(Table.SERVICES, JobIteration.next(changed, store.now()));
     }
 
-    /** Rule 1.4.19: gone at once; its tasks are the orchestrator's. */
+    /** Deletes the service at once; the orchestrator removes its tasks (rule 1.4.19). */
     public RemoveServiceResponse remove(RemoveServiceRequest request) {
         store.write(tx -> {
             Service stored = StoreAccess.existing(tx, Table.SERVICES, request.getServiceId());

@@ -9,12 +9,12 @@ import io.osmia.wire.swarmkit.UpdateStatus;
 import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
 import java.util.Optional;
 
-/** When the spec of a stored service may be replaced or rolled back, and what the latter makes of it (rules 1.1.6 and 1.4.18). */
+/** Checks updates and rollbacks of a service, and computes the result of a rollback (rules 1.1.6 and 1.4.18). */
 final class ServiceChange {
 
     private ServiceChange() {}
 
-    /** Why the spec cannot take the place of the stored one. */
+    /** Why the spec cannot replace the stored spec. */
     static Optional<Refusal> objection(View view, ServiceSpec stored, ServiceSpec spec) {
         if (!stored.getNetworksList().equals(spec.getNetworksList())
                 && stored.getTask().getNetworksList().equals(spec.getTask().getNetworksList())) {
@@ -33,7 +33,7 @@ final class ServiceChange {
         return Optional.empty();
     }
 
-    /** Why there is nothing to go back to. */
+    /** Why the service cannot be rolled back. */
     static Optional<Refusal> objectionToRollback(Service stored) {
         return stored.hasPreviousSpec()
                 ? Optional.empty()
@@ -41,7 +41,7 @@ final class ServiceChange {
                         Refusal.precondition("service " + stored.getId() + " does not have a previous spec"));
     }
 
-    /** The service with its former spec; the present one becomes the former. */
+    /** The service with its current and previous spec swapped. */
     static Service rolledBack(Service stored, Timestamp now) {
         Service.Builder changed = withFormer(stored)
                 .setSpec(stored.getPreviousSpec())

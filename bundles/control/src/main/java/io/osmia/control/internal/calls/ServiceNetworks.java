@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What a service asks of the cluster's networks and ports (rules 1.4.12 to 1.4.14). */
+/** Checks the networks and published ports of a service against the cluster (rules 1.4.12 to 1.4.14). */
 final class ServiceNetworks {
 
     private static final String INGRESS = "ingress";
@@ -32,7 +32,7 @@ final class ServiceNetworks {
     /**
      * Checks the networks, and makes the ingress network when the first service publishes a port on every node.
      *
-     * @param stored its present spec: what that says already is not judged again
+     * @param stored the service's current spec, whose networks are not checked again
      */
     static void prepare(Tx tx, ServiceSpec spec, ServiceSpec stored, Ids ids) {
         List<NetworkAttachmentConfig> news = new ArrayList<>(NetworkUse.overlays(spec));
@@ -63,7 +63,7 @@ final class ServiceNetworks {
     private static void makeIngress(Tx tx, Ids ids) {
         NetworkSpec.Builder spec = NetworkSpec.newBuilder().setIngress(true);
         spec.getAnnotationsBuilder().setName(INGRESS);
-        // Empty but present, as in SwarmKit: a Go client that reads the names in them would fail without.
+        // Empty but present, as in SwarmKit: Go clients dereference these fields.
         spec.getDriverConfigBuilder();
         spec.getIpamBuilder().getDriverBuilder();
         StoreAccess.create(tx, Table.NETWORKS, Network.newBuilder().setId(ids.next()).setSpec(spec).build(),
@@ -72,10 +72,10 @@ final class ServiceNetworks {
     }
 
     /**
-     * Whether another service has one of its ports.
+     * Refuses a published port that another service uses.
      *
-     * @param serviceId the service itself, whose ports are its own
-     * @param stored its present spec: if the endpoint is the same, it is not judged again
+     * @param serviceId the service to check, whose own ports are no conflict
+     * @param stored its current spec; an unchanged endpoint is not checked again
      */
     static Optional<Refusal> conflict(View view, String serviceId, ServiceSpec spec, ServiceSpec stored) {
         if (spec.getEndpoint().equals(stored.getEndpoint())

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Whether the secrets and configs exist that a service refers to (rule 1.4.15). */
+/** Checks that the secrets and configs of a service exist (rule 1.4.15). */
 final class ServicePayloads {
 
     private ServicePayloads() {}

@@ -19,7 +19,7 @@ final class ServiceStatuses {
         this.view = view;
     }
 
-    /** A service that does not exist has an entry too. */
+    /** Also returns a status for a service that does not exist. */
     ServiceStatus of(String serviceId) {
         ServiceStatus.Builder status = ServiceStatus.newBuilder().setServiceId(serviceId);
         Service service = view.get(Table.SERVICES, serviceId);
@@ -54,7 +54,7 @@ final class ServiceStatuses {
                         && task.getStatus().getState() != TaskState.COMPLETE);
     }
 
-    /** By slot or node: one that was thought lost may complete beside the one in its place. */
+    /** Counts each slot or node once, because a task on a lost node may complete in addition to its replacement. */
     private static long completed(List<Task> tasks, boolean global) {
         return tasks.stream()
                 .filter(task -> task.getStatus().getState() == TaskState.COMPLETE)

@@ -10,8 +10,8 @@ import io.osmia.wire.swarmkit.NodeRole;
 import java.time.Duration;
 
 /**
- * Nodes that run SwarmKit's own software, such as container engines in swarm mode. They are workers like any other, and no
- * managers: theirs speak another form of raft.
+ * Nodes that run SwarmKit, such as Docker Engines in swarm mode. They can be workers, but not managers, because their
+ * raft protocol differs.
  */
 public final class StockNodes {
 
@@ -30,7 +30,10 @@ public final class StockNodes {
         this.removal = new NodeRemoval(store, clusterId);
     }
 
-    /** Whether a node has told what it is, and that is none of ours: those name their executors, or say that they have none. */
+    /**
+     * Whether the node has a description without Osmia's marks: an Osmia node lists its executors, or states that it
+     * has none.
+     */
     static boolean is(Node node) {
         EngineDescription engine = node.getDescription().getEngine();
         return !engine.getEngineVersion().isEmpty()
@@ -38,7 +41,7 @@ public final class StockNodes {
                 && engine.getLabelsMap().keySet().stream().noneMatch(label -> label.startsWith(LABELS));
     }
 
-    /** Why such a node is not promoted. */
+    /** The refusal to promote a SwarmKit node. */
     static Refusal promotion(Node node) {
         return Refusal.precondition("node " + node.getId() + " (" + node.getDescription().getHostname()
                 + ") runs SwarmKit's software, version " + node.getDescription().getEngine().getEngineVersion()
@@ -46,18 +49,21 @@ public final class StockNodes {
                 + " of 'osmia cluster join-token manager'");
     }
 
-    /** Its agent may have connected before it asks, so the record may have a description, or even tasks. */
+    /**
+     * The node's agent may have connected before the request to join raft, so the node may have a description and
+     * tasks.
+     */
     private boolean hasJustJoined(Node node) {
         return node.getDescription().getHostname().isEmpty()
                 || Times.of(node.getMeta().getCreatedAt()).plus(JOINING).isAfter(store.clock().now());
     }
 
     /**
-     * Answers a node that wants to be a manager in SwarmKit's way, which ours never do. One that joined for this alone leaves
-     * nothing behind; one that was a worker before is to be one again.
+     * Refuses SwarmKit's request to join as a manager. Deletes the node object if the node has just joined, and
+     * otherwise makes the node a worker again.
      *
-     * @param nodeId who asks
-     * @return why it cannot be
+     * @param nodeId the caller
+     * @return the refusal to send
      */
     public Refusal refuse(String nodeId) {
         store.write(tx -> {

@@ -16,9 +16,9 @@ import io.osmia.wire.swarmkit.Version;
 import java.util.function.Function;
 
 /**
- * The store on behalf of one leadership, with what new objects need.
+ * Access to the store for one leadership, with the clock and the ids for new objects.
  *
- * @param term the leadership that answers the calls
+ * @param term the term of that leadership
  */
 public record StoreAccess(Store store, long term, Clock clock, Ids ids) {
 
@@ -35,7 +35,7 @@ public record StoreAccess(Store store, long term, Clock clock, Ids ids) {
                 });
     }
 
-    /** No leadership has it: the store refuses a change with LOST_LEADERSHIP. */
+    /** A term of no leadership, so that the store refuses writes with LOST_LEADERSHIP. */
     private static final long NO_TERM = -1;
 
     View view() {
@@ -51,7 +51,10 @@ public record StoreAccess(Store store, long term, Clock clock, Ids ids) {
         return Times.of(clock.now());
     }
 
-    /** The object, or a refusal: without an id the given one, NOT_FOUND when there is none (rules 1.3.1 and 1.3.2). */
+    /**
+     * Returns the object. Throws the given refusal for an empty id, and NOT_FOUND for an unknown id (rules 1.3.1 and
+     * 1.3.2).
+     */
     static <T extends Message> T existing(View view, Table<T> table, String id, Refusal withoutId) {
         if (id.isEmpty()) {
             throw withoutId.exception();
@@ -67,7 +70,7 @@ public record StoreAccess(Store store, long term, Clock clock, Ids ids) {
         return existing(view, table, id, Refusal.INVALID_ARGUMENT);
     }
 
-    /** The object, or a refusal in the words that removals of some kinds have (rule 1.3.2). */
+    /** Like {@code existing}, with the NOT_FOUND message that SwarmKit has for some removals (rule 1.3.2). */
     static <T extends Message> T toRemove(View view, Table<T> table, String id, Refusal withoutId) {
         T object = id.isEmpty() ? null : view.get(table, id);
         if (!id.isEmpty() && object == null) {
@@ -76,7 +79,7 @@ public record StoreAccess(Store store, long term, Clock clock, Ids ids) {
         return existing(view, table, id, withoutId);
     }
 
-    /** Creates the object; refuses in these words if its name is taken. */
+    /** Creates the object; throws the given refusal if its name is taken. */
     static <T extends Message> T create(Tx tx, Table<T> table, T object, Refusal taken) {
         try {
             return tx.create(table, object);
@@ -85,14 +88,14 @@ public record StoreAccess(Store store, long term, Clock clock, Ids ids) {
         }
     }
 
-    /** Fails as the store would, for checks that compare with the stored object and must not judge by another one. */
+    /** Refuses a stale version as the store would, before other checks compare the request with a newer object. */
     static <T extends Message> void sameVersion(Table<T> table, T stored, Version given) {
         if (table.meta(stored).getVersion().getIndex() != given.getIndex()) {
             throw new StoreException(StoreException.Reason.OUT_OF_SEQUENCE);
         }
     }
 
-    /** Refuses a call that lacks something mandatory (rule 1.3.1). */
+    /** Refuses a call that lacks a mandatory argument (rule 1.3.1). */
     static void need(boolean given) {
         if (!given) {
             throw Refusal.INVALID_ARGUMENT.exception();

@@ -76,7 +76,7 @@ public final class TaskCalls {
         return service != null && !dirt.dirty(service, task, view.get(Table.NODES, task.getNodeId()));
     }
 
-    /** Rule 1.9.1: gone at once; the orchestrator makes another one if it is still wanted. */
+    /** Deletes the task at once; the orchestrator replaces it if its service needs it (rule 1.9.1). */
     public RemoveTaskResponse remove(RemoveTaskRequest request) {
         store.write(tx -> {
             Task stored = StoreAccess.existing(tx, Table.TASKS, request.getTaskId());

@@ -9,7 +9,7 @@ final class Union {
 
     private Union() {}
 
-    /** Everything when nothing is asked for. */
+    /** Matches all objects when the three lists are empty. */
     static By of(List<String> names, List<String> namePrefixes, List<String> idPrefixes) {
         List<By> terms = Stream.of(
                 names.stream().map(By::name),

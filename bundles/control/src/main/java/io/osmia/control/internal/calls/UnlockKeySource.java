@@ -9,7 +9,7 @@ public final class UnlockKeySource {
 
     private final RandomGenerator random;
 
-    /** @param random must be fit for secrets */
+    /** @param random a cryptographically secure source */
     public UnlockKeySource(RandomGenerator random) {
         this.random = random;
     }

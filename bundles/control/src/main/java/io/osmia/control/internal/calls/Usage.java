@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Which services need an object that is to be removed. */
+/** Refuses the removal of a secret or config that services use. */
 final class Usage {
 
     private Usage() {}

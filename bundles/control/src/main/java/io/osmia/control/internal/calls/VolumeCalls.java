@@ -39,7 +39,7 @@ public final class VolumeCalls {
                 .build();
     }
 
-    /** Filters in an order of their own (rule 1.3.6). */
+    /** The filters have another order than those of other lists (rule 1.3.6). */
     public ListVolumesResponse list(ListVolumesRequest request) {
         ListVolumesRequest.Filters filters = request.getFilters();
         return ListVolumesResponse.newBuilder()
@@ -64,7 +64,7 @@ public final class VolumeCalls {
                 .build();
     }
 
-    /** The driver makes it soon; until then the volume has no info. */
+    /** The driver creates the storage asynchronously; until then the volume has no info. */
     public CreateVolumeResponse create(CreateVolumeRequest request) {
         if (!request.hasSpec()) {
             throw Refusal.invalid("spec must not be nil").exception();
@@ -100,8 +100,8 @@ public final class VolumeCalls {
     }
 
     /**
-     * Has the driver delete the volume, which is forgotten after that. With force it is forgotten at once, and what the
-     * driver keeps of it stays.
+     * Marks the volume for deletion: the driver deletes its storage, then the object is removed. With force the object
+     * is removed at once, and the storage stays.
      */
     public RemoveVolumeResponse remove(RemoveVolumeRequest request) {
         store.write(tx -> {
@@ -118,7 +118,7 @@ public final class VolumeCalls {
         return RemoveVolumeResponse.getDefaultInstance();
     }
 
-    /** A task has the volume before its node is told to publish it. */
+    /** Checks the tasks, because a task is assigned the volume before the volume has a publish status for its node. */
     private static boolean isUsed(Tx tx, Volume volume) {
         return tx.find(Table.TASKS, new By.VolumeAttachment(volume.getId())).stream()
                 .anyMatch(task -> !Rejections.isOver(task));

@@ -18,7 +18,7 @@ import javax.net.ssl.SSLException;
 /** HTTP requests with a common deadline, and a limit for the size of responses. */
 final class RegistryHttp implements AutoCloseable {
 
-    /** Largest manifest that registries have to accept. */
+    /** The size of manifests that registries must accept, in bytes. */
     private static final int LARGEST_BODY = 4 << 20;
 
     private final HttpClient client;

@@ -39,7 +39,7 @@ final class RegistrySession {
     static RegistrySession open(RegistryHttp http, URI server, boolean plain, RegistryAuth auth, String scope)
             throws RegistryException {
         HttpResponse<byte[]> greeting = plain ? greetPlain(http, server) : greet(http, server);
-        // Of a redirect only the scheme counts, so that the password goes to no other server.
+        // Only the scheme of a redirect is used, so that the password goes to no other server.
         URI api = URI.create(greeting.uri().getScheme() + "://" + server.getAuthority() + "/v2/");
         RegistrySession session = new RegistrySession(http, api, auth);
         session.authorize(greeting.headers().firstValue("WWW-Authenticate").orElse(""), scope);

@@ -7,7 +7,10 @@ import java.util.regex.Pattern;
 /** Names of services and networks (rule 1.3.3). */
 public final class AnnotationRules {
 
-    /** Says what the rule's expression says, without its nested repetition, which takes ages over a long bad name. */
+    /**
+     * Equivalent to the rule's expression, whose nested repetition would backtrack for very long on a long invalid
+     * name.
+     */
     private static final Pattern DNS_COMPONENT = Pattern.compile("[a-zA-Z0-9](?:[-_a-zA-Z0-9]*[a-zA-Z0-9])?");
     private static final int LONGEST = 63;
 

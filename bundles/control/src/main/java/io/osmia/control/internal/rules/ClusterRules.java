@@ -7,10 +7,10 @@ import io.osmia.wire.swarmkit.CAConfig;
 import io.osmia.wire.swarmkit.ClusterSpec;
 import java.util.Optional;
 
-/** What a cluster spec must satisfy by itself (rule 1.8.1). */
+/** Checks of a cluster spec that need no other objects (rule 1.8.1). */
 public final class ClusterRules {
 
-    /** The only name a cluster has. */
+    /** The name of every cluster. */
     public static final String NAME = "default";
 
     private static final Duration SHORTEST_EXPIRY = Durations.fromHours(1);

@@ -13,7 +13,7 @@ public final class ConstraintRules {
 
     private ConstraintRules() {}
 
-    /** The syntax, which is the same for all evaluators. */
+    /** Checks the syntax, which is the same for all evaluators. */
     static Optional<Refusal> check(String expression) {
         try {
             ConstraintExpression.parse(expression);

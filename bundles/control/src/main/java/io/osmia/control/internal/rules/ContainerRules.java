@@ -13,18 +13,18 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/** What a container spec must satisfy by itself (rule 1.4.7). */
+/** Checks of a container spec that need no other objects (rule 1.4.7). */
 final class ContainerRules {
 
     private static final Duration SHORTEST =
             Duration.newBuilder().setNanos(1_000_000).build();
 
-    /** As long as all ids, because a template may take a part of one. */
+    /** Has the length of real ids, because a template may slice an id. */
     private static final String SOME_ID = "0123456789abcdefghijklmno";
 
     private ContainerRules() {}
 
-    /** The templates are expanded on trial, so the rules see what a task would see. */
+    /** Expands the templates with example data, and checks the result. */
     static Optional<Refusal> check(Annotations service, ContainerSpec template) {
         TaskData example = new TaskData(
                 new TaskData.Service(SOME_ID, service.getName(), service.getLabelsMap()),

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What the ports, networks and name servers of a service must satisfy by themselves (rules 1.4.11 and 5.6.11). */
+/** Checks of a service's ports, networks and name servers that need no other objects (rules 1.4.11 and 5.6.11). */
 final class EndpointRules {
 
     private static final int HIGHEST_PORT = 65_535;

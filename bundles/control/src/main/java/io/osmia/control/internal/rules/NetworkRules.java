@@ -10,7 +10,7 @@ import io.osmia.wire.swarmkit.NetworkSpec;
 import java.util.Optional;
 import java.util.Set;
 
-/** What a network spec must satisfy by itself, in the order of rules 1.6.1 and 5.6.12. */
+/** Checks of a network spec that need no other objects, in the order of rules 1.6.1 and 5.6.12. */
 public final class NetworkRules {
 
     private static final String OVERLAY = "overlay";
@@ -19,7 +19,7 @@ public final class NetworkRules {
     /** The smallest subnet has room for a gateway, a service, a node and some tasks. */
     static final int MOST_BITS = 29;
 
-    /** Every host of the internet has to handle packets of this size (RFC 791); the packets of jumbo frames end at the other. */
+    /** The MTU ranges from the packet size that every host must handle (RFC 791) to that of jumbo frames. */
     private static final int LEAST_MTU = 576;
 
     private static final int MOST_MTU = 9_000;

@@ -10,7 +10,7 @@ import io.osmia.wire.swarmkit.SecretSpec;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** What specs of secrets and configs must satisfy by themselves (rules 1.3.4, 1.7.1 and 1.7.2). */
+/** Checks of secret and config specs that need no other objects (rules 1.3.4, 1.7.1 and 1.7.2). */
 public final class PayloadRules {
 
     private static final int SECRET_LIMIT = 512_000;

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The form of references to secrets and configs; whether they exist is another question (rules 1.4.4 and 1.4.5). */
+/** Checks the form of references to secrets and configs, but not whether those exist (rules 1.4.4 and 1.4.5). */
 final class ReferenceRules {
 
     private ReferenceRules() {}
 
-    /** What the rules look at, the same for both kinds. A target that is not a file has no file name. */
+    /** The common fields of secret and config references. The file name is empty unless the target is a file. */
     private record Reference(String id, String name, boolean hasTarget, boolean toFile, String fileName) {
 
         static Reference of(SecretReference secret) {

@@ -5,10 +5,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Why a call is refused, as the caller sees it.
+ * The status with which a call is refused.
  *
  * @param code gRPC status code
- * @param text message, as the rules word it
+ * @param text message, in the wording of the rules
  */
 public record Refusal(Status.Code code, String text) {
 
@@ -40,7 +40,7 @@ public record Refusal(Status.Code code, String text) {
         return new Refusal(Status.Code.UNIMPLEMENTED, text);
     }
 
-    /** What no component can do yet. */
+    /** The refusal of a feature that is not implemented. */
     public static Refusal notYet(String what) {
         return unimplemented(what + " is not supported yet");
     }
@@ -50,7 +50,7 @@ public record Refusal(Status.Code code, String text) {
         return condition ? Optional.of(invalid(text)) : Optional.empty();
     }
 
-    /** The first failure wins: later checks are not even made. */
+    /** Returns the first refusal; later checks are not run. */
     @SafeVarargs
     static Optional<Refusal> first(Supplier<Optional<Refusal>>... checks) {
         for (Supplier<Optional<Refusal>> check : checks) {
@@ -62,14 +62,14 @@ public record Refusal(Status.Code code, String text) {
         return Optional.empty();
     }
 
-    /** Leaves the call, and undoes the transaction it is in. */
+    /** Throws the refusal, if present. That ends the call and rolls its transaction back. */
     public static void raise(Optional<Refusal> refusal) {
         if (refusal.isPresent()) {
             throw new RefusedException(refusal.get());
         }
     }
 
-    /** As gRPC has it. */
+    /** The refusal as a gRPC status. */
     public Status status() {
         return code.toStatus().withDescription(text);
     }

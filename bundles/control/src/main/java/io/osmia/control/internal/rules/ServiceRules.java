@@ -6,7 +6,7 @@ import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.UpdateConfig;
 import java.util.Optional;
 
-/** What a service spec must satisfy by itself, in the order of rule 1.4. */
+/** Checks of a service spec that need no other objects, in the order of rule 1.4. */
 public final class ServiceRules {
 
     private ServiceRules() {}
@@ -39,7 +39,7 @@ public final class ServiceRules {
                 () -> Refusal.when(job.getTotalCompletions() < 0, "Total completed jobs must not be negative"));
     }
 
-    /** Rule 1.4.10; the rollback config is never looked at. */
+    /** Checks the update config; the rollback config is not checked (rule 1.4.10). */
     private static Optional<Refusal> updates(ServiceSpec spec) {
         if (!spec.hasUpdate()) {
             return Optional.empty();

@@ -5,14 +5,14 @@ import com.google.protobuf.util.Durations;
 import io.grpc.Status;
 import java.util.Optional;
 
-/** Checks of durations; what passes {@link #readable} fits into 64 bits of nanoseconds. */
+/** Checks of durations. A duration that passes {@link #readable} fits into 64 bits of nanoseconds. */
 final class Spans {
 
     private static final long MOST_SECONDS = Long.MAX_VALUE / 1_000_000_000L;
 
     private Spans() {}
 
-    /** Refuses what is no duration, with the code that a failed conversion has (rule 1.4.2). */
+    /** Refuses an invalid duration, with the status code of SwarmKit's failed conversion (rule 1.4.2). */
     static Optional<Refusal> readable(Duration duration) {
         return isReadable(duration)
                 ? Optional.empty()
@@ -26,7 +26,7 @@ final class Spans {
         return Durations.isValid(duration) && Math.abs(duration.getSeconds()) < MOST_SECONDS;
     }
 
-    /** Refuses what is no duration, and with this text one that is negative. */
+    /** Refuses an invalid duration, and a negative duration with this text. */
     static Optional<Refusal> notNegative(Duration duration, String text) {
         return Refusal.first(
                 () -> readable(duration), () -> Refusal.when(Durations.isNegative(duration), text));

@@ -11,7 +11,7 @@ import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What a task spec must satisfy by itself (rules 1.4.1 to 1.4.8). */
+/** Checks of a task spec that need no other objects (rules 1.4.1 to 1.4.8). */
 final class TaskRules {
 
     private static final long LEAST_NANO_CPUS = 1_000_000;
@@ -43,7 +43,7 @@ final class TaskRules {
                         "invalid memory value " + memory + ": Must be at least 4MiB"));
     }
 
-    /** Cores in the shortest form that gives the number back: 0.0005, 4.2e-08, -1e+06. */
+    /** Formats cores with the fewest digits that parse back to the number: 0.0005, 4.2e-08, -1e+06. */
     static String cores(long nanoCpus) {
         BigDecimal number = BigDecimal.valueOf(nanoCpus, 9).stripTrailingZeros();
         int exponent = number.precision() - number.scale() - 1;

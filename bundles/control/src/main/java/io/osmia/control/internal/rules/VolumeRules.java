@@ -6,7 +6,7 @@ import io.osmia.wire.swarmkit.VolumeAccessMode.AccessTypeCase;
 import io.osmia.wire.swarmkit.VolumeSpec;
 import java.util.Optional;
 
-/** What a volume spec must satisfy by itself, and what may change in it (rule 1.9.2). */
+/** Checks of a volume spec and of its updates (rule 1.9.2). */
 public final class VolumeRules {
 
     private VolumeRules() {}
@@ -21,14 +21,14 @@ public final class VolumeRules {
                 () -> Refusal.when(
                         access.getAccessTypeCase() == AccessTypeCase.ACCESSTYPE_NOT_SET,
                         "Volume AccessMode must specify either Mount or Block access type"),
-                // Storage drivers have no name for it, so that each would refuse the volume.
+                // CSI has no access mode for this combination, so every driver would refuse the volume.
                 () -> Refusal.when(
                         access.getScope() == VolumeAccessMode.Scope.MULTI_NODE
                                 && access.getSharing() == VolumeAccessMode.Sharing.NONE,
                         "a volume for several nodes needs a Sharing mode other than NONE"));
     }
 
-    /** What an update cannot do without. */
+    /** Refuses an update request that lacks a mandatory field. */
     public static Optional<Refusal> missingPart(UpdateVolumeRequest request) {
         return Refusal.first(
                 () -> Refusal.when(request.getVolumeId().isEmpty(), "VolumeID must not be empty"),

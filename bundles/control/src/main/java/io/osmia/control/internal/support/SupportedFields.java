@@ -14,14 +14,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fields of a spec that some component honours. A field that is not named here is refused when it is submitted: this is
- * the one place to change when a component learns a new one. To refuse a field by name is needed only below one that is
- * allowed, or to have the refusal name it and not the message that it is in.
+ * The fields of specs that are implemented; all other fields are refused when submitted. Add a field here when a
+ * component implements it. An explicit refusal is only needed below an allowed field, or to make the error name the
+ * field instead of its parent message.
  */
 public final class SupportedFields {
 
     /**
-     * What only an executor can do is allowed: an executor that cannot do it rejects the task and names the field.
+     * Fields that depend on the executor are allowed: an executor that lacks one rejects the task and names the field.
      */
     public static final SupportedFields SERVICE = of(ServiceSpec.getDescriptor())
             .allow("annotations")
@@ -47,7 +47,7 @@ public final class SupportedFields {
             .allow("rollback")
             .allow("endpoint");
 
-    /** Which drivers and options there are is for the rules of networks. */
+    /** {@code NetworkRules} checks the drivers and their options. */
     public static final SupportedFields NETWORK = of(NetworkSpec.getDescriptor())
             .allow("annotations")
             .allow("driver_config")
@@ -89,7 +89,7 @@ public final class SupportedFields {
             .allow("data")
             .allow("templating.name");
 
-    /** The agent mounts folders; no executor takes devices from it. */
+    /** Block access is refused: the agent only mounts folders, and executors get no devices from it. */
     public static final SupportedFields VOLUME = of(VolumeSpec.getDescriptor())
             .allow("annotations")
             .allow("group")
@@ -101,7 +101,7 @@ public final class SupportedFields {
             .allow("capacity_range")
             .allow("availability");
 
-    /** What holds for a field and, unless something else is said of them, for the fields below it. */
+    /** The support of a field. Nested fields inherit it unless they have an entry of their own. */
     sealed interface Support {}
 
     record Allowed() implements Support {}
@@ -141,7 +141,7 @@ public final class SupportedFields {
         return type;
     }
 
-    /** All that is said, by path in wire names below the spec. */
+    /** All entries, by the path of wire names below the spec. */
     Map<String, Support> all() {
         return Map.copyOf(byPath);
     }
@@ -151,7 +151,7 @@ public final class SupportedFields {
         return byPath.get(path);
     }
 
-    /** Whether anything is said of a field below this one. */
+    /** Whether a field nested in this path has an entry. */
     boolean saysMoreBelow(String path) {
         String next = byPath.ceilingKey(path + ".");
         return next != null && next.startsWith(path + ".");

@@ -13,8 +13,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the first field of a submitted spec, in field order, that nobody honours. What the stored spec already says is no
- * news and passes; a field at its default is not set. The path in the refusal is in wire names, from {@code spec} on.
+ * Finds the first unsupported field of a submitted spec, in field order. Fields with their default value or with the
+ * value of the stored spec pass. The refusal has the path of wire names, starting with {@code spec}.
  */
 public final class UnsupportedFields {
 
@@ -29,7 +29,7 @@ public final class UnsupportedFields {
         return in(fields, submitted, submitted.getDefaultInstanceForType());
     }
 
-    /** Checks what a spec changes in the stored one. */
+    /** Checks the fields that differ from the stored spec. */
     public static Optional<Refusal> in(SupportedFields fields, Message submitted, Message stored) {
         return new UnsupportedFields(fields)
                 .below("", submitted, stored, null)
@@ -48,7 +48,7 @@ public final class UnsupportedFields {
         return Optional.empty();
     }
 
-    /** An empty message is the same as none, but for the members of a oneof, where being there is what they say. */
+    /** An empty message equals an absent message, except in a oneof, where presence selects the case. */
     private static boolean changes(FieldDescriptor field, Message submitted, Message stored) {
         boolean appears = field.getRealContainingOneof() != null && submitted.hasField(field) != stored.hasField(field);
         return appears || !submitted.getField(field).equals(stored.getField(field));

@@ -3,7 +3,7 @@ package io.osmia.control.internal.watch;
 import io.osmia.store.Change;
 import io.osmia.wire.swarmkit.WatchActionKind;
 
-/** Kinds of changes, as the protocol has them. */
+/** Converts kinds of changes to the protocol's watch actions. */
 final class Actions {
 
     private Actions() {}

@@ -12,8 +12,8 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The latest commits of this manager. Each watch reads them at its own pace; the oldest are dropped whether or not
- * everybody has read them, so that a slow reader costs neither memory nor time. Thread-safe.
+ * The latest commits of this manager. Each watch reads them at its own pace. The oldest are dropped even if unread, so
+ * a slow reader costs no memory and delays nobody. Thread-safe.
  */
 final class History {
 
@@ -65,7 +65,7 @@ final class History {
         return CHANGE + (long) object.getSerializedSize();
     }
 
-    /** Forgets everything: the commits up to this version are unknown. */
+    /** Drops all commits; the history then starts after this version. */
     void restart(long version) {
         lock.lock();
         try {
@@ -79,7 +79,7 @@ final class History {
         }
     }
 
-    /** The version after which no commit is missing here. */
+    /** The history has every commit after this version. */
     long start() {
         lock.lock();
         try {

@@ -20,7 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** What a watch tells about a commit. */
+/** Converts a commit to the messages of a watch. */
 final class Messages {
 
     /**
@@ -42,8 +42,8 @@ final class Messages {
     }
 
     /**
-     * The wanted changes of a commit; no message if there are none. The version is in the last message, so that who
-     * continues from it has seen all of them (rule 9.2.3).
+     * The selected changes of a commit; no message if there are none. Only the last message has the version, so a
+     * client that resumes from it has seen the whole commit (rule 9.2.3).
      */
     List<WatchMessage> of(History.Kept commit) {
         List<WatchMessage> messages = new ArrayList<>();

@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** The changes that a watch asks for: those that one of its entries selects (rules 9.2.4 and 9.2.5). */
+/** Selects the changes that match an entry of a watch request (rules 9.2.4 and 9.2.5). */
 final class Wanted {
 
     private static final int ALL_ACTIONS = 7;
@@ -27,8 +27,8 @@ final class Wanted {
     }
 
     /**
-     * @param entries all changes are wanted if there are none
-     * @throws io.osmia.control.internal.rules.RefusedException for an entry that selects nothing that there could be
+     * @param entries an empty list selects all changes
+     * @throws io.osmia.control.internal.rules.RefusedException for an entry that can never match
      */
     static Wanted of(List<WatchEntry> entries) {
         return new Wanted(entries.stream().map(Wanted::entry).toList());
@@ -73,7 +73,7 @@ final class Wanted {
                 && wanted.test(table.type().cast(change.object()));
     }
 
-    /** Of each group there can be one filter. */
+    /** The group of a filter; an entry may have one filter of each group. */
     private static ByCase group(ByCase filter) {
         return switch (filter) {
             case ID_PREFIX -> ByCase.ID;

@@ -57,7 +57,7 @@ final class WatchCall {
         thread.interrupt();
     }
 
-    /** Instead of {@link #start}, when the manager has stopped. */
+    /** Ends a call that arrives after the manager has stopped; called instead of {@link #start}. */
     void refuse() {
         client.onError(stopping().asRuntimeException());
     }
@@ -81,7 +81,7 @@ final class WatchCall {
         }
     }
 
-    /** Returns why the watch cannot go on. */
+    /** Streams changes until the watch has to end, and returns the status to end it with. */
     private Status serve() throws InterruptedException {
         // The protocol's number is unsigned.
         if (from < 0 || !history.reaches(from, patience)) {

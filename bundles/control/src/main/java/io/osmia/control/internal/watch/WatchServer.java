@@ -23,15 +23,15 @@ import org.osgi.service.component.annotations.Reference;
 @Component(service = BindableService.class)
 public final class WatchServer extends WatchGrpc.WatchImplBase {
 
-    /** Commits that may wait for the history; it only stores them, so it is never far behind. */
+    /** Capacity of the store subscription, in commits. Appending to the history is fast, so the queue stays short. */
     private static final int WAITING = 10_000;
 
     private static final Duration IDLE = Duration.ofMinutes(1);
 
-    /** Part of the heap that the history may take. */
+    /** The history may take the heap size divided by this number. */
     private static final int SHARE = 32;
 
-    /** How long this manager may be behind another one. */
+    /** How long a watch waits for a version that its client has seen at another manager. */
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
     private final Store store;
@@ -43,7 +43,7 @@ public final class WatchServer extends WatchGrpc.WatchImplBase {
     private final Set<WatchCall> calls = new HashSet<>();
     private boolean stopped;
 
-    /** @param manager only its presence counts */
+    /** @param manager restricts the component to managers */
     @Activate
     public WatchServer(@Reference ManagerRole manager, @Reference Store store) {
         this(store, Runtime.getRuntime().maxMemory() / SHARE, PATIENCE);

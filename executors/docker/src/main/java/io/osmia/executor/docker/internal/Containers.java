@@ -40,7 +40,7 @@ final class Containers {
         return look(name).map(Container::of);
     }
 
-    /** A container that runs, whoever has made it. */
+    /** Finds a running container, including containers that this executor did not create. */
     Optional<OtherContainers.Running> running(String name) throws EngineException, InterruptedException {
         return look(name)
                 .filter(found -> found.path("State").path("Pid").asLong() > 0)

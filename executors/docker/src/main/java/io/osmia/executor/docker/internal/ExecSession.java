@@ -73,7 +73,7 @@ final class ExecSession implements TaskExec.Session {
         return session;
     }
 
-    /** A program in a terminal of the wrong size can still be used, and one that has ended already needs none. */
+    /** Resizes the terminal. A failure is only logged: the program works with a wrong size, or has ended already. */
     private void fit(int columns, int rows) throws InterruptedException {
         try {
             send(columns, rows);

@@ -138,7 +138,7 @@ final class PauseContainer {
         return body;
     }
 
-    /** Whether the engine refuses to start the task's container because this one does not run. */
+    /** Whether the engine refuses to start the task's container because the pause container does not run. */
     boolean isMissed(EngineException refusal) {
         String why = String.valueOf(refusal.getMessage());
         return why.contains("cannot join network of a non running container")

@@ -21,8 +21,8 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
 /**
- * A connection that the engine hands over to a program. The transport of docker-java has such connections too, but never ends the
- * program's input, for which most programs that read it wait.
+ * A connection to the engine that carries the input and output of an exec program. docker-java's transport cannot be
+ * used, because it never closes the program's input, and most programs that read input wait for its end.
  */
 final class ProgramConnection implements AutoCloseable {
 
@@ -35,7 +35,7 @@ final class ProgramConnection implements AutoCloseable {
     private final OutputStream input;
     private final Closeable end;
 
-    /** @param end ends the input alone */
+    /** @param end closes only the input */
     private ProgramConnection(Closeable socket, InputStream output, OutputStream input, Closeable end) {
         this.socket = socket;
         this.output = output;
@@ -108,7 +108,7 @@ final class ProgramConnection implements AutoCloseable {
         }
     }
 
-    /** Byte by byte, since the program's output may follow at once. */
+    /** Reads the response head byte by byte, because the program's output may follow at once. */
     private String head() throws IOException {
         StringBuilder head = new StringBuilder();
         while (head.length() < 4 || !head.substring(head.length() - 4).equals("\r\n\r\n")) {
@@ -121,12 +121,12 @@ final class ProgramConnection implements AutoCloseable {
         return head.toString();
     }
 
-    /** What the program writes. */
+    /** The program's output. */
     InputStream output() {
         return output;
     }
 
-    /** What the program reads; closing this ends its input alone. */
+    /** The program's input; closing it leaves the output open. */
     OutputStream input() {
         return new OutputStream() {
             @Override
@@ -160,7 +160,7 @@ final class ProgramConnection implements AutoCloseable {
         try {
             socket.close();
         } catch (IOException e) {
-            // It is gone already.
+            // The connection is closed already.
         }
     }
 }

@@ -45,7 +45,7 @@ final class Watch implements AutoCloseable {
 
     private volatile State state = new State(false, "the engine has not been reached yet", EngineFacts.NONE);
 
-    /** The facts of the state with the plugins that were installed at the last check. */
+    /** The engine's facts, with the plugins that were installed at the last check. */
     private volatile EngineFacts described = EngineFacts.NONE;
 
     /**
@@ -147,7 +147,10 @@ final class Watch implements AutoCloseable {
         lost("engine at " + engine.settings().host() + ": the connection was closed");
     }
 
-    /** Plugins come and go while the engine runs. The other requests show whether it is available. */
+    /**
+     * Refreshes the plugins, which may change while the engine runs. A failure here does not make the engine
+     * unavailable.
+     */
     private void askForPlugins(EngineFacts facts) throws InterruptedException {
         try {
             described = facts.with(engine.get("/plugins", "list its plugins"));

@@ -65,7 +65,7 @@ record ContainerState(
         PREPARED,
         /** Running, or about to end. */
         RUNNING,
-        /** Runs and stands still. */
+        /** Paused. */
         PAUSED,
         /** Has ended. */
         ENDED,

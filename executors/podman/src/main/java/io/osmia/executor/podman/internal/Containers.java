@@ -118,7 +118,7 @@ final class Containers {
         return Optional.of(answer.object());
     }
 
-    /** A container that runs, whoever has made it. */
+    /** Finds a running container, including containers that this executor did not create. */
     Optional<OtherContainers.Running> running(String name) throws ExecutorException, InterruptedException {
         return found(name, look(name))
                 .filter(found -> Json.number(Json.object(found, "State"), "Pid") > 0)

@@ -11,7 +11,10 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 
-/** Docker's word for the address of the machine. Podman 4 would write the word itself into {@code /etc/hosts}. */
+/**
+ * Resolves {@code host-gateway}, Docker's keyword for the machine's address. Podman 4 would write the keyword itself
+ * into {@code /etc/hosts}.
+ */
 final class HostGateway {
 
     private static final String WORD = "host-gateway";
@@ -28,7 +31,10 @@ final class HostGateway {
         Json.addUnlessEmpty(request, "hostadd", entries);
     }
 
-    /** Not the address of Podman's bridge, which only exists while a container uses that network. */
+    /**
+     * An address of the machine. That of Podman's bridge is unsuitable, because it only exists while a container uses
+     * that network.
+     */
     private static String address() throws ExecutorException {
         try {
             List<NetworkInterface> devices = Collections.list(NetworkInterface.getNetworkInterfaces());

@@ -40,7 +40,7 @@ final class HealthChecks {
         /** Guarded by running. */
         private int failures;
 
-        /** Of the last check. Guarded by running. */
+        /** Output of the last check. Guarded by running. */
         private String output = "";
 
         Round(Instant due) {

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** How far both output files of a task were read, in bytes. */
+/** The read offsets of a task's two output files, in bytes. */
 final class OutputPosition {
 
     private static final Pattern TEXT = Pattern.compile("([0-9]{1,18})\\.([0-9]{1,18})");
