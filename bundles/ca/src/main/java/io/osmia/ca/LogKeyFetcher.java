@@ -69,7 +69,7 @@ public final class LogKeyFetcher {
             }
         }
         if (!answered) {
-            throw new CaException("no other manager tells the cluster's log keys: "
+            throw new CaException("no other manager returned the cluster's log keys: "
                     + (failures.isEmpty() ? "none is known" : String.join("; ", failures)));
         }
     }

@@ -62,7 +62,7 @@ public final class RestoredNode {
             throw new CaException(
                     directory + " holds the certificate of a " + subject.unit() + " of cluster "
                             + subject.organization() + ", the backup is of cluster " + cluster.getId()
-                            + " and wants a manager of it; move the certificates away, and a new one is made");
+                            + " and needs a manager's certificate of it; move the certificates away, and a new one is made");
         }
         if (cluster.containsBlacklistedCertificates(subject.commonName())) {
             throw new CaException(

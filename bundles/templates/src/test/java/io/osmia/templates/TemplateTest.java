@@ -99,7 +99,7 @@ class TemplateTest {
         "a{{ ~ 2: an action is not closed",
         "{{.Service.Name} ~ 16: this character has no meaning in an action: }",
         "{{if true}}a ~ 3: this block has no end: if",
-        "a{{end}} ~ 4: nothing is open here that this could belong to: end",
+        "a{{end}} ~ 4: this keyword is outside of any block: end",
         "{{}} ~ 3: a value is missing here",
         "{{(print 1}} ~ 3: this parenthesis is not closed",
         "{{\"a}} ~ 3: a string is not closed",

@@ -39,7 +39,7 @@ public final class SigningKeys {
                     .orElseThrow(() -> new CaException("malformed private key: " + instead(blocks)));
             if (key.type().equals(Pem.ENCRYPTED_KEY)
                     || key.headers().getOrDefault("Proc-Type", "").contains("ENCRYPTED")) {
-                throw new CaException("the private key is encrypted, and nobody here knows its passphrase;"
+                throw new CaException("the private key is encrypted, and passphrases are not supported;"
                         + " 'openssl pkey -in FILE' writes it without");
             }
             return PrivateKeys.parse(pkcs8(key, blocks));

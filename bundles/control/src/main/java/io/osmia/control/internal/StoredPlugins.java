@@ -54,7 +54,7 @@ public final class StoredPlugins implements DesiredPlugins {
         try {
             return Stream.of(resource.getPayload().unpack(DesiredPlugin.class));
         } catch (InvalidProtocolBufferException e) {
-            LOG.debug("resource {} is no desired plugin", resource.getId(), e);
+            LOG.debug("resource {} does not describe a plugin", resource.getId(), e);
             return Stream.empty();
         }
     }

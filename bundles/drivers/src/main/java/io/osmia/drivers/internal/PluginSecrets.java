@@ -94,7 +94,7 @@ public final class PluginSecrets implements SecretDrivers {
             return new Value(ByteString.copyFrom(Base64.getDecoder().decode(value)), reusable);
         } catch (IllegalArgumentException | IllegalStateException | UnsupportedOperationException malformed) {
             // The exception may quote the value.
-            throw new DriverException("plugin " + plugin.name() + " answers with something else than a secret");
+            throw new DriverException("plugin " + plugin.name() + " sent a response that is not a secret");
         }
     }
 }

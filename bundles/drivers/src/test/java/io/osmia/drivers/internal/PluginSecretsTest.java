@@ -169,7 +169,7 @@ class PluginSecretsTest {
     void aMalformedValueIsNotRepeated(String answer) {
         plugin.answers(GET, answer);
         assertThatThrownBy(this::get)
-                .hasMessage("plugin vault answers with something else than a secret")
+                .hasMessage("plugin vault sent a response that is not a secret")
                 .hasNoCause();
     }
 

@@ -37,7 +37,7 @@ public final class Parser {
         List<Statement> statements = parser.statements();
         Token last = parser.peek();
         if (last.type() != Type.END) {
-            throw new Fault(last.at(), "nothing is open here that this could belong to", last.text());
+            throw new Fault(last.at(), "this keyword is outside of any block", last.text());
         }
         return statements;
     }

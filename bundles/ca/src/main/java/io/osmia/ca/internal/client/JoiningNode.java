@@ -139,7 +139,7 @@ public final class JoiningNode {
         String manager = "the manager at " + failure.address();
         return switch (failure.code()) {
             case INVALID_ARGUMENT -> manager + " refuses this node: " + failure.reason()
-                    + "; get the present token there with 'osmia cluster join-token', and the whole of it";
+                    + "; copy the complete current token from 'osmia cluster join-token' there";
             case UNAVAILABLE, DEADLINE_EXCEEDED -> failure.isOutOfTime()
                     ? manager + " cannot be trusted at this time: " + failure.reason()
                     : failure.isDistrust()
@@ -147,7 +147,7 @@ public final class JoiningNode {
                             : "no manager answers at " + failure.address() + " (" + failure.reason() + "), tried "
                                     + CaClient.TRIES
                                     + " times: check that a manager listens there and can be reached from here";
-            default -> manager + " does not take this node in: " + failure.code() + " " + failure.reason();
+            default -> manager + " refuses to let this node join: " + failure.code() + " " + failure.reason();
         };
     }
 }

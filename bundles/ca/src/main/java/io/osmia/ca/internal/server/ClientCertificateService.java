@@ -143,7 +143,7 @@ public final class ClientCertificateService extends ClientCertificatesGrpc.Clien
             return "the role of a client is viewer or operator";
         }
         return !request.hasExpires() || !Times.of(request.getExpires()).isAfter(now)
-                ? "the certificate would have ended already"
+                ? "the certificate would be expired already"
                 : "";
     }
 
@@ -154,7 +154,7 @@ public final class ClientCertificateService extends ClientCertificatesGrpc.Clien
     private static String nameRule(String name) {
         return "'" + name
                 + "' cannot be the name of a client: it has at most 64 letters, digits and any of ._@-, and is"
-                + " none that a node could have";
+                + " not a node id or a role";
     }
 
     private static @Nullable String role(IssueClientCertificateRequest.Role role) {

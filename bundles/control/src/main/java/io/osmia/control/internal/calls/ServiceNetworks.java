@@ -68,7 +68,7 @@ final class ServiceNetworks {
         spec.getIpamBuilder().getDriverBuilder();
         StoreAccess.create(tx, Table.NETWORKS, Network.newBuilder().setId(ids.next()).setSpec(spec).build(),
                 Refusal.precondition("service needs ingress network, but no ingress network is present; make one, "
-                        + "or remove the network that is only called so"));
+                        + "or remove the ordinary network with the name ingress"));
     }
 
     /**

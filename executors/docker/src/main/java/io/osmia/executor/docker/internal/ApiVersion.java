@@ -41,7 +41,7 @@ record ApiVersion(int minor) implements Comparable<ApiVersion> {
             // Handled below.
         }
         throw EngineException.unreachable(
-                "what answers at " + host + " is no Docker Engine: its API version is '" + text + "'", null);
+                "the server at " + host + " is not a Docker Engine: its API version is '" + text + "'", null);
     }
 
     String prefix() {

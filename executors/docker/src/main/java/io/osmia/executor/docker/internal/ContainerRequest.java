@@ -65,7 +65,7 @@ record ContainerRequest(String name, String image, ObjectNode body, ApiVersion n
         Workload workload = task.workload();
         if (!isName(task.name())) {
             throw refused(task,
-                    "its name '" + task.name() + "' is none that a container can have; letters, digits, '_', "
+                    "its name '" + task.name() + "' is not valid for a container; letters, digits, '_', "
                             + "'.' and '-' are");
         }
         if (!ID.matcher(task.id()).matches()) {

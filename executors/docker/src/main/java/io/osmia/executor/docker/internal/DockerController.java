@@ -91,7 +91,7 @@ final class DockerController implements TaskController, OwnNamespace {
                 Optional<String> discarded = Discarded.limit(host.containers().create(name, request.body()), task);
                 if (discarded.isPresent()) {
                     host.containers().remove(name);
-                    throw ContainerRequest.refused(task, "this node cannot hold its limits: " + discarded.get());
+                    throw ContainerRequest.refused(task, "this node cannot enforce its limits: " + discarded.get());
                 }
                 return;
             } catch (EngineException e) {
@@ -121,7 +121,7 @@ final class DockerController implements TaskController, OwnNamespace {
         Optional<Container> container = host.containers().inspect(name);
         if (container.isPresent() && !container.get().isOf(id)) {
             throw ContainerRequest.refused(
-                    task, "somebody else's container has the name " + name + "; rename or remove it");
+                    task, "a container that is not this task's has the name " + name + "; rename or remove it");
         }
         return container.isPresent();
     }
@@ -308,7 +308,7 @@ final class DockerController implements TaskController, OwnNamespace {
             while (runs()) {
                 if (System.nanoTime() > end) {
                     throw ExecutorException.temporary("docker: task " + id + ": container " + name
-                            + " does not end; it is looked at again");
+                            + " has not ended yet; trying again");
                 }
                 bell.await(Duration.ofMillis(200));
             }
@@ -368,7 +368,7 @@ final class DockerController implements TaskController, OwnNamespace {
             while (host.containers().inspect(container).filter(own).isPresent()) {
                 if (System.nanoTime() > end) {
                     throw ExecutorException.temporary("docker: task " + id + ": container " + container
-                            + " is not gone yet; it is looked at again");
+                            + " is not removed yet; trying again");
                 }
                 bell.await(Duration.ofMillis(200));
             }

@@ -161,7 +161,7 @@ public final class DockerExecutor
                 || !ContainerRequest.isName(name)) {
             throw ExecutorException
                     .permanent("docker: task " + handle.taskId() + ": its handle (" + handle.executorKind()
-                            + ", version " + handle.version() + ") is not one of this executor");
+                            + ", version " + handle.version() + ") does not belong to this executor");
         }
         return name;
     }

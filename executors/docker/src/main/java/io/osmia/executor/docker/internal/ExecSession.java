@@ -134,7 +134,7 @@ final class ExecSession implements TaskExec.Session {
         } catch (IOException | RuntimeException e) {
             LOG.debug("output of a program in container {} ended: {}", container, e.toString());
         } catch (InterruptedException e) {
-            LOG.debug("output of a program in container {} is not wanted any more", container);
+            LOG.debug("output of a program in container {} has no reader any more", container);
         } finally {
             out.end();
             err.end();
@@ -194,7 +194,7 @@ final class ExecSession implements TaskExec.Session {
             }
         } catch (EngineException e) {
             throw new ExecutorException(
-                    "docker: cannot tell how a program ended: " + e.getMessage(), Faults.temporary(e), e);
+                    "docker: cannot get the exit code of a program: " + e.getMessage(), Faults.temporary(e), e);
         }
     }
 

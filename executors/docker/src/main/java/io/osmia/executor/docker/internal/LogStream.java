@@ -70,7 +70,7 @@ final class LogStream implements AutoCloseable {
             return new Item(message(frame), null);
         } catch (DateTimeException e) {
             // Without the time there is no position, and reading could not be resumed.
-            return refusal("the engine does not tell when it was written");
+            return refusal("the engine sent a line without its time");
         }
     }
 
@@ -99,7 +99,7 @@ final class LogStream implements AutoCloseable {
             item = items.poll(bound.toMillis(), TimeUnit.MILLISECONDS);
             if (item == null) {
                 throw EngineException.timeout("the engine at " + engine.settings().host()
-                        + " did not go on telling output within " + bound.toMillis() + " ms");
+                        + " sent no further output within " + bound.toMillis() + " ms");
             }
         } else if (until.isBefore(Instant.MAX.minus(LATE))) {
             Duration left = Duration.between(Instant.now(), until.plus(LATE));

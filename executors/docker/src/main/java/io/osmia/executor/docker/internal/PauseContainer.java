@@ -92,10 +92,10 @@ final class PauseContainer {
             found = host.containers().inspect(name);
         }
         Container holder = found.orElseThrow(() -> ExecutorException.temporary(
-                "docker: task " + task.id() + ": container " + name + " was removed as it was made"));
+                "docker: task " + task.id() + ": container " + name + " was removed while it was being created"));
         if (!holder.pausesFor(task.id())) {
             throw ContainerRequest.refused(
-                    task, "somebody else's container has the name " + name + "; rename or remove it");
+                    task, "a container that is not this task's has the name " + name + "; rename or remove it");
         }
         return holder;
     }

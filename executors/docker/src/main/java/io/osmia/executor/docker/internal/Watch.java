@@ -128,7 +128,7 @@ final class Watch implements AutoCloseable {
             EngineFacts facts = EngineFacts.of(engine.get("/info", "tell about itself"));
             askForPlugins(facts);
             if (!state.available()) {
-                LOG.info("docker engine {} at {} is there", facts.version(), engine.settings().host());
+                LOG.info("docker engine {} at {} is available", facts.version(), engine.settings().host());
             }
             state = new State(true, "", facts);
             first.countDown();
@@ -206,7 +206,7 @@ final class Watch implements AutoCloseable {
             if (e.kind() != EngineException.Kind.TIMEOUT) {
                 throw e;
             }
-            LOG.debug("it is asked once more: {}", e.getMessage());
+            LOG.debug("the engine did not answer; asking again: {}", e.getMessage());
             ringMissed();
         }
     }
@@ -229,7 +229,7 @@ final class Watch implements AutoCloseable {
         state = new State(false, String.valueOf(why), former.facts());
         engine.forgetVersion();
         if (former.available() && !engine.closed()) {
-            LOG.warn("docker engine is away, its containers are left as they are: {}", why);
+            LOG.warn("docker engine is unavailable; its containers are left as they are: {}", why);
         }
         bells.ringAll();
     }

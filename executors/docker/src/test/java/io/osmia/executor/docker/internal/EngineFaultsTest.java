@@ -349,7 +349,7 @@ class EngineFaultsTest {
         engine.begin("GET /v1.41/containers/web.1.t1/logs", new byte[] {1, 0, 0});
         assertThatThrownBy(() -> executor.read(handle(), OutputRequest.ALL, line -> true))
                 .isInstanceOfSatisfying(ExecutorException.class, e -> assertThat(e.temporary()).isTrue())
-                .hasMessageContaining("did not go on");
+                .hasMessageContaining("sent no further output");
     }
 
     @Test
@@ -433,7 +433,7 @@ class EngineFaultsTest {
     void somebodyElsesContainerIsLeftAlone() throws Exception {
         Awaitility.await().until(() -> executor.describe().available());
         engine.answer(LOOK, ScriptedEngine.RUNNING.replace("\"t1\"", "\"t9\""));
-        fails("somebody else's", false);
+        fails("is not this task's", false);
         assertThat(executor.recover(handle())).isEqualTo(new Recovery.Gone());
         TaskController controller = executor.controller(task(), handle());
         controller.shutdown();

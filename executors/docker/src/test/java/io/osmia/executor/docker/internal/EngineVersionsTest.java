@@ -142,7 +142,7 @@ class EngineVersionsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3, Error grabbing logs: invalid character", "1, the engine does not tell when it was written"})
+    @CsvSource({"3, Error grabbing logs: invalid character", "1, the engine sent a line without its time"})
     void whatTheEngineCannotReadEndsTheOutputWithItsReason(int source, String reason) throws Exception {
         engine.answer(LOOK, ScriptedEngine.RUNNING);
         engine.begin("GET " + API + "/containers/web.1.t1/logs", frames(reason, 1, 2, source));

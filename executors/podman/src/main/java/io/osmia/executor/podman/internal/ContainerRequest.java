@@ -125,7 +125,7 @@ final class ContainerRequest {
     private static void addPlace(JsonObject request, ExecutorTask task, String network) throws ExecutorException {
         Workload workload = task.workload();
         if (!Set.of("", "default").contains(workload.isolation())) {
-            throw Refusals.never("isolation '" + workload.isolation() + "' is a thing of Windows");
+            throw Refusals.never("isolation '" + workload.isolation() + "' is only available on Windows");
         }
         Json.addUnlessEmpty(request, "hostname", workload.hostname());
         Json.addUnlessEmpty(request, "hostadd", hosts(workload.hosts()));
@@ -175,7 +175,7 @@ final class ContainerRequest {
         Privileges privileges = workload.privileges();
         request.addProperty("no_new_privileges", privileges.noNewPrivileges());
         if (!privileges.credentialSpec().equals(Privileges.CredentialSpec.NONE)) {
-            throw Refusals.never("a credential spec is a thing of Windows");
+            throw Refusals.never("a credential spec is only available on Windows");
         }
         Json.addUnlessEmpty(request, "selinux_opts", seLinux(privileges.seLinux()));
         if (privileges.appArmor() == Privileges.AppArmor.DISABLED) {
@@ -186,7 +186,7 @@ final class ContainerRequest {
                 // the engine's default
             }
             case UNCONFINED -> request.addProperty("seccomp_profile_path", "unconfined");
-            case CUSTOM -> throw Refusals.never("Podman takes a seccomp profile of one's own as a file of the node"
+            case CUSTOM -> throw Refusals.never("Podman takes a custom seccomp profile as a file of the node"
                     + " only; put it into its containers.conf, or use the Docker executor");
         }
     }

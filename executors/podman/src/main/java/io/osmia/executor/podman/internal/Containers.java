@@ -113,7 +113,7 @@ final class Containers {
             return Optional.empty();
         }
         if (!answer.ok()) {
-            throw new AwayException("podman: cannot look at container " + name + ": " + answer.complaint());
+            throw new AwayException("podman: cannot inspect container " + name + ": " + answer.complaint());
         }
         return Optional.of(answer.object());
     }
@@ -181,7 +181,7 @@ final class Containers {
             // An earlier, interrupted call may still be creating the container.
             if (Instant.now().isAfter(giveUpAt)) {
                 throw ExecutorException.temporary(
-                        "podman: container " + name + ": its name is taken, and there is none: " + answer.complaint());
+                        "podman: container " + name + ": its name is taken, but the container is not found: " + answer.complaint());
             }
             ContainerChanges.await(changes.next(name), PAUSE);
         }

@@ -22,7 +22,7 @@ final class Discarded {
         }
         JsonObject machine = Json.object(api.get(PodmanApi.at("info"), BOUND).object(), "host");
         if (Json.text(machine, "cgroupVersion").equals("v2")) {
-            throw Refusals.never("this node cannot hold the limits of task " + task.id()
+            throw Refusals.never("this node cannot enforce the limits of task " + task.id()
                     + ": the second version of cgroups has no memory swappiness");
         }
     }
@@ -35,7 +35,7 @@ final class Discarded {
     static void check(JsonObject created, ExecutorTask task) throws ExecutorException {
         for (String warning : Json.texts(created, "Warnings")) {
             if (concerns(warning.toLowerCase(Locale.ROOT), task)) {
-                throw Refusals.never("this node cannot hold the limits of task " + task.id() + ": " + warning);
+                throw Refusals.never("this node cannot enforce the limits of task " + task.id() + ": " + warning);
             }
         }
     }

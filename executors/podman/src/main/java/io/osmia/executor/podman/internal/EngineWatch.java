@@ -98,7 +98,7 @@ final class EngineWatch implements AutoCloseable {
         pings.start();
         try {
             if (!firstWord.await(patience.toMillis(), TimeUnit.MILLISECONDS)) {
-                LOG.debug("Podman at {} takes its time to answer", api.socket());
+                LOG.debug("Podman at {} answers slowly", api.socket());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -118,7 +118,7 @@ final class EngineWatch implements AutoCloseable {
                     Engine found = meet();
                     heard = true;
                     changeEngine(now -> found);
-                    LOG.info("Podman {} at {} is there", found.version(), api.socket());
+                    LOG.info("Podman {} at {} is available", found.version(), api.socket());
                     firstWord.countDown();
                     readEvents(found);
                 } catch (AwayException e) {
@@ -154,7 +154,7 @@ final class EngineWatch implements AutoCloseable {
         String major = version.split("\\.", 2)[0];
         if (!major.matches("[0-9]{1,4}") || Integer.parseInt(major) < OLDEST_MAJOR) {
             throw new AwayException("Podman at " + api.socket() + " is of version " + version
-                    + "; 4.0.0 is the oldest one that will do");
+                    + "; at least 4.0.0 is needed");
         }
         return new Engine(true, "", version, engine.plugins(), false);
     }
@@ -230,7 +230,7 @@ final class EngineWatch implements AutoCloseable {
                 changes.happened(Json.text(Json.object(actor, "Attributes"), "name"));
             }
         } catch (JsonParseException e) {
-            LOG.debug("Podman said something strange: {}", line);
+            LOG.debug("Podman sent an unreadable event: {}", line);
             changes.mayHaveHappened();
         }
     }
@@ -280,7 +280,7 @@ final class EngineWatch implements AutoCloseable {
                         .forEach(changes::happened);
             }
         } catch (ExecutorException e) {
-            LOG.debug("it cannot be seen whether events were lost: {}", e.getMessage());
+            LOG.debug("cannot check for lost events: {}", e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -90,7 +90,7 @@ final class Images {
                 return Optional.of(new Local(name, Json.object(answer.object(), "Healthcheck")));
             }
             if (!answer.notFound()) {
-                throw ExecutorException.temporary("podman: cannot look at image " + name + ": " + answer.complaint());
+                throw ExecutorException.temporary("podman: cannot inspect image " + name + ": " + answer.complaint());
             }
         }
         return Optional.empty();

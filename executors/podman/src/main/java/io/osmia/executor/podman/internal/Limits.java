@@ -42,7 +42,7 @@ final class Limits {
             return;
         }
         if (nanoCpus < LEAST_NANO_CPUS) {
-            throw Refusals.never("a limit of " + nanoCpus + " billionths of a processor is below the least, 0.01");
+            throw Refusals.never("a limit of " + nanoCpus + " billionths of a processor is below the minimum of 0.01");
         }
         JsonObject cpu = new JsonObject();
         cpu.addProperty("period", PERIOD_MICROS);
@@ -55,7 +55,7 @@ final class Limits {
         JsonObject memory = new JsonObject();
         if (bytes != 0) {
             if (bytes < LEAST_MEMORY) {
-                throw Refusals.never("a memory limit of " + bytes + " bytes is below the least, 6 MiB");
+                throw Refusals.never("a memory limit of " + bytes + " bytes is below the minimum of 6 MiB");
             }
             memory.addProperty("limit", bytes);
         }

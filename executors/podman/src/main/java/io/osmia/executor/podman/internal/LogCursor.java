@@ -54,7 +54,7 @@ final class LogCursor {
     static LogCursor at(String position, Instant since) throws ExecutorException {
         Matcher place = POSITION.matcher(position);
         if (!place.matches()) {
-            throw Refusals.never("'" + position + "' is not a place in the output of a container");
+            throw Refusals.never("'" + position + "' is not a position in the output of a container");
         }
         String[] parts = place.group(4).split("\\.");
         Instant before = Instant.ofEpochSecond(Long.parseLong(parts[0]), Long.parseLong(parts[1]));

@@ -136,7 +136,7 @@ final class LogReader {
                 ByteString frame = source.readByteString(source.readInt() & 0xffff_ffffL);
                 if (which == ENGINE) { // an error message; nothing follows it
                     String why = frame.utf8().strip();
-                    throw Refusals.never("container " + name + ": its output cannot be read on: " + why);
+                    throw Refusals.never("container " + name + ": cannot continue reading its output: " + why);
                 }
                 lines.frame(which == STDERR ? 1 : 0, frame.toByteArray());
             }

@@ -31,7 +31,7 @@ final class Mounts {
             }
             if ((mount.target() + mount.source()).indexOf('\0') >= 0) {
                 throw Refusals.never("mount source or target '" + mount.source() + "', '" + mount.target()
-                        + "' is none that a file can have");
+                        + "' is not a valid path");
             }
             switch (mount.type()) {
                 case BIND -> plain.add(mount("bind", mount.source(), mount.target(), OPTIONS.bind(mount)));
@@ -39,7 +39,7 @@ final class Mounts {
                 case VOLUME -> volumes.add(volume(mount));
                 case NPIPE, CLUSTER -> throw Refusals.never("mount of type "
                         + mount.type().name().toLowerCase(java.util.Locale.ROOT) + " at " + mount.target()
-                        + " cannot be had with Podman");
+                        + " is not supported with Podman");
             }
         }
         if (!task.network().isNone()) {

@@ -217,7 +217,7 @@ final class PodmanController implements TaskController {
             Instant now = Instant.now();
             if (now.isAfter(giveUpAt)) {
                 throw ExecutorException.temporary(
-                        "podman: container " + name + " does not die; it is looked at again");
+                        "podman: container " + name + " has not ended after the kill signal; trying again");
             }
             boolean kill = asked && !now.isBefore(killAt);
             int next = kill ? SignalNumbers.KILL : signal == 0 ? state.stopSignal() : signal;

@@ -151,7 +151,7 @@ public final class PodmanExecutor
                 || handle.version() != HANDLE_VERSION
                 || !ContainerRequest.isName(name)) {
             throw Refusals.never("the handle of task " + handle.taskId() + " (kind " + handle.executorKind()
-                    + ", version " + handle.version() + ") is not one of this executor");
+                    + ", version " + handle.version() + ") does not belong to this executor");
         }
         return name;
     }

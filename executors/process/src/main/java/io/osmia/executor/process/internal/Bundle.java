@@ -162,7 +162,7 @@ final class Bundle {
                 || !privileges.seLinux().equals(io.osmia.api.executor.Privileges.SeLinux.DEFAULT)
                 || privileges.seccomp().mode() == io.osmia.api.executor.Privileges.Seccomp.Mode.CUSTOM) {
             throw ProcessSpec.refused(
-                    "of the privileges an isolated process takes no_new_privileges alone; leave the others out");
+                    "an isolated process supports no privileges except no_new_privileges; leave the others out");
         }
         return privileges.noNewPrivileges();
     }

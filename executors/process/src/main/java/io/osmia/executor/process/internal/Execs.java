@@ -66,7 +66,7 @@ final class Execs implements AutoCloseable {
             throw ProcessSpec.refused("no command");
         }
         if (request.tty()) {
-            throw ProcessSpec.refused("a program beside a process gets no terminal; run it without one");
+            throw ProcessSpec.refused("a program in a process task cannot have a terminal; run it without one");
         }
         for (String entry : request.env()) {
             if (entry.indexOf('=') <= 0) {

@@ -134,7 +134,7 @@ final class ExitWatch implements AutoCloseable {
         try {
             look(taskId, thoroughly);
         } catch (IOException e) {
-            LOG.error("task {}: cannot look at its process: {}", taskId, e.getMessage());
+            LOG.error("task {}: cannot check its process: {}", taskId, e.getMessage());
         }
     }
 

@@ -21,7 +21,7 @@ final class OutputPosition {
         Matcher matcher = TEXT.matcher(text);
         if (!matcher.matches()) {
             throw ExecutorException.permanent(
-                    "osmia/host: task " + taskId + ": '" + text + "' is no position in its output");
+                    "osmia/host: task " + taskId + ": '" + text + "' is not a position in its output");
         }
         OutputPosition position = new OutputPosition();
         position.stdout = Long.parseLong(matcher.group(1));

@@ -226,7 +226,7 @@ public final class ProcessExecutor implements Executor, TaskOutput, TaskStatisti
     @Override
     public TaskController controller(ExecutorTask task, TaskHandle handle) throws ExecutorException {
         if (!good(handle)) {
-            throw ProcessSpec.refused("task " + handle.taskId() + ": its handle is not one of this executor");
+            throw ProcessSpec.refused("task " + handle.taskId() + ": its handle does not belong to this executor");
         }
         return new ProcessController(host, health, task);
     }
@@ -239,7 +239,7 @@ public final class ProcessExecutor implements Executor, TaskOutput, TaskStatisti
     public Recovery recover(TaskHandle handle) {
         String id = handle.taskId();
         if (!good(handle)) {
-            return new Recovery.Unknown("its handle is not one of this executor");
+            return new Recovery.Unknown("its handle does not belong to this executor");
         }
         try {
             if (!host.files().present()) {
@@ -358,7 +358,7 @@ public final class ProcessExecutor implements Executor, TaskOutput, TaskStatisti
             List<ProcFs.Identity> members = host.tree().members(id, running(id).process());
             return ProcessUsage.of(members, host.cgroups().memoryLimit(id));
         } catch (IOException e) {
-            throw Failures.of("task " + id + ": cannot read what it uses", e);
+            throw Failures.of("task " + id + ": cannot read its resource usage", e);
         }
     }
 
@@ -383,7 +383,7 @@ public final class ProcessExecutor implements Executor, TaskOutput, TaskStatisti
         try {
             return execs.exec(id, running(id), request);
         } catch (IOException e) {
-            throw Failures.of("task " + id + ": cannot run a program beside it", e);
+            throw Failures.of("task " + id + ": cannot run a program in it", e);
         }
     }
 
