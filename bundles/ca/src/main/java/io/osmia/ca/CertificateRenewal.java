@@ -2,7 +2,7 @@ package io.osmia.ca;
 
 import io.osmia.ca.internal.client.CaClient;
 import io.osmia.ca.internal.client.RenewalPlan;
-import io.osmia.ca.internal.client.RenewalWish;
+import io.osmia.ca.internal.client.RenewalRequests;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Registration;
 import io.osmia.roles.Remotes;
@@ -53,7 +53,7 @@ public final class CertificateRenewal implements AutoCloseable {
     private final Condition changed = lock.newCondition();
 
     // guarded by lock
-    private final RenewalWish wish;
+    private final RenewalRequests requests;
     private boolean closed;
 
     // only on the thread
@@ -86,7 +86,7 @@ public final class CertificateRenewal implements AutoCloseable {
         this.clock = clock;
         this.random = random;
         this.renewal = renewal;
-        this.wish = new RenewalWish(
+        this.requests = new RenewalRequests(
                 pace.forced(), new Backoff(pace.base(), pace.factor(), pace.most(), random));
         this.thread = Thread.ofPlatform().name("certificate-renewal").daemon(true).unstarted(this::run);
     }
@@ -100,12 +100,12 @@ public final class CertificateRenewal implements AutoCloseable {
 
     /** Renews until the certificate has this role (rule 7.6.3): first after a short delay, then with growing pauses. */
     public void expectRole(String role) {
-        locked(() -> wish.expect(role, certificates.role(), System.nanoTime()));
+        locked(() -> requests.expect(role, certificates.role(), System.nanoTime()));
     }
 
     /** Renews after a short delay, regardless of the plan, and retries until it has succeeded once (rule 7.6.3). */
     public void renewNow() {
-        locked(() -> wish.force(System.nanoTime()));
+        locked(() -> requests.force(System.nanoTime()));
     }
 
     private void wake() {
@@ -148,14 +148,14 @@ public final class CertificateRenewal implements AutoCloseable {
             for (long left = left().toNanos(); left > 0; left = left().toNanos()) {
                 changed.awaitNanos(Math.min(left, LONGEST_WAIT.toNanos()));
             }
-            return wish.begin();
+            return requests.begin();
         } finally {
             lock.unlock();
         }
     }
 
     private Duration left() {
-        return wish.left(System.nanoTime()).orElseGet(() -> untilPlanned(clock.now()));
+        return requests.left(System.nanoTime()).orElseGet(() -> untilPlanned(clock.now()));
     }
 
     /**
@@ -184,11 +184,11 @@ public final class CertificateRenewal implements AutoCloseable {
             boolean lasting = untilPlanned(clock.now()).isPositive();
             lock.lock();
             try {
-                if (!wish.succeeded(begun, role, System.nanoTime())) {
+                if (!requests.succeeded(begun, role, System.nanoTime())) {
                     LOG.info("the new certificate is of a {}, another role is expected: tried again later", role);
                     return;
                 }
-                wish.lasts(lasting, System.nanoTime());
+                requests.lasts(lasting, System.nanoTime());
             } finally {
                 lock.unlock();
             }
@@ -211,9 +211,9 @@ public final class CertificateRenewal implements AutoCloseable {
             if (closed) {
                 return;
             }
-            wish.failed(System.nanoTime());
+            requests.failed(System.nanoTime());
             LOG.warn("the certificate, good until {}, could not be renewed, failure {} in a row: {}",
-                    certificates.certificate().getNotAfter().toInstant(), wish.failures(), reason, unexpected);
+                    certificates.certificate().getNotAfter().toInstant(), requests.failures(), reason, unexpected);
         } finally {
             lock.unlock();
         }

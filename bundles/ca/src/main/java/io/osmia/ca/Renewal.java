@@ -9,7 +9,7 @@ import io.osmia.ca.internal.PrivateKeys;
 import io.osmia.ca.internal.UnknownAuthorityException;
 import io.osmia.ca.internal.client.CaCallException;
 import io.osmia.ca.internal.client.CaClient;
-import io.osmia.ca.internal.client.CaRoad;
+import io.osmia.ca.internal.client.CaConnector;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Credentials;
 import io.osmia.roles.Remotes;
@@ -44,16 +44,16 @@ final class Renewal {
      * @throws CaException why there is no new certificate; the current one stays in use
      */
     void carryOut(Optional<Path> controlSocket) {
-        CaRoad road = new CaRoad(controlSocket, remotes, certificates.channels(), certificates.nodeId());
+        CaConnector connector = new CaConnector(controlSocket, remotes, certificates.channels(), certificates.nodeId());
         try {
-            renewInRole(road);
+            renewInRole(connector);
         } catch (UnknownAuthorityException e) {
             if (!certificates.role().equals(Credentials.WORKER_NAME)) {
                 throw e;
             }
             LOG.warn("the new certificate is of an unknown authority, the root is fetched again: {}", e.getMessage());
-            certificates.trust(client.root(CaRoad.unverified(remotes)));
-            renew(road);
+            certificates.trust(client.root(CaConnector.unverified(remotes)));
+            renew(connector);
         }
     }
 
@@ -61,21 +61,21 @@ final class Renewal {
      * A manager may be demoted after it has requested a certificate and before it asks for the unlock key. It then
      * starts again as a worker.
      */
-    private void renewInRole(CaRoad road) {
+    private void renewInRole(CaConnector connector) {
         try {
-            renew(road);
+            renew(connector);
         } catch (CaCallException e) {
             if (!e.isPermissionDenied()) {
                 throw e;
             }
-            renew(road);
+            renew(connector);
         }
     }
 
-    private void renew(CaRoad road) {
+    private void renew(CaConnector connector) {
         KeyPair pair = PrivateKeys.generate();
         byte[] chain = client.certificate(
-                road,
+                connector,
                 IssueNodeCertificateRequest.newBuilder()
                         .setCsr(ByteString.copyFrom(Issuer.request(pair)))
                         .build());
@@ -83,12 +83,12 @@ final class Renewal {
         Identity next = new Identity(
                 root, RootCa.trusting(root).certificates(), Certificates.parse(chain), pair.getPrivate());
         next.check(clock.now());
-        certificates.renewed(pair, chain, kek(road, next));
+        certificates.renewed(pair, chain, kek(connector, next));
     }
 
-    private Kek kek(CaRoad road, Identity next) {
+    private Kek kek(CaConnector connector, Identity next) {
         return next.subject().unit().equals(Credentials.MANAGER_NAME)
-                ? client.unlockKey(road.as(next))
+                ? client.unlockKey(connector.as(next))
                 : Kek.NONE;
     }
 }

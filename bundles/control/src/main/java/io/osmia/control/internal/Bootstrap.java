@@ -36,7 +36,7 @@ public final class Bootstrap {
     private final BundleContext context;
     private final Store store;
     private final long term;
-    private final FirstObjects founding;
+    private final InitialObjects founding;
 
     private final CountDownLatch over = new CountDownLatch(1);
 
@@ -54,7 +54,7 @@ public final class Bootstrap {
         this.context = context;
         this.store = store;
         term = leadership.term();
-        founding = new FirstObjects(manager.clusterId(), manager.nodeId(), settings.availability(), root);
+        founding = new InitialObjects(manager.clusterId(), manager.nodeId(), settings.availability(), root);
         Thread.ofVirtual().name("control-bootstrap").start(this::run);
     }
 

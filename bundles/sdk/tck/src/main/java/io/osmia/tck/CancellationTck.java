@@ -67,7 +67,7 @@ interface CancellationTck extends Suite {
         Call<?> await = Call.of(controller::await);
         Deadline.pass(Duration.ofMillis(50));
         assertThat(await.ended()).isFalse();
-        assertThat(await.interrupt().failure(Bench.AT_ONCE)).isInstanceOf(InterruptedException.class);
+        assertThat(await.interrupt().failure(TestEnvironment.AT_ONCE)).isInstanceOf(InterruptedException.class);
         assertThat(controller.status()).isEqualTo(before);
         assertThat(bench().executor().recover(bench().handle(task))).isEqualTo(new Recovery.Running());
     }
@@ -81,7 +81,7 @@ interface CancellationTck extends Suite {
         Call<Boolean> shutdown = Call.of((Call.Verb) controller::shutdown);
         Deadline.pass(Duration.ofMillis(300));
         assertThat(shutdown.ended()).as("ended before its grace was over").isFalse();
-        shutdown.interrupt().endsCancelledOrDone(Bench.AT_ONCE);
+        shutdown.interrupt().endsCancelledOrDone(TestEnvironment.AT_ONCE);
         controller.update(task);
         controller.shutdown();
         assertThat(controller.await().code()).hasValue(137);
@@ -107,7 +107,7 @@ interface CancellationTck extends Suite {
         var handle = bench().handle(task);
         Call<Boolean> read = Call.of(() -> output.read(handle, OutputRequest.ALL.following(), line -> true));
         Deadline.pass(Duration.ofMillis(100));
-        assertThat(read.interrupt().failure(Bench.AT_ONCE)).isInstanceOf(InterruptedException.class);
+        assertThat(read.interrupt().failure(TestEnvironment.AT_ONCE)).isInstanceOf(InterruptedException.class);
     }
 
     @Test
@@ -121,11 +121,11 @@ interface CancellationTck extends Suite {
         Deadline.pass(Duration.ofMillis(200));
         long before = System.nanoTime();
         bench().detach();
-        assertThat(Duration.ofNanos(System.nanoTime() - before)).as("detach").isLessThan(Bench.AT_ONCE);
-        await.failsTemporarily(Bench.AT_ONCE);
-        again.failsTemporarily(Bench.AT_ONCE);
-        shutdown.failsTemporarily(Bench.AT_ONCE);
-        Call.of(controller::await).failsTemporarily(Bench.AT_ONCE);
+        assertThat(Duration.ofNanos(System.nanoTime() - before)).as("detach").isLessThan(TestEnvironment.AT_ONCE);
+        await.failsTemporarily(TestEnvironment.AT_ONCE);
+        again.failsTemporarily(TestEnvironment.AT_ONCE);
+        shutdown.failsTemporarily(TestEnvironment.AT_ONCE);
+        Call.of(controller::await).failsTemporarily(TestEnvironment.AT_ONCE);
         assertThat(bench().executor().recover(bench().handle(task))).isEqualTo(new Recovery.Running());
     }
 
@@ -134,6 +134,6 @@ interface CancellationTck extends Suite {
         if (millis > 0) {
             Deadline.pass(Duration.ofMillis(millis));
         }
-        call.interrupt().endsCancelledOrDone(Bench.AT_ONCE);
+        call.interrupt().endsCancelledOrDone(TestEnvironment.AT_ONCE);
     }
 }

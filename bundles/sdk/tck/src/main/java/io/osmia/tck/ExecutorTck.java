@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Timeout;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The tests that every executor has to pass. Vendors extend this class; the documentation of the package lists the
@@ -27,7 +27,7 @@ public abstract class ExecutorTck
         OutputTck,
         RecoveryTck,
         HandlesTck,
-        AwayTck,
+        BackendOutageTck,
         ListingTck,
         TextTck,
         RefusalsTck,
@@ -35,7 +35,7 @@ public abstract class ExecutorTck
         HealthEndsTck,
         ExtrasTck {
 
-    private @Nullable Bench bench;
+    private @Nullable TestEnvironment bench;
 
     /**
      * Creates a new instance of the executor, always with the same backend. The tests detach it.
@@ -102,7 +102,7 @@ public abstract class ExecutorTck
 
     @BeforeEach
     final void openBench() {
-        bench = new Bench(this);
+        bench = new TestEnvironment(this);
     }
 
     @AfterEach
@@ -111,7 +111,7 @@ public abstract class ExecutorTck
     }
 
     @Override
-    public final Bench bench() {
+    public final TestEnvironment bench() {
         return Objects.requireNonNull(bench, "no test runs");
     }
 

@@ -45,10 +45,10 @@ interface ExitsTck extends Suite {
 
     @Test
     default void shutdownAsksBySigterm() throws Exception {
-        TaskController controller = bench().ready(Bench.patient(bench().task(Program.runs())));
+        TaskController controller = bench().ready(TestEnvironment.patient(bench().task(Program.runs())));
         Call<TaskExit> await = Call.of(controller::await);
         controller.shutdown();
-        assertThat(await.value(Bench.AT_ONCE).code()).hasValue(143);
+        assertThat(await.value(TestEnvironment.AT_ONCE).code()).hasValue(143);
     }
 
     @Test
@@ -57,7 +57,7 @@ interface ExitsTck extends Suite {
         long before = System.nanoTime();
         controller.shutdown();
         Duration took = Duration.ofNanos(System.nanoTime() - before);
-        assertThat(took).isBetween(Bench.GRACE, Bench.GRACE.plusSeconds(15));
+        assertThat(took).isBetween(TestEnvironment.GRACE, TestEnvironment.GRACE.plusSeconds(15));
         assertThat(controller.await().code()).hasValue(137);
     }
 

@@ -28,7 +28,7 @@ interface HealthEndsTck extends Suite {
 
     @Test
     default void whatIsWellAndIsStoppedTellsItsCode() throws Exception {
-        ExecutorTask task = Bench.patient(well(Program.runsFor(600, 0), Duration.ofMillis(500)));
+        ExecutorTask task = TestEnvironment.patient(well(Program.runsFor(600, 0), Duration.ofMillis(500)));
         TaskController controller = bench().started(task);
         controller.shutdown();
         TaskExit exit = controller.await();

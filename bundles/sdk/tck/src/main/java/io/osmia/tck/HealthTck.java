@@ -34,7 +34,7 @@ interface HealthTck extends Suite {
         Deadline.until(bench().patience(), "it runs and is not well",
                 () -> bench().executor().recover(bench().handle(task)),
                 new Recovery.Starting()::equals);
-        start.interrupt().endsCancelledOrDone(Bench.AT_ONCE);
+        start.interrupt().endsCancelledOrDone(TestEnvironment.AT_ONCE);
         bench().swap();
         assertThat(bench().executor().recover(bench().handle(task))).isEqualTo(new Recovery.Starting());
         TaskController next = bench().controller(task);

@@ -35,23 +35,23 @@ interface ListingTck extends Suite {
     @Test
     default void twoNodesDoNotSeeEachOthersWorkloads() throws Exception {
         bench().need(Feature.SEVERAL_NODES);
-        Executor other = bench().open(Bench.OTHER_NODE);
+        Executor other = bench().open(TestEnvironment.OTHER_NODE);
         ExecutorTask ours = bench().task(Program.runs());
-        ExecutorTask theirs = bench().task(tck().workload(Program.runs().words()), Bench.OTHER_NODE);
+        ExecutorTask theirs = bench().task(tck().workload(Program.runs().words()), TestEnvironment.OTHER_NODE);
         bench().started(ours);
         TaskController controller = other.controller(theirs, other.handle(theirs, ""));
         controller.prepare();
         controller.start();
         assertThat(bench().listed()).contains(ours.id()).doesNotContain(theirs.id());
-        assertThat(other.list(Bench.OTHER_NODE)).extracting(TaskHandle::taskId)
+        assertThat(other.list(TestEnvironment.OTHER_NODE)).extracting(TaskHandle::taskId)
                 .contains(theirs.id()).doesNotContain(ours.id());
         controller.remove();
-        assertThat(other.list(Bench.OTHER_NODE)).extracting(TaskHandle::taskId).doesNotContain(theirs.id());
+        assertThat(other.list(TestEnvironment.OTHER_NODE)).extracting(TaskHandle::taskId).doesNotContain(theirs.id());
         assertThat(bench().executor().recover(bench().handle(ours))).isEqualTo(new Recovery.Running());
     }
 
     private TaskHandle listed(ExecutorTask task) throws Exception {
-        return bench().executor().list(Bench.NODE).stream()
+        return bench().executor().list(TestEnvironment.NODE).stream()
                 .filter(handle -> handle.taskId().equals(task.id()))
                 .findFirst()
                 .orElseThrow();

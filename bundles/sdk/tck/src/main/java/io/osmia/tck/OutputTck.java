@@ -23,18 +23,18 @@ interface OutputTck extends Suite {
     default void bothStreamsAreReadLineByLine() throws Exception {
         ExecutorTask task = ended(Program.writesToBoth());
         List<OutputLine> lines = bench().lines(task, OutputRequest.ALL);
-        assertThat(lines).filteredOn(line -> !line.stderr()).extracting(Bench::text).containsExactly("out", "open");
-        assertThat(lines).filteredOn(OutputLine::stderr).extracting(Bench::text).containsExactly("err");
+        assertThat(lines).filteredOn(line -> !line.stderr()).extracting(TestEnvironment::text).containsExactly("out", "open");
+        assertThat(lines).filteredOn(OutputLine::stderr).extracting(TestEnvironment::text).containsExactly("err");
         assertThat(bench().lines(task, new OutputRequest(true, false, false, -1, Instant.EPOCH, Instant.MAX, "")))
-                .extracting(Bench::text).containsExactly("out", "open");
+                .extracting(TestEnvironment::text).containsExactly("out", "open");
         assertThat(bench().lines(task, new OutputRequest(false, true, false, -1, Instant.EPOCH, Instant.MAX, "")))
-                .extracting(Bench::text).containsExactly("err");
+                .extracting(TestEnvironment::text).containsExactly("err");
     }
 
     @Test
     default void theLastLinesCanBeAskedFor() throws Exception {
         ExecutorTask task = ended(Program.floods(50));
-        assertThat(bench().lines(task, OutputRequest.ALL.last(2))).extracting(Bench::text)
+        assertThat(bench().lines(task, OutputRequest.ALL.last(2))).extracting(TestEnvironment::text)
                 .containsExactly("line 49", "line 50");
         assertThat(bench().lines(task, OutputRequest.ALL.last(0))).isEmpty();
         assertThat(bench().lines(task, OutputRequest.ALL.last(1000))).hasSize(50);
@@ -48,7 +48,7 @@ interface OutputTck extends Suite {
         for (int i = 0; i < all.size(); i++) {
             assertThat(bench().lines(task, OutputRequest.ALL.goingOnAfter(all.get(i).position())))
                     .as("after line %s", i + 1)
-                    .extracting(Bench::text)
+                    .extracting(TestEnvironment::text)
                     .containsExactlyElementsOf(numbered(i + 2, 20));
         }
     }
@@ -58,7 +58,7 @@ interface OutputTck extends Suite {
         ExecutorTask task = ended(Program.floods(50));
         List<String> lines = new ArrayList<>();
         bench().output().read(bench().handle(task), OutputRequest.ALL.following(), line -> {
-            lines.add(Bench.text(line));
+            lines.add(TestEnvironment.text(line));
             return lines.size() < 3;
         });
         assertThat(lines).containsExactly("line 1", "line 2", "line 3");
@@ -92,7 +92,7 @@ interface OutputTck extends Suite {
         var output = bench().output();
         var handle = bench().handle(task);
         Call<Boolean> read = Call.of(() -> output.read(handle, OutputRequest.ALL.following(), line -> {
-            lines.add(Bench.text(line));
+            lines.add(TestEnvironment.text(line));
             return await(over);
         }));
         assertThat(Call.of(controller::await).value(bench().patience()).code()).hasValue(0);
@@ -113,7 +113,7 @@ interface OutputTck extends Suite {
             int enough = swap * 200; // long before the program ends
             Deadline.until(bench().patience(), enough + " lines", follower::size, size -> size >= enough);
             bench().swap();
-            read.failsTemporarily(Bench.AT_ONCE);
+            read.failsTemporarily(TestEnvironment.AT_ONCE);
         }
         follower.follow(bench(), task).value(bench().patience());
         assertThat(follower.text()).containsExactlyElementsOf(numbered(1, count));
@@ -129,12 +129,12 @@ interface OutputTck extends Suite {
         assertThat(all).extracting(OutputLine::at).isSorted()
                 .allMatch(at -> at.isAfter(before) && at.isBefore(Instant.now().plusSeconds(2)));
         Instant since = all.get(200).at();
-        assertThat(bench().lines(task, OutputRequest.ALL.between(since, Instant.MAX))).extracting(Bench::text)
+        assertThat(bench().lines(task, OutputRequest.ALL.between(since, Instant.MAX))).extracting(TestEnvironment::text)
                 .containsExactlyElementsOf(
-                        all.stream().filter(line -> !line.at().isBefore(since)).map(Bench::text).toList());
-        assertThat(bench().lines(task, OutputRequest.ALL.between(Instant.EPOCH, since))).extracting(Bench::text)
+                        all.stream().filter(line -> !line.at().isBefore(since)).map(TestEnvironment::text).toList());
+        assertThat(bench().lines(task, OutputRequest.ALL.between(Instant.EPOCH, since))).extracting(TestEnvironment::text)
                 .containsExactlyElementsOf(
-                        all.stream().filter(line -> !line.at().isAfter(since)).map(Bench::text).toList());
+                        all.stream().filter(line -> !line.at().isAfter(since)).map(TestEnvironment::text).toList());
     }
 
     @Test
@@ -179,7 +179,7 @@ interface OutputTck extends Suite {
 
         private final List<OutputLine> lines = Collections.synchronizedList(new ArrayList<>());
 
-        Call<Boolean> follow(Bench bench, ExecutorTask task) throws Exception {
+        Call<Boolean> follow(TestEnvironment bench, ExecutorTask task) throws Exception {
             var output = bench.output();
             var handle = bench.handle(task);
             String position = lines.isEmpty() ? "" : lines.getLast().position();
@@ -192,7 +192,7 @@ interface OutputTck extends Suite {
         }
 
         List<String> text() {
-            return List.copyOf(lines).stream().map(Bench::text).toList();
+            return List.copyOf(lines).stream().map(TestEnvironment::text).toList();
         }
     }
 }

@@ -26,7 +26,7 @@ interface RecoveryTck extends Suite {
 
     @Test
     default void aWorkloadThatRunsIsTakenOverAsItIs() throws Exception {
-        ExecutorTask task = Bench.patient(bench().task(Program.runs()));
+        ExecutorTask task = TestEnvironment.patient(bench().task(Program.runs()));
         Status before = bench().ready(task).status();
         bench().swap();
         assertThat(bench().executor().recover(bench().handle(task))).isEqualTo(new Recovery.Running());
@@ -35,7 +35,7 @@ interface RecoveryTck extends Suite {
         assertThat(next.status()).isEqualTo(before);
         Call<TaskExit> await = Call.of(next::await);
         next.shutdown();
-        assertThat(await.value(Bench.AT_ONCE).code()).hasValue(143);
+        assertThat(await.value(TestEnvironment.AT_ONCE).code()).hasValue(143);
     }
 
     @Test
@@ -107,7 +107,7 @@ interface RecoveryTck extends Suite {
             assertThat(bench().executor().recover(bench().handle(task))).isEqualTo(new Recovery.Running());
             Call<TaskExit> await = Call.of(bench().controller(task)::await);
             bench().swap();
-            await.failsTemporarily(Bench.AT_ONCE);
+            await.failsTemporarily(TestEnvironment.AT_ONCE);
         }
     }
 

@@ -4,7 +4,7 @@ package io.osmia.tck;
 interface Suite {
 
     /** The environment of the current test. */
-    Bench bench();
+    TestEnvironment bench();
 
     /** The vendor's implementation. */
     ExecutorTck tck();

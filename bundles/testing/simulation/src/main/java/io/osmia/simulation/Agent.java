@@ -48,7 +48,7 @@ final class Agent {
 
     private final SimulatedCluster cluster;
     private final String id;
-    private final SortedMap<String, Job> jobs = new TreeMap<>();
+    private final SortedMap<String, SimulatedTask> jobs = new TreeMap<>();
 
     /** The task statuses that survive a restart of the agent. */
     private final Map<String, TaskStatus> journal = new TreeMap<>();
@@ -64,7 +64,7 @@ final class Agent {
     private long connection;
 
     /** Streams of this connection. */
-    private final List<Line<?>> lines = new ArrayList<>();
+    private final List<MessageStream<?>> lines = new ArrayList<>();
 
     private String session = "";
     private String applied = "";
@@ -103,7 +103,7 @@ final class Agent {
 
     /** The workloads that run on this machine, including those that the agent or the manager has lost track of. */
     List<Task> workloads() {
-        return jobs.values().stream().filter(Job::runs).map(Job::task).toList();
+        return jobs.values().stream().filter(SimulatedTask::runs).map(SimulatedTask::task).toList();
     }
 
     Resources resources() {
@@ -111,7 +111,7 @@ final class Agent {
     }
 
     /** Whether the job may start: it has its volumes (rule 9.7.8), and its slot is free (rule 6.14.9). */
-    boolean admits(Job job) {
+    boolean admits(SimulatedTask job) {
         return !applying
                 && volumes.containsAll(MachineRules.volumes(job.task()))
                 && jobs.values().stream().noneMatch(other -> other.mayRun()
@@ -141,19 +141,19 @@ final class Agent {
         session = "";
         applied = "";
         reporting = false;
-        jobs.values().forEach(Job::agentEnds);
+        jobs.values().forEach(SimulatedTask::agentEnds);
         volumes.clear();
         leaving.clear();
     }
 
     void killMachine() {
         kill();
-        jobs.values().forEach(Job::machineEnds);
+        jobs.values().forEach(SimulatedTask::machineEnds);
     }
 
     /** Kills one of the workloads. */
     void killWorkload() {
-        List<Job> alive = jobs.values().stream().filter(Job::runs).toList();
+        List<SimulatedTask> alive = jobs.values().stream().filter(SimulatedTask::runs).toList();
         if (running && !alive.isEmpty()) {
             cluster.chance().of(alive).end(1);
         }
@@ -161,7 +161,7 @@ final class Agent {
 
     /** The workload of that slot ends by itself; false when this machine has none. */
     boolean endWorkload(String slot, int exitCode) {
-        List<Job> found = jobs.values().stream()
+        List<SimulatedTask> found = jobs.values().stream()
                 .filter(job -> job.runs() && Rules.isCalled(job.task(), slot))
                 .toList();
         found.forEach(job -> job.end(exitCode));
@@ -190,7 +190,7 @@ final class Agent {
                 .setSessionId(session)
                 .setDescription(description)
                 .build();
-        Line<SessionMessage> line = line(mine, this::heard);
+        MessageStream<SessionMessage> line = line(mine, this::heard);
         lines.add(line);
         call(mine, dispatching -> dispatching.session(caller(), request, line, cluster.now()));
         expect(mine, () -> !session.isEmpty() && !applied.isEmpty());
@@ -205,8 +205,8 @@ final class Agent {
         });
     }
 
-    private <T> Line<T> line(long mine, BiConsumer<Long, T> hearer) {
-        return new Line<>(
+    private <T> MessageStream<T> line(long mine, BiConsumer<Long, T> hearer) {
+        return new MessageStream<>(
                 cluster,
                 () -> mine == connection && running && !cutOff,
                 message -> hearer.accept(mine, message),
@@ -241,7 +241,7 @@ final class Agent {
     /** Ends the connection. The manager notices that if the network works. */
     private void disconnect() {
         connection++;
-        List<Line<?>> closed = List.copyOf(lines);
+        List<MessageStream<?>> closed = List.copyOf(lines);
         lines.clear();
         Leader leader = cluster.leader();
         if (!cutOff && leader != null) {
@@ -272,7 +272,7 @@ final class Agent {
         session = message.getSessionId();
         applied = "?";
         beat(mine, Duration.ZERO);
-        Line<AssignmentsMessage> line = line(mine, this::assigned);
+        MessageStream<AssignmentsMessage> line = line(mine, this::assigned);
         lines.add(line);
         call(mine, dispatching -> dispatching.assignments(caller(), session, line));
     }
@@ -294,7 +294,7 @@ final class Agent {
     }
 
     private <T> StreamObserver<T> answer(long mine, Consumer<T> hearer) {
-        Line<T> back = line(mine, (any, message) -> hearer.accept(message));
+        MessageStream<T> back = line(mine, (any, message) -> hearer.accept(message));
         return new StreamObserver<>() {
             @Override
             public void onNext(T value) {
@@ -353,7 +353,7 @@ final class Agent {
         if (!running) {
             return;
         }
-        jobs.values().forEach(Job::goOn);
+        jobs.values().forEach(SimulatedTask::goOn);
         long mine = connection;
         for (String volume : List.copyOf(leaving)) {
             if (!applied.isEmpty() && jobs.values().stream()
@@ -368,7 +368,7 @@ final class Agent {
     }
 
     private void apply(Task task, boolean removed) {
-        Job job = jobs.get(task.getId());
+        SimulatedTask job = jobs.get(task.getId());
         if (removed) {
             remove(task.getId());
         } else if (job != null) {
@@ -377,21 +377,21 @@ final class Agent {
             }
             job.assign(task);
         } else {
-            Job fresh = new Job(cluster, this, task, () -> changed(task.getId()));
+            SimulatedTask fresh = new SimulatedTask(cluster, this, task, () -> changed(task.getId()));
             jobs.put(task.getId(), fresh);
             fresh.recover(task.getStatus());
         }
     }
 
     private void remove(String task) {
-        Job job = jobs.get(task);
+        SimulatedTask job = jobs.get(task);
         if (job != null) {
             job.remove();
             forgetIfGone(task, job);
         }
     }
 
-    private boolean forgetIfGone(String task, Job job) {
+    private boolean forgetIfGone(String task, SimulatedTask job) {
         if (job.gone()) {
             jobs.remove(task);
             journal.remove(task);
@@ -401,9 +401,9 @@ final class Agent {
     }
 
     private void changed(String task) {
-        Job job = jobs.get(task);
+        SimulatedTask job = jobs.get(task);
         if (job != null && job.status().getStateValue() > TaskState.RUNNING_VALUE
-                && (!leaving.isEmpty() || jobs.values().stream().anyMatch(Job::waits))) {
+                && (!leaving.isEmpty() || jobs.values().stream().anyMatch(SimulatedTask::waits))) {
             cluster.after(Duration.ZERO, this::proceed);
         }
         if (job == null || forgetIfGone(task, job)) {
@@ -437,7 +437,7 @@ final class Agent {
                     answered[0] = true;
                     reporting = false;
                     sent.forEach((task, status) -> {
-                        Job job = jobs.get(task);
+                        SimulatedTask job = jobs.get(task);
                         if (job == null || job.status().equals(status)) {
                             unreported.remove(task);
                         }

@@ -8,7 +8,7 @@ import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
 import io.osmia.store.loop.Reconciler;
 import io.osmia.store.loop.Result;
-import io.osmia.volumes.internal.Need;
+import io.osmia.volumes.internal.DriverOperation;
 import io.osmia.volumes.internal.VolumeEdits;
 import io.osmia.wire.swarmkit.Volume;
 import io.osmia.wire.swarmkit.VolumeAccessMode.Scope;
@@ -54,7 +54,7 @@ final class Storage {
             @Override
             public Result decide(View view, Instant now) {
                 return Result.of(view.find(Table.VOLUMES, By.ALL).stream()
-                        .flatMap(volume -> Need.of(volume).stream().map(need -> meet(volume, need)))
+                        .flatMap(volume -> DriverOperation.of(volume).stream().map(need -> meet(volume, need)))
                         .toList());
             }
 
@@ -65,17 +65,17 @@ final class Storage {
         };
     }
 
-    private Edit meet(Volume volume, Need need) {
+    private Edit meet(Volume volume, DriverOperation need) {
         String id = volume.getId();
         switch (need) {
-            case Need.Publish(String node) -> {
+            case DriverOperation.Publish(String node) -> {
                 machines(id).add(node);
                 Rules.require(
                         machines(id).size() == 1 || volume.getSpec().getAccessMode().getScope() != Scope.SINGLE_NODE,
                         "a volume for one node is attached at one machine", id + " " + machines(id));
                 return new Answer(tx -> VolumeEdits.published(tx, id, node, Map.of()));
             }
-            case Need.Unpublish(String node) -> {
+            case DriverOperation.Unpublish(String node) -> {
                 machines(id).remove(node);
                 Rules.require(
                         cluster.workloads(node).stream().noneMatch(task -> MachineRules.volumes(task).contains(id)),

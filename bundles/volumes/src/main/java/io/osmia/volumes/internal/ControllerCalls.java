@@ -4,7 +4,7 @@ import io.grpc.Status;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
-import io.osmia.volumes.CsiForms;
+import io.osmia.volumes.CsiConversions;
 import io.osmia.volumes.DriverException;
 import io.osmia.volumes.StorageDriver;
 import io.osmia.volumes.StorageDrivers;
@@ -49,7 +49,7 @@ final class ControllerCalls {
      *
      * @return the transaction that stores the result
      */
-    Consumer<Tx> meet(View view, Volume volume, Need need) throws DriverException {
+    Consumer<Tx> meet(View view, Volume volume, DriverOperation need) throws DriverException {
         try (StorageDriver driver = drivers.connect(volume.getSpec().getDriver().getName())) {
             Set<Service.Type> services = driver.services();
             Set<RPC.Type> abilities =
@@ -58,19 +58,19 @@ final class ControllerCalls {
             boolean publishes = abilities.contains(RPC.Type.PUBLISH_UNPUBLISH_VOLUME);
             Map<String, String> secrets = secrets(view, volume);
             return switch (need) {
-                case Need.Create() -> create(driver, volume, makes, services, secrets);
-                case Need.Delete() -> {
+                case DriverOperation.Create() -> create(driver, volume, makes, services, secrets);
+                case DriverOperation.Delete() -> {
                     if (makes && !DriverNames.isAdopted(volume)) {
                         delete(driver, volume, secrets);
                     }
                     yield tx -> VolumeEdits.deleted(tx, volume.getId());
                 }
-                case Need.Publish(String nodeId) -> {
+                case DriverOperation.Publish(String nodeId) -> {
                     Map<String, String> context =
                             publishes ? publish(driver, view, volume, nodeId, secrets) : Map.of();
                     yield tx -> VolumeEdits.published(tx, volume.getId(), nodeId, context);
                 }
-                case Need.Unpublish(String nodeId) -> {
+                case DriverOperation.Unpublish(String nodeId) -> {
                     if (publishes) {
                         unpublish(driver, view, volume, nodeId, secrets);
                     }
@@ -120,7 +120,7 @@ final class ControllerCalls {
         }
         CreateVolumeRequest.Builder request = CreateVolumeRequest.newBuilder()
                 .setName(DriverNames.toCreate(volume))
-                .addVolumeCapabilities(CsiForms.capability(spec.getAccessMode()))
+                .addVolumeCapabilities(CsiConversions.capability(spec.getAccessMode()))
                 .putAllParameters(spec.getDriver().getOptionsMap())
                 .putAllSecrets(secrets);
         if (spec.hasCapacityRange()) {
@@ -145,7 +145,7 @@ final class ControllerCalls {
                     .setCapacityBytes(made.getCapacityBytes())
                     .putAllVolumeContext(made.getVolumeContextMap())
                     .addAllAccessibleTopology(made.getAccessibleTopologyList().stream()
-                            .map(CsiForms::topology)
+                            .map(CsiConversions::topology)
                             .toList())
                     .build();
             return tx -> VolumeEdits.created(tx, volume.getId(), info);
@@ -158,7 +158,7 @@ final class ControllerCalls {
     }
 
     private static List<io.osmia.wire.csi.Topology> topologies(List<io.osmia.wire.swarmkit.Topology> topologies) {
-        return topologies.stream().map(CsiForms::topology).toList();
+        return topologies.stream().map(CsiConversions::topology).toList();
     }
 
     private static void delete(StorageDriver driver, Volume volume, Map<String, String> secrets)
@@ -176,7 +176,7 @@ final class ControllerCalls {
         ControllerPublishVolumeRequest request = ControllerPublishVolumeRequest.newBuilder()
                 .setVolumeId(volume.getVolumeInfo().getVolumeId())
                 .setNodeId(driversName)
-                .setVolumeCapability(CsiForms.capability(volume.getSpec().getAccessMode()))
+                .setVolumeCapability(CsiConversions.capability(volume.getSpec().getAccessMode()))
                 .putAllSecrets(secrets)
                 .putAllVolumeContext(volume.getVolumeInfo().getVolumeContextMap())
                 .build();
@@ -212,7 +212,7 @@ final class ControllerCalls {
     private static boolean isNeeded(Volume volume) {
         return volume.getPublishStatusList().stream().anyMatch(status -> switch (status.getState()) {
             case PENDING_UNPUBLISH -> false;
-            case PENDING_PUBLISH -> Need.mayReach(volume, status);
+            case PENDING_PUBLISH -> DriverOperation.mayReach(volume, status);
             default -> true;
         });
     }

@@ -51,7 +51,7 @@ final class VolumeWork implements Reactor {
      * @param failures number of consecutive failures
      * @param trouble the last error, or empty
      */
-    private record Appointment(Instant at, int failures, String trouble) {}
+    private record ScheduledCheck(Instant at, int failures, String trouble) {}
 
     /**
      * @param trouble the error, or empty
@@ -59,7 +59,7 @@ final class VolumeWork implements Reactor {
      */
     private record Attempt(String trouble, boolean unavailable) {}
 
-    private record Finished(String volumeId, Appointment former, Attempt attempt) {}
+    private record Finished(String volumeId, ScheduledCheck former, Attempt attempt) {}
 
     private final Store store;
     private final long term;
@@ -70,7 +70,7 @@ final class VolumeWork implements Reactor {
     private final Queue<Finished> finished = new ConcurrentLinkedQueue<>();
 
     /* Only accessed by the loop's thread. */
-    private final Map<String, Appointment> appointments = new TreeMap<>();
+    private final Map<String, ScheduledCheck> checks = new TreeMap<>();
     private final Set<String> busy = new HashSet<>();
 
     /**
@@ -100,16 +100,16 @@ final class VolumeWork implements Reactor {
 
     @Override
     public void start(View view, Instant now) {
-        appointments.clear();
+        checks.clear();
         troubles.clear();
         view.find(Table.VOLUMES, By.ALL).forEach(volume -> lookAt(volume, now));
     }
 
     private void lookAt(Volume volume, Instant now) {
-        if (Need.of(volume).isEmpty()) {
-            appointments.remove(volume.getId());
+        if (DriverOperation.of(volume).isEmpty()) {
+            checks.remove(volume.getId());
         } else {
-            appointments.put(volume.getId(), new Appointment(now, 0, ""));
+            checks.put(volume.getId(), new ScheduledCheck(now, 0, ""));
         }
     }
 
@@ -118,7 +118,7 @@ final class VolumeWork implements Reactor {
         for (Change<?> change : commit.changes()) {
             switch (change.object()) {
                 case Volume volume when change.kind() == Change.Kind.REMOVE -> {
-                    appointments.remove(volume.getId());
+                    checks.remove(volume.getId());
                     troubles.tell(volume.getId(), "");
                 }
                 case Volume volume when change.former() instanceof Volume former && sameTask(former, volume) -> {}
@@ -159,20 +159,20 @@ final class VolumeWork implements Reactor {
                         done.attempt().unavailable() ? MOST_FAILURES_OF_UNAVAILABLE : Integer.MAX_VALUE);
                 // A volume that has changed during the call is checked earlier.
                 Instant next = now.plus(Backoff.doubling(FIRST_PAUSE, failures, LONGEST_PAUSE));
-                appointments.putIfAbsent(done.volumeId(), new Appointment(next, failures, trouble));
+                checks.putIfAbsent(done.volumeId(), new ScheduledCheck(next, failures, trouble));
             }
         }
-        for (Map.Entry<String, Appointment> due : List.copyOf(appointments.entrySet())) {
+        for (Map.Entry<String, ScheduledCheck> due : List.copyOf(checks.entrySet())) {
             if (busy.size() < MOST_AT_ONCE
                     && !busy.contains(due.getKey())
                     && !due.getValue().at().isAfter(now)) {
-                appointments.remove(due.getKey());
+                checks.remove(due.getKey());
                 begin(due.getKey(), due.getValue());
             }
         }
     }
 
-    private void begin(String volumeId, Appointment appointment) {
+    private void begin(String volumeId, ScheduledCheck check) {
         busy.add(volumeId);
         threads.execute(() -> {
             Attempt attempt;
@@ -186,11 +186,11 @@ final class VolumeWork implements Reactor {
                 attempt = new Attempt(e.toString(), false);
             }
             String trouble = attempt.trouble();
-            if (!trouble.isEmpty() && !trouble.equals(appointment.trouble())) {
+            if (!trouble.isEmpty() && !trouble.equals(check.trouble())) {
                 LOG.warn("volume {}: {}; it is tried again", volumeId, trouble);
             }
             troubles.tell(volumeId, trouble);
-            finished.add(new Finished(volumeId, appointment, attempt));
+            finished.add(new Finished(volumeId, check, attempt));
             wake.run();
         });
     }
@@ -204,7 +204,7 @@ final class VolumeWork implements Reactor {
         }
         List<String> troubles = new ArrayList<>();
         boolean unavailable = false;
-        for (Need need : Need.of(volume)) {
+        for (DriverOperation need : DriverOperation.of(volume)) {
             try {
                 write(drivers.meet(view, volume, need));
             } catch (DriverException e) {
@@ -215,13 +215,13 @@ final class VolumeWork implements Reactor {
         return new Attempt(String.join("; ", troubles), unavailable);
     }
 
-    private String hindered(String volumeId, Need need, String why) {
+    private String hindered(String volumeId, DriverOperation need, String why) {
         return switch (need) {
-            case Need.Create() -> "error creating volume: " + why;
-            case Need.Delete() -> "error deleting volume: " + why;
-            case Need.Publish(String nodeId) ->
+            case DriverOperation.Create() -> "error creating volume: " + why;
+            case DriverOperation.Delete() -> "error deleting volume: " + why;
+            case DriverOperation.Publish(String nodeId) ->
                 hindered(volumeId, nodeId, State.PENDING_PUBLISH, "error publishing volume: " + why);
-            case Need.Unpublish(String nodeId) ->
+            case DriverOperation.Unpublish(String nodeId) ->
                 hindered(volumeId, nodeId, State.PENDING_UNPUBLISH, "error unpublishing volume: " + why);
         };
     }
@@ -242,7 +242,7 @@ final class VolumeWork implements Reactor {
     public @Nullable Instant deadline() {
         return busy.size() >= MOST_AT_ONCE
                 ? null
-                : appointments.entrySet().stream()
+                : checks.entrySet().stream()
                         .filter(entry -> !busy.contains(entry.getKey()))
                         .map(entry -> entry.getValue().at())
                         .min(Instant::compareTo)

@@ -1,7 +1,7 @@
 package io.osmia.agent.internal.volumes;
 
 import io.grpc.Status;
-import io.osmia.volumes.CsiForms;
+import io.osmia.volumes.CsiConversions;
 import io.osmia.volumes.DriverException;
 import io.osmia.volumes.DriverPaths;
 import io.osmia.volumes.StorageDriver;
@@ -90,7 +90,7 @@ final class VolumeFolders {
     }
 
     private void mount(VolumeAssignment volume, Map<String, String> secrets) throws IOException {
-        VolumeCapability capability = CsiForms.capability(volume.getAccessMode());
+        VolumeCapability capability = CsiConversions.capability(volume.getAccessMode());
         try (StorageDriver driver = drivers.connect(volume.getDriver().getName())) {
             DriverPaths paths = drivers.paths(driver.name());
             paths.createFolder(folder.resolve(volume.getId()));
@@ -199,7 +199,7 @@ final class VolumeFolders {
                     .setNodeId(info.getNodeId())
                     .setMaxVolumesPerNode(info.getMaxVolumesPerNode());
             if (info.hasAccessibleTopology()) {
-                described.setAccessibleTopology(CsiForms.topology(info.getAccessibleTopology()));
+                described.setAccessibleTopology(CsiConversions.topology(info.getAccessibleTopology()));
             }
             return described.build();
         }

@@ -47,9 +47,9 @@ public final class CaClient {
     }
 
     /** The cluster's trust bundle as a manager returns it, not verified. */
-    public byte[] root(CaRoad road) {
+    public byte[] root(CaConnector connector) {
         return tried(() -> {
-            try (CaConnection connection = road.connect()) {
+            try (CaConnection connection = connector.connect()) {
                 return connection
                         .call(
                                 CAGrpc::newBlockingStub,
@@ -63,12 +63,12 @@ public final class CaClient {
     /**
      * The unlock key of the managers (rule 7.5.5).
      *
-     * @param road has to use a manager's certificate
+     * @param connector has to use a manager's certificate
      */
-    public Kek unlockKey(CaRoad road) {
+    public Kek unlockKey(CaConnector connector) {
         try {
             return tried(() -> {
-                try (CaConnection connection = road.connect()) {
+                try (CaConnection connection = connector.connect()) {
                     return kek(connection.call(
                             CAGrpc::newBlockingStub, ca -> ca.getUnlockKey(GetUnlockKeyRequest.getDefaultInstance())));
                 }
@@ -93,31 +93,31 @@ public final class CaClient {
      *
      * @throws CaException when the request is refused, cannot be signed, or no manager answers
      */
-    public byte[] certificate(CaRoad road, IssueNodeCertificateRequest request) {
+    public byte[] certificate(CaConnector connector, IssueNodeCertificateRequest request) {
         return tried(() -> {
-            try (Way way = new Way(road)) {
-                String nodeId = way.connection
+            try (CurrentConnection current = new CurrentConnection(connector)) {
+                String nodeId = current.connection
                         .call(NodeCAGrpc::newBlockingStub, ca -> ca.issueNodeCertificate(request))
                         .getNodeId();
-                return poll(way, nodeId, request.getCsr());
+                return poll(current, nodeId, request.getCsr());
             }
         });
     }
 
     /** The current connection. As long as it works, the manager that took the request is also asked for its result. */
-    private static final class Way implements AutoCloseable {
+    private static final class CurrentConnection implements AutoCloseable {
 
-        private final CaRoad road;
+        private final CaConnector connector;
         private CaConnection connection;
 
-        Way(CaRoad road) {
-            this.road = road;
-            this.connection = road.connect();
+        CurrentConnection(CaConnector connector) {
+            this.connector = connector;
+            this.connection = connector.connect();
         }
 
         void another() {
             connection.close();
-            connection = road.connect();
+            connection = connector.connect();
         }
 
         @Override
@@ -126,14 +126,14 @@ public final class CaClient {
         }
     }
 
-    private byte[] poll(Way way, String nodeId, ByteString csr) {
+    private byte[] poll(CurrentConnection current, String nodeId, ByteString csr) {
         NodeCertificateStatusRequest question =
                 NodeCertificateStatusRequest.newBuilder().setNodeId(nodeId).build();
         int failures = 0;
         for (int polls = 1;; polls++) {
             try {
                 NodeCertificateStatusResponse answer =
-                        way.connection.call(NodeCAGrpc::newBlockingStub, ca -> ca.nodeCertificateStatus(question));
+                        current.connection.call(NodeCAGrpc::newBlockingStub, ca -> ca.nodeCertificateStatus(question));
                 failures = 0;
                 if (isIssued(answer, csr, nodeId)) {
                     return answer.getCertificate().getCertificate().toByteArray();
@@ -143,7 +143,7 @@ public final class CaClient {
                     throw e;
                 }
                 if (e.code() != Status.Code.DEADLINE_EXCEEDED) {
-                    way.another();
+                    current.another();
                 }
             }
             pause.of(polling.after(polls));

@@ -86,7 +86,7 @@ public final class JoiningNode {
     }
 
     private RootCa fetched(Optional<JoinToken> token) {
-        RootCa root = RootCa.trusting(client.root(road(TlsChannels.unverified())));
+        RootCa root = RootCa.trusting(client.root(connector(TlsChannels.unverified())));
         if (token.isPresent() && !matches(root, token.get())) {
             throw new CaException("remote CA does not match fingerprint. Expected: " + token.get().rootDigest()
                     + "; the manager at " + join.address() + " is of another cluster than the join token: check both");
@@ -108,15 +108,15 @@ public final class JoiningNode {
         return root.hash().equals("sha256:" + token.rootDigest());
     }
 
-    private CaRoad road(Channels channels) {
-        return new CaRoad(Optional.empty(), remotes, channels);
+    private CaConnector connector(Channels channels) {
+        return new CaConnector(Optional.empty(), remotes, channels);
     }
 
     private CertificateSet certified(RootCa root, NodeSpec.Availability availability) {
         KeyPair pair = PrivateKeys.generate();
         OwnTrustManager trust = new OwnTrustManager(root.certificates());
         byte[] chainPem = client.certificate(
-                road(TlsChannels.anonymous(trust)),
+                connector(TlsChannels.anonymous(trust)),
                 IssueNodeCertificateRequest.newBuilder()
                         .setCsr(ByteString.copyFrom(Issuer.request(pair)))
                         .setToken(join.token().orElse(""))
@@ -132,7 +132,7 @@ public final class JoiningNode {
         if (!identity.subject().unit().equals(Credentials.MANAGER_NAME)) {
             return Kek.NONE;
         }
-        return client.unlockKey(road(TlsChannels.mutual(new OwnKeyManager(identity), trust)));
+        return client.unlockKey(connector(TlsChannels.mutual(new OwnKeyManager(identity), trust)));
     }
 
     private static String explanation(CaCallException failure) {

@@ -8,7 +8,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Sends signing requests to external CAs, several in parallel, each on a thread that may block. */
-final class ExternalSigning implements Signing.Outside, AutoCloseable {
+final class ExternalSigning implements Signing.ExternalSigner, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ExternalSigning.class);
     private static final int AT_ONCE = 16;

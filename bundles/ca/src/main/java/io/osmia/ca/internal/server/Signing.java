@@ -47,7 +47,7 @@ final class Signing implements Reactor {
     private final Store store;
     private final long term;
     private final String clusterId;
-    private final Outside outside;
+    private final ExternalSigner externalSigner;
     private final Clock clock;
 
     private Authority authority = Authority.NONE;
@@ -65,16 +65,16 @@ final class Signing implements Reactor {
     /**
      * @param clock wall clock time, for the validity of certificates
      */
-    Signing(Store store, long term, String clusterId, Outside outside, Clock clock) {
+    Signing(Store store, long term, String clusterId, ExternalSigner externalSigner, Clock clock) {
         this.store = store;
         this.term = term;
         this.clusterId = clusterId;
-        this.outside = outside;
+        this.externalSigner = externalSigner;
         this.clock = clock;
     }
 
     /** Sends requests to external CAs without blocking the loop, and delivers the results on the loop's thread. */
-    interface Outside {
+    interface ExternalSigner {
         void sign(Authority authority, SigningOrder order, Consumer<IssuanceOutcome> outcome);
     }
 
@@ -147,7 +147,7 @@ final class Signing implements Reactor {
             SigningOrder order = asked.pollFirstEntry().getValue();
             if (authority.isExternal()) {
                 away.put(order.nodeId(), order);
-                outside.sign(authority, order, outcome -> returned(order, outcome));
+                externalSigner.sign(authority, order, outcome -> returned(order, outcome));
             } else {
                 back.put(order, authority.sign(order, clusterId, clock.now()));
             }

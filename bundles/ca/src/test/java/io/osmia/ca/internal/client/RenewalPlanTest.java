@@ -37,7 +37,7 @@ class RenewalPlanTest {
                 .isEqualTo(FROM.plusSeconds(45));
     }
 
-    private final RenewalWish wish = new RenewalWish(
+    private final RenewalRequests wish = new RenewalRequests(
             Duration.ofMillis(500),
             new Backoff(Duration.ofSeconds(5), Duration.ofSeconds(5), Duration.ofHours(1), new SplittableRandom(7)));
 

@@ -66,8 +66,8 @@ final class LeadingCa {
         return signing((authority, order, outcome) -> outcome.accept(new IssuanceOutcome.Later("not reached")));
     }
 
-    LeadingCa signing(Signing.Outside outside) {
-        simulation.add("signing", new Signing(simulation.store(), TERM, CLUSTER, outside, simulation.clock()));
+    LeadingCa signing(Signing.ExternalSigner externalSigner) {
+        simulation.add("signing", new Signing(simulation.store(), TERM, CLUSTER, externalSigner, simulation.clock()));
         return this;
     }
 

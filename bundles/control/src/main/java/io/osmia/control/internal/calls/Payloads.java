@@ -49,7 +49,7 @@ final class Payloads<T extends Message> {
 
     Stream<T> list(
             List<String> names, List<String> namePrefixes, List<String> idPrefixes, Map<String, String> labels) {
-        return store.view().find(table, Union.of(names, namePrefixes, idPrefixes)).stream()
+        return store.view().find(table, NameOrIdQuery.of(names, namePrefixes, idPrefixes)).stream()
                 .filter(object -> Selection.hasAll(annotations(object).getLabelsMap(), labels));
     }
 

@@ -41,7 +41,7 @@ public final class ResourceCalls {
                         .view()
                         .find(
                                 Table.RESOURCES,
-                                Union.of(
+                                NameOrIdQuery.of(
                                         filters.getNamesList(),
                                         filters.getNamePrefixesList(),
                                         filters.getIdPrefixesList()))

@@ -33,7 +33,7 @@ public final class ClusterRules {
         return Refusal.first(
                 () -> readable(expiry),
                 () -> Refusal.when(
-                        config.hasNodeCertExpiry() && Spans.less(expiry, SHORTEST_EXPIRY),
+                        config.hasNodeCertExpiry() && DurationRules.less(expiry, SHORTEST_EXPIRY),
                         "minimum certificate expiry time is: 1h0m0s"));
     }
 
@@ -54,6 +54,6 @@ public final class ClusterRules {
     }
 
     private static Optional<Refusal> readable(Duration duration) {
-        return Spans.isReadable(duration) ? Optional.empty() : Optional.of(Refusal.INVALID_ARGUMENT);
+        return DurationRules.isReadable(duration) ? Optional.empty() : Optional.of(Refusal.INVALID_ARGUMENT);
     }
 }

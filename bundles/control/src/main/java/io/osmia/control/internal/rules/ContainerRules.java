@@ -70,9 +70,9 @@ final class ContainerRules {
 
     private static Optional<Refusal> notTooShort(Duration duration, String field) {
         return Refusal.first(
-                () -> Spans.readable(duration),
+                () -> DurationRules.readable(duration),
                 () -> Refusal.when(
-                        !Spans.isZero(duration) && Spans.less(duration, SHORTEST),
+                        !DurationRules.isZero(duration) && DurationRules.less(duration, SHORTEST),
                         "ContainerSpec: " + field + " in HealthConfig cannot be less than 1ms"));
     }
 }

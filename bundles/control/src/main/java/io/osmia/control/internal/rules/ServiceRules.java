@@ -50,8 +50,8 @@ public final class ServiceRules {
         UpdateConfig update = spec.getUpdate();
         float ratio = update.getMaxFailureRatio();
         return Refusal.first(
-                () -> Spans.notNegative(update.getDelay(), "TaskSpec: update-delay cannot be negative"),
-                () -> Spans.notNegative(update.getMonitor(), "TaskSpec: update-monitor cannot be negative"),
+                () -> DurationRules.notNegative(update.getDelay(), "TaskSpec: update-delay cannot be negative"),
+                () -> DurationRules.notNegative(update.getMonitor(), "TaskSpec: update-monitor cannot be negative"),
                 () -> Refusal.when(
                         !(ratio >= 0 && ratio <= 1),
                         "TaskSpec: update-maxfailureratio cannot be less than 0 or bigger than 1"));

@@ -57,8 +57,8 @@ final class TaskRules {
     /** Rule 1.4.2. */
     private static Optional<Refusal> restart(RestartPolicy restart) {
         return Refusal.first(
-                () -> Spans.notNegative(restart.getDelay(), "TaskSpec: restart-delay cannot be negative"),
-                () -> Spans.notNegative(restart.getWindow(), "TaskSpec: restart-window cannot be negative"));
+                () -> DurationRules.notNegative(restart.getDelay(), "TaskSpec: restart-delay cannot be negative"),
+                () -> DurationRules.notNegative(restart.getWindow(), "TaskSpec: restart-window cannot be negative"));
     }
 
     /** Rules 1.4.3 and 12.6. */

@@ -29,14 +29,14 @@ final class Messages {
      */
     private static final int LARGE = 1 << 20;
 
-    private final Wanted wanted;
+    private final WatchFilter wanted;
     private final boolean withOld;
 
     /** Chosen on the thread of the call, where the caller is known. */
     private final UnaryOperator<WatchMessage> redaction = Redaction.forCaller();
 
     /** @param withOld whether updates come with the former object */
-    Messages(Wanted wanted, boolean withOld) {
+    Messages(WatchFilter wanted, boolean withOld) {
         this.wanted = wanted;
         this.withOld = withOld;
     }

@@ -80,9 +80,9 @@ public final class WatchServer extends WatchGrpc.WatchImplBase {
 
     @Override
     public void watch(WatchRequest request, StreamObserver<WatchMessage> observer) {
-        Wanted wanted;
+        WatchFilter wanted;
         try {
-            wanted = Wanted.of(request.getEntriesList());
+            wanted = WatchFilter.of(request.getEntriesList());
         } catch (RefusedException e) {
             observer.onError(e.refusal().status().asRuntimeException());
             return;

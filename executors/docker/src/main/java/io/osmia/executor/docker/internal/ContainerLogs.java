@@ -19,16 +19,16 @@ final class ContainerLogs {
 
     private static final Duration AGAIN = Duration.ofMillis(100);
 
-    private final Host host;
+    private final ControllerContext host;
 
-    ContainerLogs(Host host) {
+    ContainerLogs(ControllerContext host) {
         this.host = host;
     }
 
     void read(String name, String taskId, OutputRequest request, Sink sink)
             throws ExecutorException, InterruptedException {
         Position position = Position.parse(request.after());
-        try (Bells.Bell bell = host.bells().listen(name)) {
+        try (ContainerEvents.Listener listener = host.containerEvents().listen(name)) {
             Container container = look(name, taskId);
             if (container.tty()) {
                 throw ExecutorException.permanent(
@@ -45,21 +45,21 @@ final class ContainerLogs {
                 boolean ignored = pass(name, request, false, position, given);
             }
             if (request.follow()) {
-                follow(name, taskId, request, position, sink, bell);
+                follow(name, taskId, request, position, sink, listener);
             }
         } catch (EngineException e) {
-            throw Faults.of(taskId, "read the output of container " + name, e);
+            throw EngineFailures.of(taskId, "read the output of container " + name, e);
         }
     }
 
     /** Reads until the container has ended and all of its output was read. */
     private void follow(
-            String name, String taskId, OutputRequest request, Position position, Sink sink, Bells.Bell bell)
+            String name, String taskId, OutputRequest request, Position position, Sink sink, ContainerEvents.Listener listener)
             throws ExecutorException, EngineException, InterruptedException {
         while (true) {
             Container container = look(name, taskId);
             if (container.created()) {
-                bell.await(LISTEN);
+                listener.await(LISTEN);
                 continue;
             }
             boolean running = container.running();
@@ -69,7 +69,7 @@ final class ContainerLogs {
             if (!pass(name, request, running && !over, position, sink) || !running || over) {
                 return;
             }
-            bell.await(AGAIN);
+            listener.await(AGAIN);
         }
     }
 

@@ -57,7 +57,7 @@ record ContainerRequest(String name, String image, ObjectNode body, ApiVersion n
         flag(body, "OpenStdin", workload.openStdin());
         healthCheck(body, workload.healthCheck());
         hostConfig(body, task);
-        Needs needs = Needs.of(workload);
+        RequiredApi needs = RequiredApi.of(workload);
         return new ContainerRequest(task.name(), image, body, needs.version(), needs.field());
     }
 

@@ -7,7 +7,7 @@ import io.osmia.api.executor.Health;
 import io.osmia.api.executor.OwnNamespace;
 import io.osmia.api.executor.TaskController;
 import io.osmia.api.executor.TaskExit;
-import io.osmia.executor.docker.internal.Claims.Claim;
+import io.osmia.executor.docker.internal.ContainerTracker.Entry;
 import io.osmia.executor.docker.internal.Settings.PullPolicy;
 import io.osmia.executor.shared.HealthOutput;
 import io.osmia.executor.shared.Pause;
@@ -31,14 +31,14 @@ final class DockerController implements TaskController, OwnNamespace {
     private static final Duration MAKING = Duration.ofMillis(50);
     private static final Duration KILL_BOUND = Duration.ofSeconds(10);
 
-    private final Host host;
+    private final ControllerContext host;
     private final String id;
     private final String name;
     private final String specDigest;
     private final PauseContainer pause;
     private volatile ExecutorTask task;
 
-    DockerController(Host host, ExecutorTask task, String name, String specDigest) {
+    DockerController(ControllerContext host, ExecutorTask task, String name, String specDigest) {
         this.host = host;
         this.id = task.id();
         this.name = name;
@@ -63,7 +63,7 @@ final class DockerController implements TaskController, OwnNamespace {
             host.writeFiles(task);
             create(request, notPulled);
         } catch (EngineException e) {
-            throw Faults.of(id, "prepare container " + name, e);
+            throw EngineFailures.of(id, "prepare container " + name, e);
         }
     }
 
@@ -88,7 +88,7 @@ final class DockerController implements TaskController, OwnNamespace {
         long end = System.nanoTime() + host.engine().settings().work().toNanos();
         while (true) {
             try {
-                Optional<String> discarded = Discarded.limit(host.containers().create(name, request.body()), task);
+                Optional<String> discarded = DiscardedLimits.limit(host.containers().create(name, request.body()), task);
                 if (discarded.isPresent()) {
                     host.containers().remove(name);
                     throw ContainerRequest.refused(task, "this node cannot enforce its limits: " + discarded.get());
@@ -131,7 +131,7 @@ final class DockerController implements TaskController, OwnNamespace {
         try {
             return pause.hold(task, specDigest);
         } catch (EngineException e) {
-            throw Faults.of(id, "make a network namespace with container " + pause.name(), e);
+            throw EngineFailures.of(id, "make a network namespace with container " + pause.name(), e);
         }
     }
 
@@ -142,16 +142,16 @@ final class DockerController implements TaskController, OwnNamespace {
 
     @Override
     public void start() throws ExecutorException, InterruptedException {
-        try (Bells.Bell bell = host.bells().listen(name)) {
+        try (ContainerEvents.Listener listener = host.containerEvents().listen(name)) {
             if (startOnce()) {
-                awaitHealthy(bell);
+                awaitHealthy(listener);
             }
         } catch (EngineException e) {
             if (pause.isMissed(e)) {
                 throw new ExecutorException("docker: task " + id + ": container " + pause.name()
                         + ", which holds its network namespace, does not run", true, e);
             }
-            throw Faults.of(id, "start container " + name, e);
+            throw EngineFailures.of(id, "start container " + name, e);
         }
     }
 
@@ -160,9 +160,9 @@ final class DockerController implements TaskController, OwnNamespace {
      * ended is reported by {@link #await}.
      */
     private boolean startOnce() throws ExecutorException, EngineException, InterruptedException {
-        Claim claim = host.claims().of(name);
-        int stops = claim.stops();
-        claim.starting.lockInterruptibly();
+        Entry entry = host.tracker().of(name);
+        int stops = entry.stops();
+        entry.starting.lockInterruptibly();
         try {
             boolean broken = false;
             boolean renewed = false;
@@ -173,9 +173,9 @@ final class DockerController implements TaskController, OwnNamespace {
                 }
                 host.writeFiles(task);
                 // The order matters: if a concurrent stop does not see this flag, the check below sees the stop.
-                claim.startInDoubt = true;
-                if (claim.stops() != stops) {
-                    claim.startInDoubt = false;
+                entry.startInDoubt = true;
+                if (entry.stops() != stops) {
+                    entry.startInDoubt = false;
                     if (renewed) {
                         host.containers().remove(name); // a concurrent removal may have seen no container
                     }
@@ -183,7 +183,7 @@ final class DockerController implements TaskController, OwnNamespace {
                             "docker: task " + id + ": container " + name + " was stopped before it was started");
                 }
                 try {
-                    if (send(claim, broken)) {
+                    if (send(entry, broken)) {
                         return true;
                     }
                     broken = true;
@@ -197,7 +197,7 @@ final class DockerController implements TaskController, OwnNamespace {
                 }
             }
         } finally {
-            claim.starting.unlock();
+            entry.starting.unlock();
         }
     }
 
@@ -208,14 +208,14 @@ final class DockerController implements TaskController, OwnNamespace {
      *     idle one; at the second it was new, so the failure is reported
      * @return false when the connection broke: the caller has to check the container's state
      */
-    private boolean send(Claim claim, boolean again) throws EngineException, InterruptedException {
+    private boolean send(Entry entry, boolean again) throws EngineException, InterruptedException {
         try {
             host.containers().start(name);
-            claim.startInDoubt = false;
+            entry.startInDoubt = false;
             return true;
         } catch (EngineException e) {
             if (e.kind() == EngineException.Kind.REFUSED) {
-                claim.startInDoubt = false;
+                entry.startInDoubt = false;
             }
             if (e.kind() != EngineException.Kind.UNREACHABLE || again) {
                 throw e;
@@ -225,7 +225,7 @@ final class DockerController implements TaskController, OwnNamespace {
     }
 
     /** Rule 6.15.6. */
-    private void awaitHealthy(Bells.Bell bell) throws ExecutorException, EngineException, InterruptedException {
+    private void awaitHealthy(ContainerEvents.Listener listener) throws ExecutorException, EngineException, InterruptedException {
         boolean checked = false;
         while (true) {
             Container container = look();
@@ -245,13 +245,13 @@ final class DockerController implements TaskController, OwnNamespace {
                 return;
             }
             checked = true;
-            bell.await(LISTEN);
+            listener.await(LISTEN);
         }
     }
 
     @Override
     public TaskExit await() throws ExecutorException, InterruptedException {
-        try (Bells.Bell bell = host.bells().listen(name)) {
+        try (ContainerEvents.Listener listener = host.containerEvents().listen(name)) {
             while (true) {
                 boolean told = false;
                 try {
@@ -263,10 +263,10 @@ final class DockerController implements TaskController, OwnNamespace {
                 } catch (EngineException e) {
                     // An error of the engine does not mean that the container has ended.
                     if (e.kind() == EngineException.Kind.DETACHED) {
-                        throw Faults.of(id, "wait for container " + name, e);
+                        throw EngineFailures.of(id, "wait for container " + name, e);
                     }
                 }
-                bell.await(told && host.watch().state().available() ? LISTEN : AWAY);
+                listener.await(told && host.watch().state().available() ? LISTEN : AWAY);
             }
         }
     }
@@ -299,7 +299,7 @@ final class DockerController implements TaskController, OwnNamespace {
     }
 
     private void stop(Stop stop) throws ExecutorException, InterruptedException {
-        try (Bells.Bell bell = host.bells().listen(name)) {
+        try (ContainerEvents.Listener listener = host.containerEvents().listen(name)) {
             if (neverStarts()) {
                 return;
             }
@@ -310,19 +310,19 @@ final class DockerController implements TaskController, OwnNamespace {
                     throw ExecutorException.temporary("docker: task " + id + ": container " + name
                             + " has not ended yet; trying again");
                 }
-                bell.await(Duration.ofMillis(200));
+                listener.await(Duration.ofMillis(200));
             }
         } catch (EngineException e) {
-            throw Faults.of(id, "stop container " + name, e);
+            throw EngineFailures.of(id, "stop container " + name, e);
         }
     }
 
     /** Whether there is nothing to stop. Also prevents concurrent start calls from starting the container later. */
     private boolean neverStarts() throws EngineException, InterruptedException {
-        Claim claim = host.claims().of(name);
-        claim.stopping();
+        Entry entry = host.tracker().of(name);
+        entry.stopping();
         Optional<Container> container = own();
-        if (container.isPresent() && container.get().created() && claim.startInDoubt) {
+        if (container.isPresent() && container.get().created() && entry.startInDoubt) {
             // The engine may still execute an unanswered start request. Removing the container waits for it, and leaves
             // nothing to start.
             host.containers().remove(name);
@@ -333,7 +333,7 @@ final class DockerController implements TaskController, OwnNamespace {
 
     private boolean runs() throws EngineException, InterruptedException {
         Optional<Container> container = own();
-        container.ifPresent(known -> host.claims().of(name).know(known));
+        container.ifPresent(known -> host.tracker().of(name).know(known));
         return container.isPresent() && container.get().running();
     }
 
@@ -354,12 +354,12 @@ final class DockerController implements TaskController, OwnNamespace {
         // Looked for in any case, because the agent may know nothing but the id of a task that it removes.
         releaseNamespace();
         host.files().remove(id);
-        host.claims().forget(name);
+        host.tracker().forget(name);
     }
 
     /** Removes the container if it is the task's own. Returns when it is gone. */
     private void remove(String container, Predicate<Container> own) throws ExecutorException, InterruptedException {
-        try (Bells.Bell bell = host.bells().listen(container)) {
+        try (ContainerEvents.Listener listener = host.containerEvents().listen(container)) {
             if (host.containers().inspect(container).filter(own).isEmpty()) {
                 return;
             }
@@ -370,25 +370,25 @@ final class DockerController implements TaskController, OwnNamespace {
                     throw ExecutorException.temporary("docker: task " + id + ": container " + container
                             + " is not removed yet; trying again");
                 }
-                bell.await(Duration.ofMillis(200));
+                listener.await(Duration.ofMillis(200));
             }
         } catch (EngineException e) {
-            throw Faults.of(id, "remove container " + container, e);
+            throw EngineFailures.of(id, "remove container " + container, e);
         }
     }
 
     private Container look() throws ExecutorException, EngineException, InterruptedException {
         Container container = own().orElseThrow(() -> ExecutorException.permanent(DESTROYED + " " + name));
-        host.claims().of(name).know(container);
+        host.tracker().of(name).know(container);
         return container;
     }
 
     @Override
     public Status status() {
-        if (!host.claims().fresh(name) && host.watch().state().available()) {
+        if (!host.tracker().fresh(name) && host.watch().state().available()) {
             host.glance(name);
         }
-        return host.claims()
+        return host.tracker()
                 .known(name)
                 .filter(container -> container.isOf(id))
                 .map(container -> container.status(task.ports()))

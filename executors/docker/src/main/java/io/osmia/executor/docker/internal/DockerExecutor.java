@@ -77,7 +77,7 @@ public final class DockerExecutor
 
     private final Settings settings;
     private final String version;
-    private final Host host;
+    private final ControllerContext host;
     private final ContainerLogs logs;
 
     @Activate
@@ -96,10 +96,10 @@ public final class DockerExecutor
         this.settings = settings;
         this.version = version;
         Engine engine = new Engine(settings);
-        Bells bells = new Bells();
-        Claims claims = new Claims();
-        Watch watch = new Watch(engine, bells, claims::changed, Duration.ofSeconds(1), Duration.ofSeconds(5));
-        this.host = new Host(engine, new Containers(engine), new Pulls(engine), watch, bells, claims, files);
+        ContainerEvents containerEvents = new ContainerEvents();
+        ContainerTracker tracker = new ContainerTracker();
+        EngineWatch watch = new EngineWatch(engine, containerEvents, tracker::changed, Duration.ofSeconds(1), Duration.ofSeconds(5));
+        this.host = new ControllerContext(engine, new Containers(engine), new Pulls(engine), watch, containerEvents, tracker, files);
         this.logs = new ContainerLogs(host);
         begin();
     }
@@ -127,7 +127,7 @@ public final class DockerExecutor
 
     @Override
     public ExecutorDescription describe() {
-        Watch.State state = host.watch().state();
+        EngineWatch.State state = host.watch().state();
         String off = "containers are off on this node; set enabled in io.osmia.executor.docker.cfg";
         return new ExecutorDescription(
                 KIND,
@@ -177,7 +177,7 @@ public final class DockerExecutor
             String name = name(handle);
             host.watch().awaitFirst(FIRST);
             Optional<Container> container = host.containers().inspect(name);
-            container.ifPresent(seen -> host.claims().of(name).know(seen));
+            container.ifPresent(seen -> host.tracker().of(name).know(seen));
             Optional<Container> own = container.filter(found -> found.isOf(handle.taskId()));
             return own.isPresent() ? host.containers().settled(own.get()).recovery() : new Recovery.Gone();
         } catch (ExecutorException | EngineException e) {
@@ -213,7 +213,7 @@ public final class DockerExecutor
             Container container = running(handle, name);
             return Statistics.usage(host.containers().statistics(name, STATISTICS), container.memoryLimit());
         } catch (EngineException e) {
-            throw Faults.of(handle.taskId(), "tell what container " + name + " uses", e);
+            throw EngineFailures.of(handle.taskId(), "tell what container " + name + " uses", e);
         }
     }
 
@@ -223,7 +223,7 @@ public final class DockerExecutor
         try {
             return ExecSession.start(host.engine(), running(handle, name), request);
         } catch (EngineException e) {
-            throw Faults.of(handle.taskId(), "run a program in container " + name, e);
+            throw EngineFailures.of(handle.taskId(), "run a program in container " + name, e);
         }
     }
 
@@ -234,7 +234,7 @@ public final class DockerExecutor
             Container container = running(handle, name);
             host.containers().signal(container.name(), signal);
         } catch (EngineException e) {
-            throw Faults.of(handle.taskId(), "signal container " + name, e);
+            throw EngineFailures.of(handle.taskId(), "signal container " + name, e);
         }
     }
 

@@ -194,7 +194,7 @@ final class ExecSession implements TaskExec.Session {
             }
         } catch (EngineException e) {
             throw new ExecutorException(
-                    "docker: cannot get the exit code of a program: " + e.getMessage(), Faults.temporary(e), e);
+                    "docker: cannot get the exit code of a program: " + e.getMessage(), EngineFailures.temporary(e), e);
         }
     }
 

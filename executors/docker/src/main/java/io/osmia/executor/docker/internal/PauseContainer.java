@@ -17,14 +17,14 @@ final class PauseContainer {
 
     private static final String SUFFIX = ".network";
 
-    private final Host host;
+    private final ControllerContext host;
     private final String container;
     private final String name;
 
     /**
      * @param container name of the task's container
      */
-    PauseContainer(Host host, String container) {
+    PauseContainer(ControllerContext host, String container) {
         this.host = host;
         this.container = container;
         this.name = name(container);

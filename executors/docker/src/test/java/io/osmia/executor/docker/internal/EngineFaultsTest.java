@@ -379,7 +379,7 @@ class EngineFaultsTest {
                 throw new IllegalStateException("half a certificate");
             }
             return Transport.connect(settings);
-        }); Watch watch = new Watch(checked, new Bells(), name -> {
+        }); EngineWatch watch = new EngineWatch(checked, new ContainerEvents(), name -> {
         }, Duration.ofMillis(50), Duration.ofSeconds(5))) {
             Awaitility.await().until(() -> watch.state().available());
             halfWritten.set(true);

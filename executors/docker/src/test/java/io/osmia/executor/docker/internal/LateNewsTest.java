@@ -17,12 +17,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.jspecify.annotations.Nullable;
 
 /** An engine that reports events late, and the states in between. */
 @Timeout(value = 30, unit = TimeUnit.SECONDS)
@@ -63,7 +63,7 @@ class LateNewsTest {
         engine.stickOnce(LISTED);
         Settings settings = Settings.of(engine.host()).bounded(Duration.ofSeconds(1), Duration.ofSeconds(20));
         try (Engine checked = new Engine(settings);
-                Watch watch = new Watch(checked, new Bells(), name -> {
+                EngineWatch watch = new EngineWatch(checked, new ContainerEvents(), name -> {
                 }, Duration.ofMillis(50), Duration.ofMillis(50))) {
             Awaitility.await().atMost(Duration.ofSeconds(20)).until(
                     () -> engine.requests.stream().filter(request -> request.startsWith(LISTED)).count() >= 3);
@@ -78,8 +78,8 @@ class LateNewsTest {
                 {"Name": "%s", "Enabled": %s, "Config": {"Interface": {"Types": ["docker.%s/1.0"]}}}""";
         engine.answer(LISTED, "[]").answer("GET /v1.41/plugins", "[]");
         try (Engine checked = new Engine(Settings.of(engine.host()));
-                Watch watch =
-                        new Watch(checked, new Bells(), name -> {}, Duration.ofMillis(50), Duration.ofMillis(50))) {
+                EngineWatch watch =
+                        new EngineWatch(checked, new ContainerEvents(), name -> {}, Duration.ofMillis(50), Duration.ofMillis(50))) {
             Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> watch.state().available());
             engine.answer("GET /v1.41/plugins", List.of(
                     plugin.formatted("loki:latest", true, "logdriver"),

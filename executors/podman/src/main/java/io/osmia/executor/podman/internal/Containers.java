@@ -104,16 +104,16 @@ final class Containers {
         }
     }
 
-    private static Optional<ContainerState> read(String name, Answer answer) throws AwayException {
+    private static Optional<ContainerState> read(String name, Answer answer) throws UnavailableException {
         return found(name, answer).map(ContainerState::of);
     }
 
-    private static Optional<JsonObject> found(String name, Answer answer) throws AwayException {
+    private static Optional<JsonObject> found(String name, Answer answer) throws UnavailableException {
         if (answer.notFound()) {
             return Optional.empty();
         }
         if (!answer.ok()) {
-            throw new AwayException("podman: cannot inspect container " + name + ": " + answer.complaint());
+            throw new UnavailableException("podman: cannot inspect container " + name + ": " + answer.complaint());
         }
         return Optional.of(answer.object());
     }
@@ -137,7 +137,7 @@ final class Containers {
      * Whether a client had Podman stop the container or send it a signal. The result is stored, because Podman has to
      * read all its events for it.
      */
-    private boolean wasKilled(String name, ContainerState state) throws AwayException, InterruptedException {
+    private boolean wasKilled(String name, ContainerState state) throws UnavailableException, InterruptedException {
         End known = ends.get(name);
         if (known != null && known.startedAt().equals(state.startedAt())) {
             return known.killed();
@@ -199,9 +199,9 @@ final class Containers {
         } catch (ExecutionException e) {
             throw e.getCause() instanceof ExecutorException known
                     ? known
-                    : new AwayException("podman: container " + name + ": " + e.getCause(), e);
+                    : new UnavailableException("podman: container " + name + ": " + e.getCause(), e);
         } catch (TimeoutException e) {
-            throw new AwayException("podman: container " + name + " is not started within "
+            throw new UnavailableException("podman: container " + name + " is not started within "
                     + LONG_BOUND.plus(LONG_BOUND).plus(BOUND).toSeconds() + " s", e);
         }
     }
@@ -359,7 +359,7 @@ final class Containers {
                         .addQueryParameter("filters", filters.toString()),
                 LONG_BOUND);
         if (!answer.ok() || !(answer.body().isJsonArray() || answer.body().isJsonNull())) {
-            throw new AwayException("podman: cannot list containers: " + answer.complaint());
+            throw new UnavailableException("podman: cannot list containers: " + answer.complaint());
         }
         List<JsonObject> found = new ArrayList<>();
         if (answer.body().isJsonArray()) {

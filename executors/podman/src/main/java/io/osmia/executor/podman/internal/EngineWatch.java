@@ -121,7 +121,7 @@ final class EngineWatch implements AutoCloseable {
                     LOG.info("Podman {} at {} is available", found.version(), api.socket());
                     firstWord.countDown();
                     readEvents(found);
-                } catch (AwayException e) {
+                } catch (UnavailableException e) {
                     if (!heard || engine.available()) { // otherwise the reason is known already
                         away(e.why());
                     }
@@ -145,22 +145,22 @@ final class EngineWatch implements AutoCloseable {
         firstWord.countDown();
     }
 
-    private Engine meet() throws AwayException, InterruptedException {
+    private Engine meet() throws UnavailableException, InterruptedException {
         Map<String, List<String>> headers = api.ping(PING_BOUND);
         String version = headers.getOrDefault(VERSION_HEADER, List.of("")).getFirst();
         if (version.isEmpty()) {
-            throw new AwayException("what answers at " + api.socket() + " is not Podman");
+            throw new UnavailableException("what answers at " + api.socket() + " is not Podman");
         }
         String major = version.split("\\.", 2)[0];
         if (!major.matches("[0-9]{1,4}") || Integer.parseInt(major) < OLDEST_MAJOR) {
-            throw new AwayException("Podman at " + api.socket() + " is of version " + version
+            throw new UnavailableException("Podman at " + api.socket() + " is of version " + version
                     + "; at least 4.0.0 is needed");
         }
         return new Engine(true, "", version, engine.plugins(), false);
     }
 
     /** Runs in the background, because Podman needs a second or two for it. */
-    private void askForPlugins() throws AwayException, InterruptedException {
+    private void askForPlugins() throws UnavailableException, InterruptedException {
         Answer info = api.get(PodmanApi.at("info"), INFO_BOUND);
         List<EnginePlugin> plugins = plugins(Json.object(info.object(), "plugins"));
         changeEngine(now -> new Engine(now.available(), now.message(), now.version(), plugins, now.events()));
@@ -191,7 +191,7 @@ final class EngineWatch implements AutoCloseable {
     /**
      * Reads events until the stream ends. While there are no events, waiting threads check their containers more often.
      */
-    private void readEvents(Engine found) throws AwayException, InterruptedException {
+    private void readEvents(Engine found) throws UnavailableException, InterruptedException {
         JsonObject filters = new JsonObject();
         filters.add("type", Json.array(List.of("container")));
         filters.add("event", Json.array(EVENTS));
@@ -216,7 +216,7 @@ final class EngineWatch implements AutoCloseable {
             for (String line = lines.readUtf8Line(); line != null; line = lines.readUtf8Line()) {
                 tell(line);
             }
-            throw new AwayException("Podman at " + api.socket() + " has ended its events");
+            throw new UnavailableException("Podman at " + api.socket() + " has ended its events");
         } catch (IOException e) {
             throw api.failed(e, Duration.ZERO);
         }
@@ -256,7 +256,7 @@ final class EngineWatch implements AutoCloseable {
                         lookAt = System.nanoTime() + LOOK.toNanos();
                         look = Thread.ofVirtual().name("podman-look").start(this::wakeMissed);
                     }
-                } catch (AwayException e) {
+                } catch (UnavailableException e) {
                     if (++missed >= PINGS_TO_MISS) {
                         missed = 0;
                         away(e.why());

@@ -31,7 +31,7 @@ final class ExecSession implements TaskExec.Session {
     private static final int NOT_FOUND = 127;
     private static final int STDERR = 2;
 
-    private final Host host;
+    private final ControllerContext host;
     private final String container;
     private final String id;
     private final boolean tty;
@@ -44,7 +44,7 @@ final class ExecSession implements TaskExec.Session {
     private final InputStream stdout;
     private final InputStream stderr;
 
-    private ExecSession(Host host, String container, String id, boolean tty, PodmanApi.Stream stream, Socket socket) {
+    private ExecSession(ControllerContext host, String container, String id, boolean tty, PodmanApi.Stream stream, Socket socket) {
         this.host = host;
         this.container = container;
         this.id = id;
@@ -56,7 +56,7 @@ final class ExecSession implements TaskExec.Session {
         this.stderr = Okio.buffer(err.source()).inputStream();
     }
 
-    static ExecSession start(Host host, String container, TaskExec.ExecRequest wanted)
+    static ExecSession start(ControllerContext host, String container, TaskExec.ExecRequest wanted)
             throws ExecutorException, InterruptedException {
         JsonObject request = new JsonObject();
         request.add("Cmd", Json.array(wanted.command()));

@@ -100,7 +100,7 @@ final class HealthChecks {
             // The response is not needed, because the result is stored with the container.
             api.getAside(PodmanApi.at("containers", name, "healthcheck"), bound);
             round.hung = 0;
-        } catch (AwayException e) {
+        } catch (UnavailableException e) {
             if (api.isClosed() || Duration.between(began, Instant.now()).compareTo(bound) < 0) {
                 throw e;
             }

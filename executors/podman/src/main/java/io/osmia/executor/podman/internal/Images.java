@@ -97,7 +97,7 @@ final class Images {
     }
 
     /** Pulls once. Returns the reason of a failure; empty on success. */
-    private String pullOnce(ImageName image, String registryAuth) throws AwayException, InterruptedException {
+    private String pullOnce(ImageName image, String registryAuth) throws UnavailableException, InterruptedException {
         if (attempts.size() > MOST_REMEMBERED) {
             attempts.clear();
         }
@@ -117,7 +117,7 @@ final class Images {
         }
     }
 
-    private String pull(String name, String registryAuth) throws AwayException, InterruptedException {
+    private String pull(String name, String registryAuth) throws UnavailableException, InterruptedException {
         HttpUrl.Builder url = PodmanApi.at("images", "pull").addQueryParameter("reference", name);
         Request.Builder request = PodmanApi.posting(url, null);
         if (!registryAuth.isEmpty()) {
@@ -136,7 +136,7 @@ final class Images {
             return failure;
         } catch (SocketTimeoutException e) {
             return silent();
-        } catch (AwayException e) {
+        } catch (UnavailableException e) {
             if (e.getCause() instanceof SocketTimeoutException) { // timeout before the response began
                 return silent();
             }

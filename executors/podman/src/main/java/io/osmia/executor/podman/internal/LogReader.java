@@ -44,14 +44,14 @@ final class LogReader {
     private static final int ENGINE = 3;
     private static final long LONGEST_LINE = 1 << 20;
 
-    private final Host host;
+    private final ControllerContext host;
     private final String name;
     private final String taskId;
     private final OutputRequest request;
     private final Sink sink;
     private String position;
 
-    LogReader(Host host, String name, String taskId, OutputRequest request, Sink sink) {
+    LogReader(ControllerContext host, String name, String taskId, OutputRequest request, Sink sink) {
         this.host = host;
         this.name = name;
         this.taskId = taskId;

@@ -87,16 +87,16 @@ final class PodmanApi implements AutoCloseable {
         return url;
     }
 
-    Answer get(HttpUrl.Builder url, Duration bound) throws AwayException, InterruptedException {
+    Answer get(HttpUrl.Builder url, Duration bound) throws UnavailableException, InterruptedException {
         return call(new Request.Builder().url(url.build()).build(), bound);
     }
 
     Answer post(HttpUrl.Builder url, @Nullable JsonElement body, Duration bound)
-            throws AwayException, InterruptedException {
+            throws UnavailableException, InterruptedException {
         return call(posting(url, body).build(), bound);
     }
 
-    Answer delete(HttpUrl.Builder url, Duration bound) throws AwayException, InterruptedException {
+    Answer delete(HttpUrl.Builder url, Duration bound) throws UnavailableException, InterruptedException {
         return call(new Request.Builder().url(url.build()).delete().build(), bound);
     }
 
@@ -106,7 +106,7 @@ final class PodmanApi implements AutoCloseable {
     }
 
     /** Like {@link #get(HttpUrl.Builder, Duration)}, but the timeout includes the wait for a free slot. */
-    Answer glance(HttpUrl.Builder url, Duration bound) throws AwayException, InterruptedException {
+    Answer glance(HttpUrl.Builder url, Duration bound) throws UnavailableException, InterruptedException {
         long begun = System.nanoTime();
         takePlace(bound);
         try {
@@ -121,13 +121,13 @@ final class PodmanApi implements AutoCloseable {
      * Like {@link #get(HttpUrl.Builder, Duration)}, but without using a slot. For slow calls; the caller has to limit
      * their number.
      */
-    Answer getAside(HttpUrl.Builder url, Duration bound) throws AwayException, InterruptedException {
+    Answer getAside(HttpUrl.Builder url, Duration bound) throws UnavailableException, InterruptedException {
         return answer(new Request.Builder().url(url.build()).build(), bound);
     }
 
     /** Like {@link #post}, but checks the condition after the wait for a free slot; returns empty when it is false. */
     Optional<Answer> postIf(BooleanSupplier wanted, HttpUrl.Builder url, Duration bound)
-            throws AwayException, InterruptedException {
+            throws UnavailableException, InterruptedException {
         takePlace(TURN);
         try {
             return wanted.getAsBoolean() ? Optional.of(answer(posting(url, null).build(), bound)) : Optional.empty();
@@ -136,7 +136,7 @@ final class PodmanApi implements AutoCloseable {
         }
     }
 
-    private Answer call(Request request, Duration bound) throws AwayException, InterruptedException {
+    private Answer call(Request request, Duration bound) throws UnavailableException, InterruptedException {
         takePlace(TURN);
         try {
             return answer(request, bound);
@@ -145,15 +145,15 @@ final class PodmanApi implements AutoCloseable {
         }
     }
 
-    private void takePlace(Duration bound) throws AwayException, InterruptedException {
+    private void takePlace(Duration bound) throws UnavailableException, InterruptedException {
         if (!places.tryAcquire(bound.toNanos(), TimeUnit.NANOSECONDS)) {
             throw closed ? replaced()
-                    : new AwayException("Podman at " + socket + " is busy with " + PARALLEL
+                    : new UnavailableException("Podman at " + socket + " is busy with " + PARALLEL
                             + " calls, and none of them ends");
         }
     }
 
-    private Answer answer(Request request, Duration bound) throws AwayException, InterruptedException {
+    private Answer answer(Request request, Duration bound) throws UnavailableException, InterruptedException {
         try (Response response = execute(request, bound)) {
             return Answer.of(response.code(), response.body().string());
         } catch (IOException e) {
@@ -162,7 +162,7 @@ final class PodmanApi implements AutoCloseable {
     }
 
     /** Returns the headers of {@code _ping}. This endpoint has no API version, so any HTTP server may answer. */
-    Map<String, List<String>> ping(Duration bound) throws AwayException, InterruptedException {
+    Map<String, List<String>> ping(Duration bound) throws UnavailableException, InterruptedException {
         HttpUrl url = new HttpUrl.Builder().scheme("http").host("podman").addPathSegment("_ping").build();
         try (Response response = execute(new Request.Builder().url(url).build(), bound)) {
             return response.headers().toMultimap();
@@ -197,7 +197,7 @@ final class PodmanApi implements AutoCloseable {
      * Opens a streamed response, which the caller has to close. It has no timeout; {@link #cancelAll} and {@link
      * #close} end it.
      */
-    Stream stream(Request request) throws AwayException, InterruptedException {
+    Stream stream(Request request) throws UnavailableException, InterruptedException {
         return stream(client.newCall(request));
     }
 
@@ -206,11 +206,11 @@ final class PodmanApi implements AutoCloseable {
      * java.net.SocketTimeoutException}. If the response does not even begin in time, that exception is the cause of the
      * one thrown here.
      */
-    Stream stream(Request request, Duration silence) throws AwayException, InterruptedException {
+    Stream stream(Request request, Duration silence) throws UnavailableException, InterruptedException {
         return stream(client.newBuilder().readTimeout(silence).build().newCall(request));
     }
 
-    private Stream stream(Call call) throws AwayException, InterruptedException {
+    private Stream stream(Call call) throws UnavailableException, InterruptedException {
         // Needed because OkHttp's own list of running calls does not contain a call whose response headers have
         // arrived.
         streams.add(call);
@@ -225,7 +225,7 @@ final class PodmanApi implements AutoCloseable {
         }
     }
 
-    private Response execute(Request request, Duration bound) throws IOException, AwayException {
+    private Response execute(Request request, Duration bound) throws IOException, UnavailableException {
         Call call = client.newCall(request);
         call.timeout().timeout(bound.toNanos(), TimeUnit.NANOSECONDS);
         if (closed) {
@@ -235,15 +235,15 @@ final class PodmanApi implements AutoCloseable {
     }
 
     /** Converts the exception of a failed call: either the caller was interrupted, or Podman does not answer. */
-    AwayException failed(IOException e, Duration bound) throws InterruptedException {
+    UnavailableException failed(IOException e, Duration bound) throws InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException("call of Podman");
         }
-        return closed ? replaced() : new AwayException(reason(e, bound), e);
+        return closed ? replaced() : new UnavailableException(reason(e, bound), e);
     }
 
-    private static AwayException replaced() {
-        return new AwayException("the Podman executor is being replaced");
+    private static UnavailableException replaced() {
+        return new UnavailableException("the Podman executor is being replaced");
     }
 
     private String reason(IOException e, Duration bound) {

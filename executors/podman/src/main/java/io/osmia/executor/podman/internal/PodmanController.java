@@ -35,12 +35,12 @@ final class PodmanController implements TaskController {
     /** Time limit for reading a status that is not cached. */
     private static final Duration GLANCE = Duration.ofMillis(90);
 
-    private final Host host;
+    private final ControllerContext host;
     private final String name;
     private final String specDigest;
     private volatile ExecutorTask task;
 
-    PodmanController(Host host, ExecutorTask task, String name, String specDigest) {
+    PodmanController(ControllerContext host, ExecutorTask task, String name, String specDigest) {
         this.host = host;
         this.task = task;
         this.name = name;
@@ -60,7 +60,7 @@ final class PodmanController implements TaskController {
             image = host.images().get(now.workload().image(), now.workload().registryAuth());
             makeVolumes(now);
             makeSources(now);
-        } catch (AwayException e) {
+        } catch (UnavailableException e) {
             throw e;
         } catch (ExecutorException e) {
             if (look().isPresent()) {
@@ -68,7 +68,7 @@ final class PodmanController implements TaskController {
             }
             throw e;
         }
-        Discarded.check(host.api(), now);
+        DiscardedLimits.check(host.api(), now);
         HealthSettings health = HealthSettings.of(now.workload().healthCheck(), image.healthCheck());
         JsonObject request = ContainerRequest.of(now, specDigest, image.name(), health, host.network());
         HostGateway.resolveIn(request);
@@ -85,7 +85,7 @@ final class PodmanController implements TaskController {
 
     private void keepIfItHolds(JsonObject made, ExecutorTask now) throws ExecutorException, InterruptedException {
         try {
-            Discarded.check(made, now);
+            DiscardedLimits.check(made, now);
         } catch (ExecutorException e) {
             host.containers().delete(name);
             throw e;
@@ -173,7 +173,7 @@ final class PodmanController implements TaskController {
                             () -> new TaskExit(OptionalInt.empty(), TaskExit.UNHEALTHY, Instant.now()));
                 }
                 awaitNews(change, state);
-            } catch (AwayException e) {
+            } catch (UnavailableException e) {
                 if (host.api().isClosed()) {
                     throw e;
                 }

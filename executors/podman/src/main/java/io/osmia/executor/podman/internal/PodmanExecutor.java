@@ -70,7 +70,7 @@ public final class PodmanExecutor
 
     private final boolean enabled;
     private final String version;
-    private final Host host;
+    private final ControllerContext host;
 
     @Activate
     public PodmanExecutor(BundleContext context, Config config) {
@@ -104,7 +104,7 @@ public final class PodmanExecutor
         PodmanApi api = new PodmanApi(socket);
         ContainerChanges changes = new ContainerChanges();
         Containers containers = new Containers(api, changes);
-        this.host = new Host(
+        this.host = new ControllerContext(
                 api,
                 new EngineWatch(api, containers, changes),
                 changes,

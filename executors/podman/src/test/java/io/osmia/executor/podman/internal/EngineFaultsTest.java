@@ -154,7 +154,7 @@ class EngineFaultsTest {
         var controller = executor.controller(task, executor.handle(task, "5f"));
         ended(Thread.ofVirtual(), controller::prepare, Thread::interrupt, InterruptedException.class);
         ended(Thread.ofPlatform(), controller::prepare, Thread::interrupt, InterruptedException.class);
-        ended(Thread.ofVirtual(), controller::prepare, t -> executor.detach(), AwayException.class);
+        ended(Thread.ofVirtual(), controller::prepare, t -> executor.detach(), UnavailableException.class);
         executor.detach();
     }
 

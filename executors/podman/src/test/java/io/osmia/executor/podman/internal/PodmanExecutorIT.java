@@ -348,7 +348,7 @@ class PodmanExecutorIT {
         executor.detach();
         assertThat(Duration.ofNanos(System.nanoTime() - before)).isLessThan(Duration.ofSeconds(5));
         for (CompletableFuture<?> call : calls) {
-            assertThatThrownBy(() -> call.get(5, TimeUnit.SECONDS)).hasCauseInstanceOf(AwayException.class);
+            assertThatThrownBy(() -> call.get(5, TimeUnit.SECONDS)).hasCauseInstanceOf(UnavailableException.class);
         }
         open();
     }

@@ -205,7 +205,7 @@ class ScriptedPodmanTest {
             assertThat(checks.unhealthy("ill1", state)).as("Podman answers, the check does not").isTrue();
             assertThat(checks.exit("ill1", state).message()).isEqualTo(TaskExit.UNHEALTHY);
             podman.hangPing();
-            assertThatThrownBy(() -> checks.runIfDue("ill2", state)).isInstanceOf(AwayException.class);
+            assertThatThrownBy(() -> checks.runIfDue("ill2", state)).isInstanceOf(UnavailableException.class);
             assertThat(checks.unhealthy("ill2", state)).isFalse();
         }
     }

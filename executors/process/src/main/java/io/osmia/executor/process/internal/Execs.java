@@ -52,11 +52,11 @@ final class Execs implements AutoCloseable {
             shift
             exec "$@\"""";
 
-    private final Host host;
+    private final ControllerContext host;
     private final Set<Process> running = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
-    Execs(Host host) {
+    Execs(ControllerContext host) {
         this.host = host;
     }
 

@@ -29,13 +29,13 @@ final class ProcessController implements TaskController {
     private static final Duration PATIENCE = Duration.ofSeconds(1);
     private static final Duration KILL_BOUND = Duration.ofSeconds(30);
 
-    private final Host host;
+    private final ControllerContext host;
     private final HealthChecks health;
     private final String id;
     private volatile ExecutorTask task;
     private volatile ProcessSpec spec;
 
-    ProcessController(Host host, HealthChecks health, ExecutorTask task) throws ExecutorException {
+    ProcessController(ControllerContext host, HealthChecks health, ExecutorTask task) throws ExecutorException {
         this.host = host;
         this.health = health;
         this.id = task.id();

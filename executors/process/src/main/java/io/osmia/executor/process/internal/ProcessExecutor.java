@@ -111,7 +111,7 @@ public final class ProcessExecutor implements Executor, TaskOutput, TaskStatisti
 
     private final Settings settings;
     private final String version;
-    private final Host host;
+    private final ControllerContext host;
     private final OutputLimit limit;
     private final Execs execs;
     private final HealthChecks health;
@@ -159,7 +159,7 @@ public final class ProcessExecutor implements Executor, TaskOutput, TaskStatisti
         this.limit = new OutputLimit(files, settings.logMaxBytes());
         boolean asRoot = own.equals("root");
         this.objection = settings.mode() == Settings.Mode.PLAIN ? "" : Isolation.objection(asRoot, cgroups);
-        this.host = new Host(
+        this.host = new ControllerContext(
                 files,
                 exits,
                 supervisor,

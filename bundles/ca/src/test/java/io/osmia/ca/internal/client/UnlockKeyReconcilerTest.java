@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Rule 7.12.5: every manager follows the cluster object. */
-class KeyFileKeeperTest {
+class UnlockKeyReconcilerTest {
 
     private static final Instant NOW = Instant.parse("2030-01-02T03:04:05Z");
 
@@ -25,7 +25,7 @@ class KeyFileKeeperTest {
     private final Subscription commits = store.subscribe("test", 100);
     private final List<String> applied = new ArrayList<>();
     private Optional<CaException> failure = Optional.empty();
-    private final KeyFileKeeper keeper = new KeyFileKeeper("cluster1", this::apply);
+    private final UnlockKeyReconciler keeper = new UnlockKeyReconciler("cluster1", this::apply);
 
     private void apply(Optional<byte[]> key, long version) {
         if (failure.isPresent()) {

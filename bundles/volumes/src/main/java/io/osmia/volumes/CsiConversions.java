@@ -6,9 +6,9 @@ import io.osmia.wire.swarmkit.Topology;
 import io.osmia.wire.swarmkit.VolumeAccessMode;
 
 /** Converts between the cluster's messages and those of CSI. */
-public final class CsiForms {
+public final class CsiConversions {
 
-    private CsiForms() {}
+    private CsiConversions() {}
 
     /** Rule 9.7.7. */
     public static VolumeCapability capability(VolumeAccessMode access) {

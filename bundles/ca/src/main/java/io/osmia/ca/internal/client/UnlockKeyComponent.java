@@ -10,16 +10,16 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
-/** Runs the {@link KeyFileKeeper} on every manager. */
+/** Runs the {@link UnlockKeyReconciler} on every manager. */
 @Component(service = {}, immediate = true)
-public final class KeyFileKeeperComponent {
+public final class UnlockKeyComponent {
 
     private final StoreLoop loop;
 
     @Activate
-    public KeyFileKeeperComponent(
+    public UnlockKeyComponent(
             @Reference ManagerRole role, @Reference Store store, @Reference KeyFile keyFile, @Reference Clock clock) {
-        loop = new StoreLoop("key-file", store, clock, new KeyFileKeeper(role.clusterId(), keyFile));
+        loop = new StoreLoop("key-file", store, clock, new UnlockKeyReconciler(role.clusterId(), keyFile));
         loop.start();
     }
 

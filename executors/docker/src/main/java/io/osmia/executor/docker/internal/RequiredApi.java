@@ -9,10 +9,10 @@ import io.osmia.api.executor.Workload;
  * @param version the API version
  * @param field the field that needs this version
  */
-record Needs(ApiVersion version, String field) {
+record RequiredApi(ApiVersion version, String field) {
 
-    static Needs of(Workload workload) {
-        Needs needs = new Needs(ApiVersion.OLDEST, "");
+    static RequiredApi of(Workload workload) {
+        RequiredApi needs = new RequiredApi(ApiVersion.OLDEST, "");
         if (!workload.healthCheck().startInterval().isZero()) {
             needs = needs.or(44, "healthcheck.start_interval");
         }
@@ -30,7 +30,7 @@ record Needs(ApiVersion version, String field) {
         return needs;
     }
 
-    private Needs or(int minor, String other) {
-        return minor > version.minor() ? new Needs(new ApiVersion(minor), other) : this;
+    private RequiredApi or(int minor, String other) {
+        return minor > version.minor() ? new RequiredApi(new ApiVersion(minor), other) : this;
     }
 }

@@ -11,54 +11,54 @@ import java.util.concurrent.TimeUnit;
  * Wakes threads that wait for an event of a container. They then ask the engine for the current state themselves, so
  * lost, duplicate or late events do no harm.
  */
-final class Bells {
+final class ContainerEvents {
 
-    private final Map<String, Set<Bell>> bells = new ConcurrentHashMap<>();
+    private final Map<String, Set<Listener>> listeners = new ConcurrentHashMap<>();
 
     /** Registers a listener; it notices all events from now on. */
-    Bell listen(String container) {
-        Bell bell = new Bell(container);
-        bells.compute(container, (name, listening) -> {
-            Set<Bell> all = listening == null ? ConcurrentHashMap.newKeySet() : listening;
-            all.add(bell);
+    Listener listen(String container) {
+        Listener listener = new Listener(container);
+        listeners.compute(container, (name, listening) -> {
+            Set<Listener> all = listening == null ? ConcurrentHashMap.newKeySet() : listening;
+            all.add(listener);
             return all;
         });
-        return bell;
+        return listener;
     }
 
-    void ring(String container) {
-        bells.getOrDefault(container, Set.of()).forEach(bell -> bell.rung.release());
+    void wake(String container) {
+        listeners.getOrDefault(container, Set.of()).forEach(listener -> listener.pending.release());
     }
 
-    void ringAll() {
-        bells.keySet().forEach(this::ring);
+    void wakeAll() {
+        listeners.keySet().forEach(this::wake);
     }
 
     /** The containers that have listeners. */
     Set<String> listenedTo() {
-        return Set.copyOf(bells.keySet());
+        return Set.copyOf(listeners.keySet());
     }
 
     /** A listener for one container. */
-    final class Bell implements AutoCloseable {
+    final class Listener implements AutoCloseable {
 
         private final String container;
-        private final Semaphore rung = new Semaphore(0);
+        private final Semaphore pending = new Semaphore(0);
 
-        private Bell(String container) {
+        private Listener(String container) {
             this.container = container;
         }
 
         /** Waits for an event since the last call, at most for this time. */
         void await(Duration bound) throws InterruptedException {
-            if (rung.tryAcquire(bound.toMillis(), TimeUnit.MILLISECONDS)) {
-                rung.drainPermits();
+            if (pending.tryAcquire(bound.toMillis(), TimeUnit.MILLISECONDS)) {
+                pending.drainPermits();
             }
         }
 
         @Override
         public void close() {
-            bells.computeIfPresent(container, (name, listening) -> {
+            listeners.computeIfPresent(container, (name, listening) -> {
                 listening.remove(this);
                 return listening.isEmpty() ? null : listening;
             });

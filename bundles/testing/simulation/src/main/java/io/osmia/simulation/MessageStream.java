@@ -7,7 +7,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** One direction of a stream. Messages are delayed, and arrive in order or not at all. */
-final class Line<T> implements Sink<T> {
+final class MessageStream<T> implements Sink<T> {
 
     private final SimulatedCluster cluster;
     private final BooleanSupplier open;
@@ -17,7 +17,7 @@ final class Line<T> implements Sink<T> {
     private boolean over;
 
     /** @param open whether the other end still listens, and can be reached */
-    Line(SimulatedCluster cluster, BooleanSupplier open, Consumer<T> hearer, Consumer<Status> ended) {
+    MessageStream(SimulatedCluster cluster, BooleanSupplier open, Consumer<T> hearer, Consumer<Status> ended) {
         this.cluster = cluster;
         this.open = open;
         this.hearer = hearer;

@@ -8,7 +8,7 @@ import java.util.Optional;
  * The requested renewals and retries outside of the regular schedule (rules 7.6.2, 7.6.3). Times are of {@link
  * System#nanoTime}. Not thread-safe.
  */
-public final class RenewalWish {
+public final class RenewalRequests {
 
     /** Delay between a request for renewal and its start. */
     private final Duration delay;
@@ -22,7 +22,7 @@ public final class RenewalWish {
     private long due;
     private int triggers;
 
-    public RenewalWish(Duration delay, Backoff backoff) {
+    public RenewalRequests(Duration delay, Backoff backoff) {
         this.delay = delay;
         this.backoff = backoff;
     }

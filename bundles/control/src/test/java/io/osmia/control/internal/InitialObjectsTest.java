@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-class FirstObjectsTest {
+class InitialObjectsTest {
 
     private final TestCluster cluster = new TestCluster();
 
@@ -83,7 +83,7 @@ class FirstObjectsTest {
     @Test
     void anUnlockKeyIsTheClustersFromItsFirstObjectOn() {
         byte[] key = new byte[32];
-        FirstObjects founding = new FirstObjects(TestCluster.ID, TestCluster.SELF, "active", new TestRoot("key", key));
+        InitialObjects founding = new InitialObjects(TestCluster.ID, TestCluster.SELF, "active", new TestRoot("key", key));
 
         cluster.store.update(7, founding::carryOut);
 
@@ -96,7 +96,7 @@ class FirstObjectsTest {
     }
 
     private void found(String availability, String key) {
-        FirstObjects founding = new FirstObjects(TestCluster.ID, TestCluster.SELF, availability, new TestRoot(key));
+        InitialObjects founding = new InitialObjects(TestCluster.ID, TestCluster.SELF, availability, new TestRoot(key));
         assertThat(cluster.store.update(7, founding::carryOut)).isEqualTo(TestCluster.ID);
     }
 }

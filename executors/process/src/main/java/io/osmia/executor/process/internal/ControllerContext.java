@@ -9,7 +9,7 @@ import java.nio.file.Path;
  *
  * @param isolates whether newly prepared tasks are isolated
  */
-record Host(
+record ControllerContext(
         TaskFiles files,
         Exits exits,
         Supervisor supervisor,

@@ -10,41 +10,41 @@ import java.util.concurrent.locks.ReentrantLock;
  * call that began before the container was stopped. Also caches the last known state, for callers that must not wait
  * for the engine.
  */
-final class Claims {
+final class ContainerTracker {
 
-    private final Map<String, Claim> claims = new ConcurrentHashMap<>();
+    private final Map<String, Entry> entries = new ConcurrentHashMap<>();
 
-    Claim of(String container) {
-        return claims.computeIfAbsent(container, name -> new Claim());
+    Entry of(String container) {
+        return entries.computeIfAbsent(container, name -> new Entry());
     }
 
     /** The last known state; creates no entry for an unknown container. */
     Optional<Container> known(String container) {
-        Claim claim = claims.get(container);
-        return claim == null ? Optional.empty() : claim.known;
+        Entry entry = entries.get(container);
+        return entry == null ? Optional.empty() : entry.known;
     }
 
     /** Whether the cached state is still current. */
     boolean fresh(String container) {
-        Claim claim = claims.get(container);
-        return claim != null && claim.known.isPresent() && !claim.stale;
+        Entry entry = entries.get(container);
+        return entry != null && entry.known.isPresent() && !entry.stale;
     }
 
     /** Removes the entry of a deleted container. */
     void forget(String container) {
-        claims.remove(container);
+        entries.remove(container);
     }
 
     /** Marks the cached state as outdated, after an event. */
     void changed(String container) {
-        Claim claim = claims.get(container);
-        if (claim != null) {
-            claim.stale = true;
+        Entry entry = entries.get(container);
+        if (entry != null) {
+            entry.stale = true;
         }
     }
 
     /** The entry of one container. */
-    static final class Claim {
+    static final class Entry {
 
         final ReentrantLock starting = new ReentrantLock();
 

@@ -4,19 +4,19 @@ import io.osmia.api.executor.ExecutorException;
 import java.io.Serial;
 
 /** Podman did not answer, or this executor is being replaced. The result is unknown, and the call can be repeated. */
-final class AwayException extends ExecutorException {
+final class UnavailableException extends ExecutorException {
 
     @Serial
     private static final long serialVersionUID = 1L;
 
     private final String why;
 
-    AwayException(String why) {
+    UnavailableException(String why) {
         super(why, true);
         this.why = why;
     }
 
-    AwayException(String why, Throwable cause) {
+    UnavailableException(String why, Throwable cause) {
         super(why, true, cause);
         this.why = why;
     }

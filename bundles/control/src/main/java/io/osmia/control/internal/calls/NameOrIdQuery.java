@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The query of rule 1.3.7: names or name prefixes or id prefixes, names without regard to letter case. */
-final class Union {
+final class NameOrIdQuery {
 
-    private Union() {}
+    private NameOrIdQuery() {}
 
     /** Matches all objects when the three lists are empty. */
     static By of(List<String> names, List<String> namePrefixes, List<String> idPrefixes) {

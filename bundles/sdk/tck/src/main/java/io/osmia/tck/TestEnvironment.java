@@ -19,12 +19,12 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Assumptions;
-import org.jspecify.annotations.Nullable;
 
 /** The environment of one test: the current executor, and the tasks to remove in the end. */
-final class Bench {
+final class TestEnvironment {
 
     static final String NODE = "tcknode000000000000000001";
     static final String OTHER_NODE = "tcknode000000000000000002";
@@ -51,12 +51,12 @@ final class Bench {
     private volatile boolean away;
     private volatile boolean hangs;
 
-    Bench(ExecutorTck tck) {
+    TestEnvironment(ExecutorTck tck) {
         this.tck = tck;
     }
 
     /** Skips the test, with the reason, when the executor does not have this feature. */
-    Bench need(Feature feature) {
+    TestEnvironment need(Feature feature) {
         @Nullable String reason = tck.leftOut().get(feature);
         if (reason != null) {
             Assertions.assertFalse(reason.isBlank(), feature + " is left out without a reason");
@@ -205,7 +205,7 @@ final class Bench {
 
     /** The text of the existing lines of both streams. */
     List<String> text(ExecutorTask task) throws Exception {
-        return lines(task, OutputRequest.ALL).stream().map(Bench::text).toList();
+        return lines(task, OutputRequest.ALL).stream().map(TestEnvironment::text).toList();
     }
 
     static String text(OutputLine line) {

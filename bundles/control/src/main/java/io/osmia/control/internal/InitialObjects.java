@@ -22,7 +22,7 @@ import java.util.Locale;
 /**
  * Creates the initial objects of a cluster (rules 0.5, 0.6 and 1.8.4). Idempotent: existing objects are not changed.
  */
-final class FirstObjects {
+final class InitialObjects {
 
     private final String clusterId;
     private final String nodeId;
@@ -30,7 +30,7 @@ final class FirstObjects {
     private final RootKeyMaterial root;
 
     /** @param availability as in {@link io.osmia.roles.NodeSettings#availability} */
-    FirstObjects(String clusterId, String nodeId, String availability, RootKeyMaterial root) {
+    InitialObjects(String clusterId, String nodeId, String availability, RootKeyMaterial root) {
         this.clusterId = clusterId;
         this.nodeId = nodeId;
         this.availability = availability;

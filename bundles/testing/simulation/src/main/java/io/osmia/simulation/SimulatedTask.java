@@ -13,7 +13,7 @@ import java.time.Instant;
  * A task on a simulated node. It advances by the real agent's rules, and its workload behaves as its {@link Program}
  * says.
  */
-final class Job {
+final class SimulatedTask {
 
     private final SimulatedCluster cluster;
     private final Agent agent;
@@ -29,7 +29,7 @@ final class Job {
     private Step underWay = Step.REST;
 
     /** @param told called after each change of the status */
-    Job(SimulatedCluster cluster, Agent agent, Task task, Runnable told) {
+    SimulatedTask(SimulatedCluster cluster, Agent agent, Task task, Runnable told) {
         this.agent = agent;
         this.cluster = cluster;
         this.task = task;

@@ -16,13 +16,13 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** Selects the changes that match an entry of a watch request (rules 9.2.4 and 9.2.5). */
-final class Wanted {
+final class WatchFilter {
 
     private static final int ALL_ACTIONS = 7;
 
     private final List<Predicate<Change<?>>> entries;
 
-    private Wanted(List<Predicate<Change<?>>> entries) {
+    private WatchFilter(List<Predicate<Change<?>>> entries) {
         this.entries = entries;
     }
 
@@ -30,8 +30,8 @@ final class Wanted {
      * @param entries an empty list selects all changes
      * @throws io.osmia.control.internal.rules.RefusedException for an entry that can never match
      */
-    static Wanted of(List<WatchEntry> entries) {
-        return new Wanted(entries.stream().map(Wanted::entry).toList());
+    static WatchFilter of(List<WatchEntry> entries) {
+        return new WatchFilter(entries.stream().map(WatchFilter::entry).toList());
     }
 
     boolean has(Change<?> change) {

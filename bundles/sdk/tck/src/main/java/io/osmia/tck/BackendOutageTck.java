@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
  * The backend (e.g. a container engine) goes away and comes back. No workload may be killed, restarted or reported as
  * gone because of that.
  */
-interface AwayTck extends Suite {
+interface BackendOutageTck extends Suite {
 
     /** A call has to notice sooner than this that the backend is away. The timeout for a hanging backend is longer. */
     Duration PROMPTLY = Duration.ofSeconds(8);
@@ -22,7 +22,7 @@ interface AwayTck extends Suite {
     @Test
     default void nobodyKnowsWhileTheBackendIsAway() throws Exception {
         bench().need(Feature.BACKEND_AWAY);
-        ExecutorTask task = Bench.patient(bench().task(Program.runs()));
+        ExecutorTask task = TestEnvironment.patient(bench().task(Program.runs()));
         ExecutorTask never = bench().task(Program.runs());
         TaskController controller = bench().ready(task);
         var before = controller.status();
@@ -32,7 +32,7 @@ interface AwayTck extends Suite {
         assertThat(recovered(handle)).isInstanceOf(Recovery.Unknown.class);
         assertThat(recovered(bench().handle(never))).as("not even of what never was")
                 .isInstanceOf(Recovery.Unknown.class);
-        Call.of(() -> bench().executor().list(Bench.NODE)).failsTemporarily(bench().patience());
+        Call.of(() -> bench().executor().list(TestEnvironment.NODE)).failsTemporarily(bench().patience());
         Call.of((Call.Verb) bench().controller(never)::prepare).failsTemporarily(bench().patience());
         Deadline.until(bench().patience(), "it is not available and says why", bench().executor()::describe,
                 description -> !description.available() && !description.message().isBlank());
@@ -55,13 +55,13 @@ interface AwayTck extends Suite {
     @Test
     default void waitingOutlastsTheBackend() throws Exception {
         bench().need(Feature.BACKEND_AWAY);
-        ExecutorTask task = Bench.patient(bench().task(Program.runs()));
+        ExecutorTask task = TestEnvironment.patient(bench().task(Program.runs()));
         TaskController controller = bench().ready(task);
         Call<TaskExit> await = Call.of(controller::await);
         bench().takeBackendAway();
         Deadline.pass(Duration.ofMillis(500));
         if (await.ended()) {
-            await.failsTemporarily(Bench.AT_ONCE);
+            await.failsTemporarily(TestEnvironment.AT_ONCE);
         }
         bench().bringBackendBack();
         Deadline.until(bench().patience(), "it is available", () -> bench().executor().describe().available());
@@ -104,7 +104,7 @@ interface AwayTck extends Suite {
                 controller::start,
                 controller::await,
                 unprepared::remove,
-                () -> bench().executor().list(Bench.NODE))) {
+                () -> bench().executor().list(TestEnvironment.NODE))) {
             Call<Boolean> call = Call.of(verb);
             Deadline.pass(Duration.ofMillis(300));
             call.interrupt().endsCancelledTemporarilyOrDone(PROMPTLY);

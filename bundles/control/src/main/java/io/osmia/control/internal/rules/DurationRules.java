@@ -6,11 +6,11 @@ import io.grpc.Status;
 import java.util.Optional;
 
 /** Checks of durations. A duration that passes {@link #readable} fits into 64 bits of nanoseconds. */
-final class Spans {
+final class DurationRules {
 
     private static final long MOST_SECONDS = Long.MAX_VALUE / 1_000_000_000L;
 
-    private Spans() {}
+    private DurationRules() {}
 
     /** Refuses an invalid duration, with the status code of SwarmKit's failed conversion (rule 1.4.2). */
     static Optional<Refusal> readable(Duration duration) {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** Decides what a failure of the engine means for a task: retry or permanent failure. */
-final class Faults {
+final class EngineFailures {
 
     /** Error messages that are due to the engine's current state, not to the task. */
     private static final List<String> PASSING = List.of(
@@ -21,7 +21,7 @@ final class Faults {
             "too many open files",
             "resource temporarily unavailable");
 
-    private Faults() {}
+    private EngineFailures() {}
 
     static ExecutorException of(String taskId, String doing, EngineException e) {
         return new ExecutorException(

@@ -18,9 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Keeps this manager's key file encrypted with the unlock key of the cluster object (rule 7.12.5). */
-final class KeyFileKeeper implements Reactor {
+final class UnlockKeyReconciler implements Reactor {
 
-    private static final Logger LOG = LoggerFactory.getLogger(KeyFileKeeper.class);
+    private static final Logger LOG = LoggerFactory.getLogger(UnlockKeyReconciler.class);
     private static final Duration RETRY = Duration.ofSeconds(10);
 
     private final String clusterId;
@@ -28,7 +28,7 @@ final class KeyFileKeeper implements Reactor {
     private @Nullable Cluster wanted;
     private @Nullable Instant retryAt;
 
-    KeyFileKeeper(String clusterId, KeyFile keyFile) {
+    UnlockKeyReconciler(String clusterId, KeyFile keyFile) {
         this.clusterId = clusterId;
         this.keyFile = keyFile;
     }

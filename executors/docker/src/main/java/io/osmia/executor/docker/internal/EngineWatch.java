@@ -24,9 +24,9 @@ import org.slf4j.LoggerFactory;
  * Monitors the engine: reads one stream with the events of all containers, and checks regularly that the engine still
  * answers and no event was missed.
  */
-final class Watch implements AutoCloseable {
+final class EngineWatch implements AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Watch.class);
+    private static final Logger LOG = LoggerFactory.getLogger(EngineWatch.class);
 
     private static final List<String> EVENTS = List.of("start", "die", "destroy", "health_status");
 
@@ -35,7 +35,7 @@ final class Watch implements AutoCloseable {
 
     private final Duration look;
     private final Engine engine;
-    private final Bells bells;
+    private final ContainerEvents containerEvents;
     private final Consumer<String> changed;
     private final Thread thread;
     private final CountDownLatch first = new CountDownLatch(1);
@@ -58,9 +58,9 @@ final class Watch implements AutoCloseable {
     /**
      * @param changed receives the name of each container with an event
      */
-    Watch(Engine engine, Bells bells, Consumer<String> changed, Duration away, Duration look) {
+    EngineWatch(Engine engine, ContainerEvents containerEvents, Consumer<String> changed, Duration away, Duration look) {
         this.engine = engine;
-        this.bells = bells;
+        this.containerEvents = containerEvents;
         this.changed = changed;
         this.away = away;
         this.look = look;
@@ -132,7 +132,7 @@ final class Watch implements AutoCloseable {
             }
             state = new State(true, "", facts);
             first.countDown();
-            bells.ringAll();
+            containerEvents.wakeAll();
             AtomicBoolean hangs = new AtomicBoolean();
             Thread checks = Thread.ofVirtual().name("docker-check").start(() -> check(events, hangs));
             try {
@@ -171,7 +171,7 @@ final class Watch implements AutoCloseable {
                 JsonNode event = each.nextValue();
                 String name = event.path("Actor").path("Attributes").path("name").asText();
                 changed.accept(name);
-                bells.ring(name);
+                containerEvents.wake(name);
             }
         } catch (IOException | RuntimeException e) {
             LOG.debug("events of {} ended: {}", engine.settings().host(), e.toString());
@@ -212,7 +212,7 @@ final class Watch implements AutoCloseable {
     }
 
     private void ringMissed() throws EngineException, InterruptedException {
-        Set<String> waiting = bells.listenedTo();
+        Set<String> waiting = containerEvents.listenedTo();
         Set<String> running = new HashSet<>();
         String filters = Query.filters(Map.of("label", List.of(Labels.SPEC_DIGEST), "status", List.of("running")));
         for (JsonNode container : engine.get("/containers/json?filters=" + filters, "list its containers")) {
@@ -220,7 +220,7 @@ final class Watch implements AutoCloseable {
         }
         waiting.stream().filter(name -> !running.contains(name)).forEach(name -> {
             changed.accept(name);
-            bells.ring(name);
+            containerEvents.wake(name);
         });
     }
 
@@ -231,7 +231,7 @@ final class Watch implements AutoCloseable {
         if (former.available() && !engine.closed()) {
             LOG.warn("docker engine is unavailable; its containers are left as they are: {}", why);
         }
-        bells.ringAll();
+        containerEvents.wakeAll();
     }
 
     @Override
@@ -239,7 +239,7 @@ final class Watch implements AutoCloseable {
         thread.interrupt();
         state = new State(false, "the executor is being replaced", state.facts());
         first.countDown();
-        bells.ringAll();
+        containerEvents.wakeAll();
         try {
             thread.join(Duration.ofMillis(300));
         } catch (InterruptedException e) {

@@ -3,7 +3,7 @@ package io.osmia.executor.podman.internal;
 import io.osmia.executor.shared.MountedFiles;
 
 /** The objects that the executor and its controllers share. */
-record Host(
+record ControllerContext(
         PodmanApi api,
         EngineWatch watch,
         ContainerChanges changes,

@@ -7,20 +7,20 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The next operation that a volume's driver has to perform. */
-public sealed interface Need {
+public sealed interface DriverOperation {
 
-    record Create() implements Need {}
+    record Create() implements DriverOperation {}
 
-    record Delete() implements Need {}
+    record Delete() implements DriverOperation {}
 
     /** Attaches the volume to the node. */
-    record Publish(String nodeId) implements Need {}
+    record Publish(String nodeId) implements DriverOperation {}
 
     /** Detaches the volume from the node. */
-    record Unpublish(String nodeId) implements Need {}
+    record Unpublish(String nodeId) implements DriverOperation {}
 
     /** The operations that are due; none for a volume in its desired state (rule 9.7.4). */
-    static List<Need> of(Volume volume) {
+    static List<DriverOperation> of(Volume volume) {
         if (volume.getVolumeInfo().getVolumeId().isEmpty()) {
             // Also for a volume that is to be deleted: an earlier leader may have created it, and only CreateVolume
             // returns its id.
@@ -32,7 +32,7 @@ public sealed interface Need {
         return volume.getPublishStatusList().stream().flatMap(status -> of(volume, status)).toList();
     }
 
-    private static Stream<Need> of(Volume volume, VolumePublishStatus status) {
+    private static Stream<DriverOperation> of(Volume volume, VolumePublishStatus status) {
         return switch (status.getState()) {
             case PENDING_PUBLISH -> mayReach(volume, status) ? Stream.of(new Publish(status.getNodeId())) : Stream.of();
             case PENDING_UNPUBLISH -> Stream.of(new Unpublish(status.getNodeId()));

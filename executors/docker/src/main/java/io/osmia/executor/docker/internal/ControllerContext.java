@@ -15,17 +15,17 @@ import java.util.List;
  * @param containers its containers
  * @param pulls image pulls in progress
  * @param watch monitors whether the engine is available
- * @param bells events of the containers
- * @param claims known states of the containers
+ * @param containerEvents events of the containers
+ * @param tracker known states of the containers
  * @param files secrets and configs of the tasks
  */
-record Host(
+record ControllerContext(
         Engine engine,
         Containers containers,
         Pulls pulls,
-        Watch watch,
-        Bells bells,
-        Claims claims,
+        EngineWatch watch,
+        ContainerEvents containerEvents,
+        ContainerTracker tracker,
         MountedFiles files) {
 
     private static final Duration GLANCE = Duration.ofMillis(80);
@@ -51,7 +51,7 @@ record Host(
     void glance(String container) {
         Thread look = Thread.ofVirtual().name("docker-glance").start(() -> {
             try {
-                containers.inspect(container).ifPresent(seen -> claims.of(container).know(seen));
+                containers.inspect(container).ifPresent(seen -> tracker.of(container).know(seen));
             } catch (EngineException e) {
                 // The old state remains.
             } catch (InterruptedException e) {

@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
  * Chooses a manager to connect to. A manager that has failed is tried again only when there is no other. Not
  * thread-safe.
  */
-public final class CaRoad {
+public final class CaConnector {
 
     private final Optional<Path> socket;
     private final Remotes remotes;
@@ -33,7 +33,7 @@ public final class CaRoad {
     /**
      * @param socket control socket of the manager on this node, which is tried first (rule 7.6.4)
      */
-    public CaRoad(Optional<Path> socket, Remotes remotes, Channels channels) {
+    public CaConnector(Optional<Path> socket, Remotes remotes, Channels channels) {
         this.socket = socket;
         this.remotes = remotes;
         this.channels = channels;
@@ -42,21 +42,21 @@ public final class CaRoad {
     /**
      * @param self id of this node, whose own port is used only when no other manager answers
      */
-    public CaRoad(Optional<Path> socket, Remotes remotes, Channels channels, String self) {
+    public CaConnector(Optional<Path> socket, Remotes remotes, Channels channels, String self) {
         this(socket, remotes, channels);
         failedNodes.add(self);
     }
 
     /** Connects without verifying the managers; only for fetching a root that is verified in another way. */
-    public static CaRoad unverified(Remotes remotes) {
-        return new CaRoad(Optional.empty(), remotes, TlsChannels.unverified());
+    public static CaConnector unverified(Remotes remotes) {
+        return new CaConnector(Optional.empty(), remotes, TlsChannels.unverified());
     }
 
     /** The same managers, contacted with another certificate. */
-    public CaRoad as(Identity identity) {
+    public CaConnector as(Identity identity) {
         Channels others =
                 TlsChannels.mutual(new OwnKeyManager(identity), new OwnTrustManager(identity.roots()));
-        return new CaRoad(socketFailed ? Optional.empty() : socket, remotes, others);
+        return new CaConnector(socketFailed ? Optional.empty() : socket, remotes, others);
     }
 
     /** @throws CaException {@code no remote hosts provided} */

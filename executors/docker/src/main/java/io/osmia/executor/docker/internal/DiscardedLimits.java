@@ -9,9 +9,9 @@ import java.util.Optional;
  * Detects limits that the engine cannot enforce: it creates the container without them and only adds a warning to its
  * response.
  */
-final class Discarded {
+final class DiscardedLimits {
 
-    private Discarded() {}
+    private DiscardedLimits() {}
 
     /**
      * @param created the engine's response to the request that created the container

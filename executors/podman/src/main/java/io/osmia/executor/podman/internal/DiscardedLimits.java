@@ -9,11 +9,11 @@ import java.util.Locale;
 /**
  * Detects limits that this node cannot enforce: Podman creates the container without them, and adds a warning at best.
  */
-final class Discarded {
+final class DiscardedLimits {
 
     private static final Duration BOUND = Duration.ofSeconds(10);
 
-    private Discarded() {}
+    private DiscardedLimits() {}
 
     /** Refuses limits that Podman would ignore without a warning. */
     static void check(PodmanApi api, ExecutorTask task) throws ExecutorException, InterruptedException {
