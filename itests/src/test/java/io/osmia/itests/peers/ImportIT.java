@@ -196,6 +196,11 @@ class ImportIT {
                 "network six refused an IPv6 subnet is not supported yet",
                 "service needs-six refused needs what is not imported: network six",
                 "service shop_web unchanged", "0 changes made.");
+
+        cluster.osmia("network", "create", "six");
+        assertThat(cluster.manager().cli("cluster", "import", "--dry-run", withSnapshot.toString()).out())
+                .containsPattern("six +differs .* imported services use it")
+                .containsPattern("needs-six +create");
     }
 
     @Test

@@ -83,7 +83,8 @@ class InitialObjectsTest {
     @Test
     void anUnlockKeyIsTheClustersFromItsFirstObjectOn() {
         byte[] key = new byte[32];
-        InitialObjects founding = new InitialObjects(TestCluster.ID, TestCluster.SELF, "active", new TestRoot("key", key));
+        InitialObjects founding =
+                new InitialObjects(TestCluster.ID, TestCluster.SELF, "active", new TestRoot("key", key));
 
         cluster.store.update(7, founding::carryOut);
 

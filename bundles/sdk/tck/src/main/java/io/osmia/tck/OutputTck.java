@@ -23,7 +23,8 @@ interface OutputTck extends Suite {
     default void bothStreamsAreReadLineByLine() throws Exception {
         ExecutorTask task = ended(Program.writesToBoth());
         List<OutputLine> lines = bench().lines(task, OutputRequest.ALL);
-        assertThat(lines).filteredOn(line -> !line.stderr()).extracting(TestEnvironment::text).containsExactly("out", "open");
+        assertThat(lines).filteredOn(line -> !line.stderr()).extracting(TestEnvironment::text).containsExactly("out",
+                "open");
         assertThat(lines).filteredOn(OutputLine::stderr).extracting(TestEnvironment::text).containsExactly("err");
         assertThat(bench().lines(task, new OutputRequest(true, false, false, -1, Instant.EPOCH, Instant.MAX, "")))
                 .extracting(TestEnvironment::text).containsExactly("out", "open");
@@ -132,7 +133,8 @@ interface OutputTck extends Suite {
         assertThat(bench().lines(task, OutputRequest.ALL.between(since, Instant.MAX))).extracting(TestEnvironment::text)
                 .containsExactlyElementsOf(
                         all.stream().filter(line -> !line.at().isBefore(since)).map(TestEnvironment::text).toList());
-        assertThat(bench().lines(task, OutputRequest.ALL.between(Instant.EPOCH, since))).extracting(TestEnvironment::text)
+        assertThat(bench().lines(task, OutputRequest.ALL.between(Instant.EPOCH, since)))
+                .extracting(TestEnvironment::text)
                 .containsExactlyElementsOf(
                         all.stream().filter(line -> !line.at().isAfter(since)).map(TestEnvironment::text).toList());
     }

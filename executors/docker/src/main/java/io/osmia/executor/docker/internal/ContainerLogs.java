@@ -54,7 +54,8 @@ final class ContainerLogs {
 
     /** Reads until the container has ended and all of its output was read. */
     private void follow(
-            String name, String taskId, OutputRequest request, Position position, Sink sink, ContainerEvents.Listener listener)
+            String name, String taskId, OutputRequest request, Position position, Sink sink,
+            ContainerEvents.Listener listener)
             throws ExecutorException, EngineException, InterruptedException {
         while (true) {
             Container container = look(name, taskId);

@@ -88,7 +88,8 @@ final class DockerController implements TaskController, OwnNamespace {
         long end = System.nanoTime() + host.engine().settings().work().toNanos();
         while (true) {
             try {
-                Optional<String> discarded = DiscardedLimits.limit(host.containers().create(name, request.body()), task);
+                Optional<String> discarded =
+                        DiscardedLimits.limit(host.containers().create(name, request.body()), task);
                 if (discarded.isPresent()) {
                     host.containers().remove(name);
                     throw ContainerRequest.refused(task, "this node cannot enforce its limits: " + discarded.get());
@@ -225,7 +226,8 @@ final class DockerController implements TaskController, OwnNamespace {
     }
 
     /** Rule 6.15.6. */
-    private void awaitHealthy(ContainerEvents.Listener listener) throws ExecutorException, EngineException, InterruptedException {
+    private void awaitHealthy(ContainerEvents.Listener listener)
+            throws ExecutorException, EngineException, InterruptedException {
         boolean checked = false;
         while (true) {
             Container container = look();

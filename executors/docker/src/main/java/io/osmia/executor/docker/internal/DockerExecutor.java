@@ -98,8 +98,10 @@ public final class DockerExecutor
         Engine engine = new Engine(settings);
         ContainerEvents containerEvents = new ContainerEvents();
         ContainerTracker tracker = new ContainerTracker();
-        EngineWatch watch = new EngineWatch(engine, containerEvents, tracker::changed, Duration.ofSeconds(1), Duration.ofSeconds(5));
-        this.host = new ControllerContext(engine, new Containers(engine), new Pulls(engine), watch, containerEvents, tracker, files);
+        EngineWatch watch = new EngineWatch(engine, containerEvents, tracker::changed, Duration.ofSeconds(1),
+                Duration.ofSeconds(5));
+        this.host = new ControllerContext(engine, new Containers(engine), new Pulls(engine), watch, containerEvents,
+                tracker, files);
         this.logs = new ContainerLogs(host);
         begin();
     }

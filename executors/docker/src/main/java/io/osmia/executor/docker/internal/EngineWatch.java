@@ -58,7 +58,8 @@ final class EngineWatch implements AutoCloseable {
     /**
      * @param changed receives the name of each container with an event
      */
-    EngineWatch(Engine engine, ContainerEvents containerEvents, Consumer<String> changed, Duration away, Duration look) {
+    EngineWatch(Engine engine, ContainerEvents containerEvents, Consumer<String> changed, Duration away,
+            Duration look) {
         this.engine = engine;
         this.containerEvents = containerEvents;
         this.changed = changed;

@@ -79,7 +79,8 @@ class LateNewsTest {
         engine.answer(LISTED, "[]").answer("GET /v1.41/plugins", "[]");
         try (Engine checked = new Engine(Settings.of(engine.host()));
                 EngineWatch watch =
-                        new EngineWatch(checked, new ContainerEvents(), name -> {}, Duration.ofMillis(50), Duration.ofMillis(50))) {
+                        new EngineWatch(checked, new ContainerEvents(), name -> {}, Duration.ofMillis(50),
+                                Duration.ofMillis(50))) {
             Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> watch.state().available());
             engine.answer("GET /v1.41/plugins", List.of(
                     plugin.formatted("loki:latest", true, "logdriver"),

@@ -181,7 +181,8 @@ final class Containers {
             // An earlier, interrupted call may still be creating the container.
             if (Instant.now().isAfter(giveUpAt)) {
                 throw ExecutorException.temporary(
-                        "podman: container " + name + ": its name is taken, but the container is not found: " + answer.complaint());
+                        "podman: container " + name + ": its name is taken, but the container is not found: "
+                                + answer.complaint());
             }
             ContainerChanges.await(changes.next(name), PAUSE);
         }

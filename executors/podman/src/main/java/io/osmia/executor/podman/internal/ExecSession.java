@@ -44,7 +44,8 @@ final class ExecSession implements TaskExec.Session {
     private final InputStream stdout;
     private final InputStream stderr;
 
-    private ExecSession(ControllerContext host, String container, String id, boolean tty, PodmanApi.Stream stream, Socket socket) {
+    private ExecSession(ControllerContext host, String container, String id, boolean tty, PodmanApi.Stream stream,
+            Socket socket) {
         this.host = host;
         this.container = container;
         this.id = id;

@@ -223,7 +223,8 @@ final class ProcessController implements TaskController {
             killTree();
         } catch (TimeoutException e) {
             throw new ExecutorException(
-                    "osmia/host: task " + id + ": its process has not ended after the kill signal; trying again", true, e);
+                    "osmia/host: task " + id + ": its process has not ended after the kill signal; trying again", true,
+                    e);
         } catch (IOException e) {
             throw Failures.of("task " + id + ": cannot stop", e);
         }
@@ -250,7 +251,8 @@ final class ProcessController implements TaskController {
         Optional<Run> run = host.files().run(id);
         boolean known = run.isPresent() && run.get().boot().equals(ProcFs.bootId());
         if (!host.tree().kill(id, known ? run.get().process() : ProcFs.NOBODY)) {
-            throw new ExecutorException("osmia/host: task " + id + ": some of its processes have not ended after the kill signal", true);
+            throw new ExecutorException(
+                    "osmia/host: task " + id + ": some of its processes have not ended after the kill signal", true);
         }
         host.files().markEnded(id);
     }

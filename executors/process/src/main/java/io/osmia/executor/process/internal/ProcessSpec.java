@@ -56,7 +56,8 @@ record ProcessSpec(
         var workload = task.workload();
         if (!workload.image().isEmpty() && !IMAGE.matcher(workload.image()).matches()) {
             throw refused(
-                    "image '" + workload.image() + "' is not an image of this executor, which runs programs of the machine"
+                    "image '" + workload.image()
+                            + "' is not an image of this executor, which runs programs of the machine"
                             + " as osmia/host");
         }
         List<String> argv = new ArrayList<>(workload.command());
