@@ -44,7 +44,7 @@ final class Leader implements AutoCloseable {
         this.cluster = cluster;
         this.term = term;
         this.loops = new LoopRunner(cluster.store(), cluster.clock());
-        Store store = new MortalStore(cluster.store(), () -> alive && cluster.leaderDies());
+        Store store = new CrashingStore(cluster.store(), () -> alive && cluster.leaderDies());
         this.mortal = store;
         Placement placement = cluster.placement();
         add("allocator", store, new Allocator());
@@ -134,7 +134,7 @@ final class Leader implements AutoCloseable {
     private void guard(Runnable part) {
         try {
             part.run();
-        } catch (LeaderDies e) {
+        } catch (LeaderCrash e) {
             if (alive) {
                 cluster.leaderDied(this, String.valueOf(e.getMessage()));
             }

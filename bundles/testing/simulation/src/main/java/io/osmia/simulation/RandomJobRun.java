@@ -22,13 +22,13 @@ public final class RandomJobRun {
 
     private final SimulatedCluster cluster;
     private final Users users;
-    private final Mishaps mishaps;
+    private final FaultInjector injector;
     private final Chance chance;
 
     private RandomJobRun(long seed) {
         this.cluster = new SimulatedCluster(seed);
         this.users = new Users(cluster);
-        this.mishaps = new Mishaps(cluster, users);
+        this.injector = new FaultInjector(cluster, users);
         this.chance = cluster.chance();
     }
 
@@ -43,18 +43,18 @@ public final class RandomJobRun {
     }
 
     private void all() {
-        Mishaps.NODES.forEach(users::join);
+        FaultInjector.NODES.forEach(users::join);
         cluster.run(Duration.ofSeconds(3));
-        mishaps.begin();
+        injector.begin();
         for (int left = 5 + chance.below(30); left > 0; left--) {
             something();
             cluster.run(chance.in(4) ? chance.millis(5_000, 90_000) : chance.millis(0, 3_000));
         }
-        mishaps.end();
+        injector.end();
         runAll();
         Outcome.await(cluster);
         runAll();
-        mishaps.once();
+        injector.once();
         Outcome.await(cluster);
     }
 
@@ -63,12 +63,12 @@ public final class RandomJobRun {
         switch (chance.below(20)) {
             case 0, 1, 2, 3, 4, 5 -> run(job);
             case 6 -> remove(job);
-            case 7, 8, 9 -> mishaps.node();
-            case 10, 11, 12 -> mishaps.machine();
-            case 13 -> mishaps.label();
-            case 14 -> mishaps.leader();
-            case 15 -> mishaps.clock();
-            default -> mishaps.workload();
+            case 7, 8, 9 -> injector.node();
+            case 10, 11, 12 -> injector.machine();
+            case 13 -> injector.label();
+            case 14 -> injector.leader();
+            case 15 -> injector.clock();
+            default -> injector.workload();
         }
     }
 

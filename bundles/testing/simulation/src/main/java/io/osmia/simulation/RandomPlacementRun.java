@@ -35,14 +35,14 @@ public final class RandomPlacementRun {
 
     private final SimulatedCluster cluster;
     private final Users users;
-    private final Mishaps mishaps;
+    private final FaultInjector injector;
     private final Chance chance;
     private int joined;
 
     private RandomPlacementRun(long seed) {
         this.cluster = new SimulatedCluster(seed);
         this.users = new Users(cluster);
-        this.mishaps = new Mishaps(cluster, users);
+        this.injector = new FaultInjector(cluster, users);
         this.chance = cluster.chance();
     }
 
@@ -57,22 +57,22 @@ public final class RandomPlacementRun {
     }
 
     private void all() {
-        Mishaps.NODES.forEach(this::join);
+        FaultInjector.NODES.forEach(this::join);
         users.network("back", false);
         users.network("ingress", true);
         users.volume("shard-1", "shards", Sharing.NONE);
         users.volume("shard-2", "shards", Sharing.NONE);
         users.volume("shared", "", Sharing.ALL);
         cluster.run(Duration.ofSeconds(3));
-        mishaps.begin();
+        injector.begin();
         for (int left = 15 + chance.below(30); left > 0; left--) {
             something();
             cluster.run(chance.in(4) ? chance.millis(5_000, 60_000) : chance.millis(0, 3_000));
         }
-        mishaps.end();
+        injector.end();
         cluster.view().find(Table.SERVICES, By.ALL).forEach(service -> set(service.getId(), 2, "steady-last", ""));
         Outcome.await(cluster);
-        mishaps.once();
+        injector.once();
         // A lost node keeps its volumes until it is removed.
         cluster.agents().stream().filter(agent -> !agent.running()).map(Agent::id).toList().forEach(users::removeNode);
         Outcome.await(cluster);
@@ -90,13 +90,13 @@ public final class RandomPlacementRun {
             case 0, 1, 2, 3, 4, 5, 6, 7 ->
                 set(service, chance.below(9), chance.of(IMAGES), chance.in(2) ? "" : chance.of(CONSTRAINTS));
             case 8 -> remove(service);
-            case 9, 10 -> mishaps.node();
-            case 11, 12, 13 -> mishaps.machine();
-            case 14 -> mishaps.label();
-            case 15, 16 -> mishaps.leader();
-            case 17 -> mishaps.role();
+            case 9, 10 -> injector.node();
+            case 11, 12, 13 -> injector.machine();
+            case 14 -> injector.label();
+            case 15, 16 -> injector.leader();
+            case 17 -> injector.role();
             case 18 -> replaceNode();
-            default -> mishaps.workload();
+            default -> injector.workload();
         }
     }
 
@@ -126,7 +126,7 @@ public final class RandomPlacementRun {
     }
 
     private void replaceNode() {
-        String node = mishaps.anyNode();
+        String node = injector.anyNode();
         String next = "new-" + ++joined;
         cluster.history().add("node %s is removed, and %s joins", node, next);
         users.removeNode(node);

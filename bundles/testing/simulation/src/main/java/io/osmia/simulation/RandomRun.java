@@ -28,14 +28,14 @@ public final class RandomRun {
     private final long seed;
     private final SimulatedCluster cluster;
     private final Users users;
-    private final Mishaps mishaps;
+    private final FaultInjector injector;
     private final Chance chance;
 
     private RandomRun(long seed) {
         this.seed = seed;
         this.cluster = new SimulatedCluster(seed);
         this.users = new Users(cluster);
-        this.mishaps = new Mishaps(cluster, users);
+        this.injector = new FaultInjector(cluster, users);
         this.chance = cluster.chance();
     }
 
@@ -50,18 +50,18 @@ public final class RandomRun {
     }
 
     private void all() {
-        Mishaps.NODES.forEach(users::join);
+        FaultInjector.NODES.forEach(users::join);
         users.network("back", false);
         users.network("ingress", true);
         cluster.run(Duration.ofSeconds(3));
-        mishaps.begin();
+        injector.begin();
         for (int left = 5 + chance.below(30); left > 0; left--) {
             something();
             cluster.run(chance.in(4) ? chance.millis(5_000, 90_000) : chance.millis(0, 3_000));
         }
         heal();
         Outcome.await(cluster);
-        mishaps.once();
+        injector.once();
         Outcome.await(cluster);
     }
 
@@ -71,12 +71,12 @@ public final class RandomRun {
             case 0, 1, 2, 3 -> deploy(service);
             case 4, 5, 6 -> change(service);
             case 7 -> remove(service);
-            case 8, 9, 10, 11 -> mishaps.node();
-            case 12, 13, 14 -> mishaps.machine();
-            case 15 -> mishaps.label();
-            case 16 -> mishaps.leader();
-            case 17 -> mishaps.clock();
-            default -> mishaps.workload();
+            case 8, 9, 10, 11 -> injector.node();
+            case 12, 13, 14 -> injector.machine();
+            case 15 -> injector.label();
+            case 16 -> injector.leader();
+            case 17 -> injector.clock();
+            default -> injector.workload();
         }
     }
 
@@ -155,7 +155,7 @@ public final class RandomRun {
 
     /** Ends the faults of machines, network and images, and submits paused updates again. */
     private void heal() {
-        mishaps.end();
+        injector.end();
         cluster.view().find(Table.SERVICES, By.ALL).forEach(service -> users.update(
                 service.getId(), image("steady-last"), constraints(List.of())));
         cluster.run(chance.millis(0, 10_000));

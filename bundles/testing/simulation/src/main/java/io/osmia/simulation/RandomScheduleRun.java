@@ -14,13 +14,13 @@ public final class RandomScheduleRun {
 
     private final SimulatedCluster cluster;
     private final Users users;
-    private final Mishaps mishaps;
+    private final FaultInjector injector;
     private final Chance chance;
 
     private RandomScheduleRun(long seed) {
         this.cluster = new SimulatedCluster(seed);
         this.users = new Users(cluster);
-        this.mishaps = new Mishaps(cluster, users);
+        this.injector = new FaultInjector(cluster, users);
         this.chance = cluster.chance();
     }
 
@@ -35,14 +35,14 @@ public final class RandomScheduleRun {
     }
 
     private void all() {
-        Mishaps.NODES.forEach(users::join);
+        FaultInjector.NODES.forEach(users::join);
         cluster.run(Duration.ofSeconds(3));
-        mishaps.begin();
+        injector.begin();
         for (int left = 5 + chance.below(20); left > 0; left--) {
             something(chance.of(JOBS));
             cluster.run(chance.in(4) ? chance.millis(5_000, 60_000) : chance.millis(0, 3_000));
         }
-        mishaps.end();
+        injector.end();
         JOBS.stream().filter(users::hasService).forEach(this::succeeds);
     }
 
@@ -62,11 +62,11 @@ public final class RandomScheduleRun {
                     users.removeService(job);
                 }
             }
-            case 6, 7 -> mishaps.node();
-            case 8, 9 -> mishaps.machine();
-            case 10, 11, 12 -> mishaps.leader();
-            case 13, 14 -> mishaps.clock();
-            default -> mishaps.workload();
+            case 6, 7 -> injector.node();
+            case 8, 9 -> injector.machine();
+            case 10, 11, 12 -> injector.leader();
+            case 13, 14 -> injector.clock();
+            default -> injector.workload();
         }
     }
 

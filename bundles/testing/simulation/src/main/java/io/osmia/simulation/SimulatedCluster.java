@@ -185,7 +185,7 @@ final class SimulatedCluster {
         return jobs;
     }
 
-    /** There are periodic jobs from now on; see {@link #haveJobs}. */
+    /** Enables the loop for periodic jobs; see {@link #haveJobs}. */
     void haveSchedules() {
         if (!schedules && leader != null) {
             leader.runSchedules();
@@ -197,7 +197,7 @@ final class SimulatedCluster {
         return schedules;
     }
 
-    /** There are volumes from now on; see {@link #haveJobs}. */
+    /** Enables the loops for volumes; see {@link #haveJobs}. */
     void haveVolumes() {
         if (!volumes && leader != null) {
             leader.runVolumes();

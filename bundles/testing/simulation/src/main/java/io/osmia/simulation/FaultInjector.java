@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** Injects random faults of machines, agents, the network and leaders, independent of the workload. */
-final class Mishaps {
+final class FaultInjector {
 
     static final List<String> NODES = List.of("a", "b", "c", "d");
 
@@ -14,7 +14,7 @@ final class Mishaps {
     private final Users users;
     private final Chance chance;
 
-    Mishaps(SimulatedCluster cluster, Users users) {
+    FaultInjector(SimulatedCluster cluster, Users users) {
         this.cluster = cluster;
         this.users = users;
         this.chance = cluster.chance();

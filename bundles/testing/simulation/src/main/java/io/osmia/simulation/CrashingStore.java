@@ -17,12 +17,12 @@ import org.jspecify.annotations.Nullable;
  * The store as one leader sees it. The leader may crash before any write, or after the commit but before it learns the
  * result.
  */
-final class MortalStore implements Store {
+final class CrashingStore implements Store {
 
     private final Store store;
     private final BooleanSupplier dies;
 
-    MortalStore(Store store, BooleanSupplier dies) {
+    CrashingStore(Store store, BooleanSupplier dies) {
         this.store = store;
         this.dies = dies;
     }
@@ -40,11 +40,11 @@ final class MortalStore implements Store {
     @Override
     public <R> R update(long term, Function<Tx, R> body) {
         if (dies.getAsBoolean()) {
-            throw new LeaderDies("before a write");
+            throw new LeaderCrash("before a write");
         }
         R result = store.update(term, body);
         if (dies.getAsBoolean()) {
-            throw new LeaderDies("after a write");
+            throw new LeaderCrash("after a write");
         }
         return result;
     }
