@@ -323,9 +323,9 @@ class RolloutsTest {
         assertThat(nextTold()).isEqualTo("a -process");
         assertThat(nextTold()).isEqualTo("b -process");
         leading.close();
-        assertThat(watched.end().toString()).contains("UNAVAILABLE", "this manager does not lead any more");
+        assertThat(watched.end().toString()).contains("UNAVAILABLE", "this manager is no longer the leader");
         assertThat(watched.progress).hasSize(2).first().isEqualTo("a process");
-        assertThat(watched.progress).last().asString().startsWith("b this manager does not lead any more");
+        assertThat(watched.progress).last().asString().startsWith("b this manager is no longer the leader");
         assertThat(told).isEmpty();
     }
 
