@@ -98,7 +98,8 @@ final class NetworkRoutes {
             request.response().json(201,
                     out -> out.beginObject().name("Id").value(id).name("Warning").value("").endObject());
         } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() == Status.Code.ALREADY_EXISTS && !spec.getIngress()) {
+            // As in SwarmKit, this refusal has the code UNKNOWN.
+            if (String.valueOf(e.getStatus().getDescription()).startsWith("name conflicts")) {
                 throw new HttpException(409, "network with name " + name + " already exists");
             }
             throw e;

@@ -80,12 +80,15 @@ final class ServiceRoutes {
 
     private static void inspect(Request request) throws IOException {
         Service service = request.object(OsmiaClient::services);
-        if (request.flag("insertDefaults")) {
-            service = request.control().getService(
-                    GetServiceRequest.newBuilder().setServiceId(service.getId()).setInsertDefaults(true).build())
-                    .getService();
-        }
-        request.response().object(DockerView.of(service));
+        request.response()
+                .object(DockerView.of(request.flag("insertDefaults") ? withDefaults(request, service) : service));
+    }
+
+    private static Service withDefaults(Request request, Service service) throws HttpException {
+        return request.control()
+                .getService(
+                        GetServiceRequest.newBuilder().setServiceId(service.getId()).setInsertDefaults(true).build())
+                .getService();
     }
 
     private static void create(Request request) throws IOException {
@@ -118,9 +121,15 @@ final class ServiceRoutes {
         Set<String> attached = service.getSpec().getTask().getNetworksList().stream()
                 .map(NetworkAttachmentConfig::getTarget)
                 .collect(Collectors.toSet());
-        ServiceSpec.Builder spec = ServiceSpecs.merge(
-                service.getSpec(), withNetworkIds(request, ServiceSpecs.read(body), attached), request.version())
-                .toBuilder();
+        ServiceSpec given = withNetworkIds(request, ServiceSpecs.read(body), attached);
+        ServiceSpec.Builder spec = ServiceSpecs.merge(service.getSpec(), given, request.version()).toBuilder();
+        if (!spec.getTask().equals(service.getSpec().getTask())) {
+            // Python's client sends back the inserted defaults when it scales. They are no reason to replace tasks.
+            ServiceSpec filled = withDefaults(request, service).getSpec();
+            if (ServiceSpecs.merge(filled, given, request.version()).getTask().equals(filled.getTask())) {
+                spec.setTask(service.getSpec().getTask());
+            }
+        }
         String source = request.parameter("registryAuthFrom");
         if (!request.registryAuth().isEmpty()) {
             setRegistryAuth(spec, request.registryAuth());
