@@ -52,7 +52,7 @@ public final class HostCluster implements AutoCloseable {
     }
 
     /** Gives one node a file below {@code conf/}. */
-    HostCluster with(int host, String file, String text) throws IOException {
+    public HostCluster with(int host, String file, String text) throws IOException {
         Files.writeString(Files.createDirectories(dir.resolve("n" + host).resolve("conf")).resolve(file), text);
         return this;
     }

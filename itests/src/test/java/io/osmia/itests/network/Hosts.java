@@ -123,7 +123,8 @@ public final class Hosts implements AutoCloseable {
     }
 
     /** Runs a program of Perl, which every Debian has, on the machine. */
-    Distribution.Result perl(int host, String program, String... words) throws IOException, InterruptedException {
+    public Distribution.Result perl(int host, String program, String... words)
+            throws IOException, InterruptedException {
         return Distribution.run(Map.of(), Perl.command(node(host), program, words));
     }
 

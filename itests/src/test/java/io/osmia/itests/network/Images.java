@@ -6,6 +6,8 @@ import com.google.gson.JsonParser;
 import io.osmia.engines.PrivateEngine;
 import io.osmia.itests.harness.Distribution;
 import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Images that a test builds from programs of this machine, since it cannot pull any. */
-final class Images {
+public final class Images {
 
     /** Each program with the libraries that it needs, at the same places. */
     private static final String COPY = "to=$0; for name; do program=$(command -v $name) &&"
@@ -23,13 +25,13 @@ final class Images {
     private final Path dir;
 
     /** @param dir for the files of the images */
-    Images(PrivateEngine engine, Path dir) {
+    public Images(PrivateEngine engine, Path dir) {
         this.engine = engine;
         this.dir = dir;
     }
 
     /** A folder that becomes the root of an image, on top of busybox. */
-    Path with(String name, String... programs) throws IOException, InterruptedException {
+    public Path with(String name, String... programs) throws IOException, InterruptedException {
         Path root = Files.createDirectories(dir.resolve(name));
         List<String> command = new ArrayList<>(List.of("sh", "-c", COPY, root.toString()));
         command.addAll(List.of(programs));
@@ -38,7 +40,7 @@ final class Images {
     }
 
     /** Copies the files in a container and keeps the outcome, as {@code docker build} does. */
-    void build(String image, Path root, String... command) throws IOException {
+    public void build(String image, Path root, String... command) throws IOException {
         String id = JsonParser.parseString(engine.post("/v1.40/containers/create", new Gson().toJson(Map.of(
                 "Image", engine.image(),
                 "Cmd", List.of("cp", "-a", "/from/.", "/"),
@@ -46,8 +48,9 @@ final class Images {
                 .getAsJsonObject().get("Id").getAsString();
         engine.post("/v1.40/containers/" + id + "/start", "");
         assertThat(engine.post("/v1.40/containers/" + id + "/wait", "")).contains("\"StatusCode\":0");
-        engine.post("/v1.40/commit?container=" + id + "&repo=" + image + "&tag=latest",
-                new Gson().toJson(Map.of("Cmd", command)));
+        // Podman ignores a command in the body.
+        engine.post("/v1.40/commit?container=" + id + "&repo=" + image + "&tag=latest&changes="
+                + URLEncoder.encode("CMD " + new Gson().toJson(command), StandardCharsets.UTF_8), "{}");
         engine.delete("/v1.40/containers/" + id);
     }
 }

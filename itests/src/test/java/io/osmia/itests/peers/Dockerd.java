@@ -24,7 +24,7 @@ import org.awaitility.Awaitility;
  * A separate Docker daemon in swarm mode: either a real SwarmKit manager, or a worker in an Osmia cluster. It does not
  * touch the network devices or the firewall of the machine.
  */
-final class Dockerd implements AutoCloseable {
+public final class Dockerd implements AutoCloseable {
 
     private static final Duration BOUND = Duration.ofMinutes(2);
 
@@ -68,7 +68,7 @@ final class Dockerd implements AutoCloseable {
      *
      * @param before a command that starts the daemon as its own last words, in the same process
      */
-    static Dockerd start(Path dir, List<String> before) throws Exception {
+    public static Dockerd start(Path dir, List<String> before) throws Exception {
         Dockerd dockerd = run(dir, Stream.concat(before.stream(), command(dir, NO_NETWORK).stream()).toList());
         try {
             dockerd.initSwarm();
@@ -177,7 +177,7 @@ final class Dockerd implements AutoCloseable {
     }
 
     /** Imports an image with busybox, because the tests cannot pull images. */
-    void importBusybox(String repository) throws IOException, InterruptedException {
+    public void importBusybox(String repository) throws IOException, InterruptedException {
         Path archive = BusyboxRoot.archive(dir.resolve("root"));
         assertThat(
                 post("/images/create?fromSrc=-&repo=" + repository, "application/x-tar", Files.readAllBytes(archive)))

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** A network of its own, in which engines may add devices and change the firewall. */
-final class Namespace implements AutoCloseable {
+public final class Namespace implements AutoCloseable {
 
     /** A bridge for the containers of one engine. The usual one is removed by every engine that starts without a bridge. */
     static final String BRIDGE = "containers";
@@ -24,7 +24,7 @@ final class Namespace implements AutoCloseable {
         this.holder = holder;
     }
 
-    static Namespace open() throws IOException {
+    public static Namespace open() throws IOException {
         Wanted.root("network namespaces are made");
         Wanted.command("ip", "iproute2");
         // It reads from this process, so it ends with it at the latest.
@@ -42,7 +42,7 @@ final class Namespace implements AutoCloseable {
     }
 
     /** The command that starts a server inside, which may make further namespaces: they end with it. */
-    List<String> apart() {
+    public List<String> apart() {
         return command("unshare", "--mount", "--propagation", "private", "sh", "-c", NAMES, "sh");
     }
 

@@ -62,11 +62,15 @@ public final class PrivatePodman extends PrivateEngine {
                 network_backend = "netavark"
                 network_config_dir = "%2$s"
                 """.formatted(Programs.exists(init) ? "init_path = \"" + init + "\"" : "", dir().resolve("net")));
-        // For a PrivateRegistry. Docker allows loopback addresses without TLS by itself.
+        // For a PrivateRegistry. Docker allows loopback addresses without TLS by itself. Images with short names
+        // such as redis are built by tests, and must not be pulled.
         Files.writeString(dir().resolve("registries.conf"), """
                 [[registry]]
                 location = "127.0.0.1"
                 insecure = true
+                [[registry]]
+                location = "docker.io"
+                blocked = true
                 """);
         Files.writeString(dir().resolve("storage.conf"), """
                 [storage]
