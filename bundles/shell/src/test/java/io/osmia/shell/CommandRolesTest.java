@@ -57,7 +57,7 @@ class CommandRolesTest {
                 "plugin inspect", "plugin ls",
                 "registry ls",
                 "secret inspect", "secret ls",
-                "service inspect", "service logs", "service ls", "service ps",
+                "service inspect", "service logs", "service ls", "service ps", "service runs",
                 "sort", "status",
                 "strategy diff", "strategy inspect", "strategy ls",
                 "task inspect", "task logs", "task ls", "task why",
