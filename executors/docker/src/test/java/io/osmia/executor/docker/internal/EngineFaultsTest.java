@@ -195,7 +195,7 @@ class EngineFaultsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1.24, 1.12, 1.24", "1.99, 1.60, 1.60", "x, '', no Docker Engine"})
+    @CsvSource({"1.24, 1.12, 1.24", "1.99, 1.60, 1.60", "x, '', not a Docker Engine"})
     void anotherApiIsNamed(String newest, String oldest, String named) throws Exception {
         executor.detach();
         engine.answer("GET /version", "{\"ApiVersion\":\"" + newest + "\",\"MinAPIVersion\":\"" + oldest + "\"}");

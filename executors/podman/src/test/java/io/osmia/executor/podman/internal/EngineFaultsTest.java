@@ -123,7 +123,7 @@ class EngineFaultsTest {
     @Test
     void anOldPodmanIsRefused() throws Exception {
         listen("HTTP/1.1 200 OK\r\nLibpod-Api-Version: 3.0.1\r\nContent-Length: 2\r\n\r\nOK");
-        isAway(executor(), "of version 3.0.1; 4.0.0 is the oldest");
+        isAway(executor(), "of version 3.0.1; at least 4.0.0 is needed");
     }
 
     @Test
