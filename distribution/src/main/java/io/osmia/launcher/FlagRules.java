@@ -23,7 +23,7 @@ final class FlagRules {
     static void check(NodeFlag flag, String value) throws UsageException {
         switch (flag) {
             case LISTEN_REMOTE_API, ADVERTISE_REMOTE_API, LISTEN_RAFT_API, ADVERTISE_RAFT_API, LISTEN_SSH,
-                    LISTEN_METRICS ->
+                    LISTEN_METRICS, LISTEN_DOCKER ->
                 address(flag, value);
             case JOIN_ADDR -> {
                 Matcher address = address(flag, value);

@@ -50,6 +50,12 @@ enum NodeFlag {
     LISTEN_METRICS(
             "--listen-metrics", "[HOST]:PORT", "osmia.metrics.listen",
             "serve metrics for Prometheus; without HOST on loopback only (off)"),
+    LISTEN_DOCKER(
+            "--listen-docker", "[HOST]:PORT", "osmia.listen.docker",
+            "serve the Docker API with mutual TLS, usually 0.0.0.0:2376; without HOST on loopback only (off)"),
+    DOCKER_NAMES(
+            "--docker-names", "NAME,...", "osmia.listen.docker.names",
+            "further host names and addresses in the certificate of that port"),
     HOSTNAME("--hostname", "NAME", "osmia.hostname", "name of this node in the cluster (the machine's host name)"),
     AVAILABILITY(
             "--availability", "active|pause|drain", "osmia.availability",

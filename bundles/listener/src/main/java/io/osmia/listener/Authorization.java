@@ -90,7 +90,17 @@ final class Authorization implements ServerInterceptor {
         Party peer = peer(call.getAttributes());
         return refusal(peer, claimed == null ? peer : party(claimed, null), call.getMethodDescriptor())
                 .or(() -> formerRoot(peer.caller(), call.getAttributes().get(Callers.CHAIN)))
+                .or(() -> Optional.ofNullable(call.getAttributes().get(TaskViewers.CLAIM)).flatMap(this::taskFault))
                 .map(Status.PERMISSION_DENIED::withDescription);
+    }
+
+    /** A node has the rights of a viewer while a task with the viewer's socket is assigned to it. */
+    private Optional<String> taskFault(TaskViewers.Claim claim) {
+        return fault(party(claim.node(), null), List.of(Credentials.MANAGER_NAME, Credentials.WORKER_NAME))
+                .or(() -> services.store().filter(store -> claim.holds(store.view())).isPresent()
+                        ? Optional.empty()
+                        : Optional.of("Permission denied: node " + claim.node().nodeId() + " is not to run a task "
+                                + claim.taskId() + " with the socket of a viewer"));
     }
 
     /** Nodes keep their connections during a rotation, since each of them gets a new certificate. */

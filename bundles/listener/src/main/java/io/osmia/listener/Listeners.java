@@ -72,6 +72,7 @@ final class Listeners {
         this.audit = new AuditLog(settings.stateDir(), credentials.nodeId(), clock);
         this.interceptors = List.of(
                 unaryCalls,
+                new TaskViewers(),
                 new Auditing(audit, services),
                 new AnswerFilter(NonNullable::fill),
                 new Authorization(services, credentials.clusterId(), clock, openCalls),

@@ -11,10 +11,12 @@ import io.osmia.store.View;
 import io.osmia.wire.swarmkit.BlacklistedCertificate;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.Task;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +26,7 @@ final class BlacklistingStore implements Store, View {
 
     private final Cluster cluster;
     private final Map<String, Node> nodes = new HashMap<>();
+    private final Map<String, Task> tasks = new ConcurrentHashMap<>();
 
     BlacklistingStore(String... removed) {
         Cluster.Builder builder = Cluster.newBuilder().setId(ListenerFixture.CLUSTER);
@@ -38,6 +41,11 @@ final class BlacklistingStore implements Store, View {
         return this;
     }
 
+    BlacklistingStore with(Task task) {
+        tasks.put(task.getId(), task);
+        return this;
+    }
+
     @Override
     public View view() {
         return this;
@@ -45,6 +53,9 @@ final class BlacklistingStore implements Store, View {
 
     @Override
     public <T extends Message> @Nullable T get(Table<T> table, String id) {
+        if (table == Table.TASKS) {
+            return table.type().cast(tasks.get(id));
+        }
         if (table == Table.NODES) {
             Node node = nodes.get(id);
             return node == null ? null : table.type().cast(node);

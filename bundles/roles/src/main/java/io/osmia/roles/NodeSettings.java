@@ -58,6 +58,16 @@ public interface NodeSettings {
         return "";
     }
 
+    /** Address of the Docker API's TLS port, host:port; without a host, on loopback only. Empty to turn it off. */
+    default String listenDocker() {
+        return "";
+    }
+
+    /** Host names and addresses for the certificate of that port, besides those of the machine. */
+    default List<String> dockerNames() {
+        return List.of();
+    }
+
     /** Availability with which this node joins the cluster: {@code active}, {@code pause} or {@code drain}. */
     String availability();
 }

@@ -8,6 +8,8 @@ import io.osmia.agent.internal.journal.TaskJournal;
 import io.osmia.agent.internal.session.Agent;
 import io.osmia.agent.internal.session.MachineMemory;
 import io.osmia.agent.internal.session.NodeDescriber;
+import io.osmia.agent.internal.sockets.NodeSockets;
+import io.osmia.agent.internal.sockets.TaskSockets;
 import io.osmia.agent.internal.task.HandOver;
 import io.osmia.agent.internal.volumes.NodeVolumes;
 import io.osmia.agent.internal.volumes.TaskVolumes;
@@ -15,6 +17,7 @@ import io.osmia.api.executor.OtherContainers;
 import io.osmia.roles.Channels;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Credentials;
+import io.osmia.roles.DockerSockets;
 import io.osmia.roles.Endpoints;
 import io.osmia.roles.ExecutorExchange;
 import io.osmia.roles.ManagerLink;
@@ -57,6 +60,7 @@ public final class AgentComponent implements Workloads, ExecutorExchange {
     private final StorageDrivers drivers;
     private final NodeVolumes volumes;
     private final AttachmentExecutor attachments;
+    private final NodeSockets sockets;
     // guarded by this
     private @Nullable Endpoints own;
 
@@ -69,6 +73,7 @@ public final class AgentComponent implements Workloads, ExecutorExchange {
             @Reference Channels channels,
             @Reference NodeSettings settings,
             @Reference Clock clock,
+            @Reference DockerSockets dockerSockets,
             @Reference ExecutorRegistry executors)
             throws IOException {
         this.executors = executors;
@@ -97,7 +102,11 @@ public final class AgentComponent implements Workloads, ExecutorExchange {
                 clock,
                 new SplittableRandom());
         handOver = new HandOver(executors, agent.worker());
+        sockets = new NodeSockets(settings.stateDir(), dockerSockets, executors, agent.worker()::tasks);
+        executors.use(sockets);
+        agent.addLinkListener(sockets);
         agent.start();
+        sockets.resume();
         volumes.start();
         credentialChanges = credentials.onChange(agent::descriptionMayDiffer);
     }
@@ -197,6 +206,8 @@ public final class AgentComponent implements Workloads, ExecutorExchange {
     void stop() {
         credentialChanges.close();
         agent.close();
+        executors.use(TaskSockets.NONE);
+        sockets.close();
         executors.remove(attachments);
         executors.use(TaskVolumes.NONE);
         volumes.close();

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Date;
 import java.util.List;
 import javax.security.auth.x500.X500Principal;
@@ -47,6 +48,7 @@ import org.bouncycastle.operator.jcajce.JcaContentVerifierProviderBuilder;
 import org.bouncycastle.pkcs.PKCSException;
 import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequest;
 import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
+import org.bouncycastle.util.IPAddress;
 
 /**
  * Creates and signs certificates, with Bouncy Castle. A node that only loads its own certificate never needs that
@@ -123,6 +125,34 @@ public final class Issuer {
             throw new IllegalStateException("extensions of the certificate of " + subject.commonName(), e);
         }
         return sign(client, issuerKey);
+    }
+
+    /**
+     * A certificate for a server that clients reach by the names of its machine. Without the purpose of a client, it gives no
+     * access to the cluster.
+     *
+     * @param names host names and IP addresses; others are left out, since clients would reject the certificate
+     */
+    public static X509Certificate server(
+            X509Certificate issuer, PrivateKey issuerKey, PublicKey key, Subject subject, Collection<String> names,
+            Instant until, Instant now) {
+        GeneralName[] alternatives = names.stream()
+                .filter(name -> IPAddress.isValid(name) || name.matches("(\\*\\.)?[\\w-]+(\\.[\\w-]+)*"))
+                .map(name -> new GeneralName(IPAddress.isValid(name) ? GeneralName.iPAddress : GeneralName.dNSName,
+                        name))
+                .toArray(GeneralName[]::new);
+        X509v3CertificateBuilder server = valid(issuer, key, subject, until, now);
+        try {
+            server.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
+            server.addExtension(
+                    Extension.extendedKeyUsage, false, new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth));
+            server.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
+            server.addExtension(Extension.authorityKeyIdentifier, false, authority(issuer));
+            server.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(alternatives));
+        } catch (CertIOException | GeneralSecurityException e) {
+            throw new IllegalStateException("extensions of the certificate of " + subject.commonName(), e);
+        }
+        return sign(server, issuerKey);
     }
 
     /** A certificate without extensions that is valid now, and no longer than its issuer. */

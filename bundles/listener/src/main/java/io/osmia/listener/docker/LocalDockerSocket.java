@@ -1,10 +1,11 @@
 package io.osmia.listener.docker;
 
-import io.grpc.ManagedChannel;
+import io.grpc.Channel;
 import io.osmia.listener.http.HttpFront;
 import io.osmia.listener.http.internal.Entrance;
 import io.osmia.listener.http.internal.Exchange;
 import io.osmia.listener.http.internal.HttpListener;
+import io.osmia.roles.ApiUser;
 import io.osmia.roles.Endpoints;
 import io.osmia.roles.NodeSettings;
 import java.io.IOException;
@@ -47,7 +48,7 @@ public final class LocalDockerSocket implements Entrance {
     @Activate
     void start() {
         try {
-            listener = HttpListener.start(SocketFile.bind(path, "rw-------"), this);
+            listener = HttpListener.start(SocketFile.bind(path, "rw-------"), null, this);
         } catch (IOException e) {
             LOG.warn("the node runs without the Docker socket {}: {}", path, e.getMessage());
         }
@@ -59,8 +60,9 @@ public final class LocalDockerSocket implements Entrance {
     }
 
     @Override
-    public Optional<ManagedChannel> openApi() {
-        return Optional.ofNullable(endpoints).map(Endpoints::openHere);
+    public Optional<Channel> openApi(Peer peer) {
+        return Optional.ofNullable(endpoints)
+                .map(manager -> manager.openAs(new ApiUser.Administrator("", "docker", "")));
     }
 
     @Deactivate

@@ -1,5 +1,6 @@
 package io.osmia.listener.docker;
 
+import io.osmia.listener.http.internal.HttpListener;
 import io.osmia.transport.UnixSockets;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -11,8 +12,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 
 /** Binds unix sockets in the state directory. The directory is locked, so an existing socket is a stale one. */
 final class SocketFile {
-
-    private static final int BACKLOG = 1_024;
 
     private SocketFile() {}
 
@@ -26,7 +25,7 @@ final class SocketFile {
         Files.deleteIfExists(path);
         ServerSocketChannel socket = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         try {
-            socket.bind(UnixDomainSocketAddress.of(path), BACKLOG);
+            socket.bind(UnixDomainSocketAddress.of(path), HttpListener.BACKLOG);
             Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(permissions));
             return socket;
         } catch (IOException e) {

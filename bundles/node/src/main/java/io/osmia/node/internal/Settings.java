@@ -44,7 +44,8 @@ public final class Settings implements NodeSettings {
             Set.of("autolock", "force.new.cluster", "plugins.signed", "seal", "stop.tasks");
 
     private static final Set<String> WORDS = Set.of("advertise.raft", "advertise.remote", "availability", "executor",
-            "expired.grace", "generic.resources", "join.addr", "join.token", "listen.raft", "listen.remote",
+            "expired.grace", "generic.resources", "join.addr", "join.token", "listen.docker", "listen.docker.names",
+            "listen.raft", "listen.remote",
             "metrics.listen", "ssh.listen", "unlock.key");
 
     private static final List<String> AVAILABILITIES = List.of("active", "pause", "drain");
@@ -54,6 +55,8 @@ public final class Settings implements NodeSettings {
             "availability", "--availability",
             "expired.grace", "--expired-grace",
             "generic.resources", "--generic-node-resources",
+            "listen.docker", "--listen-docker",
+            "listen.docker.names", "--docker-names",
             "listen.remote", "--listen-remote-api",
             "listen.raft", "--listen-raft-api",
             "metrics.listen", "--listen-metrics",
@@ -108,6 +111,13 @@ public final class Settings implements NodeSettings {
         if (!listenMetrics().isEmpty()) {
             requireAddress("metrics.listen", listenMetrics());
         }
+        if (!listenDocker().isEmpty()) {
+            requireAddress("listen.docker", listenDocker());
+        }
+        dockerNames().stream().filter(name -> !name.matches("(\\*\\.)?[\\w.-]+|[\\p{XDigit}:.]+")).findFirst()
+                .ifPresent(name -> {
+                    throw wrong("listen.docker.names", "is a list of host names and IP addresses", name);
+                });
         if (!listenSsh().isEmpty()) {
             requireAddress("ssh.listen", listenSsh());
             if (!Files.isReadable(sshAuthorizedKeys())) {
@@ -217,6 +227,17 @@ public final class Settings implements NodeSettings {
     @Override
     public String listenMetrics() {
         return value("metrics.listen", "");
+    }
+
+    @Override
+    public String listenDocker() {
+        return value("listen.docker", "");
+    }
+
+    @Override
+    public List<String> dockerNames() {
+        return Stream.of(value("listen.docker.names", "").split(",", -1)).map(String::strip)
+                .filter(name -> !name.isEmpty()).toList();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.osmia.agent.internal.hosting;
 
+import io.osmia.agent.internal.sockets.TaskSockets;
 import io.osmia.agent.internal.volumes.TaskVolumes;
 import io.osmia.api.executor.Executor;
 import io.osmia.api.executor.ExecutorDescription;
@@ -75,6 +76,7 @@ public final class ExecutorRegistry {
 
     private final NodeNetworks networks = new NodeNetworks();
     private volatile TaskVolumes volumes = TaskVolumes.NONE;
+    private volatile TaskSockets sockets = TaskSockets.NONE;
     // Newest first, so that the newest executor gets new tasks.
     private final List<InstalledExecutor> executors = new CopyOnWriteArrayList<>();
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
@@ -381,6 +383,15 @@ public final class ExecutorRegistry {
     /** Sets the cluster volumes of this node. Call it before the first task arrives. */
     public void use(TaskVolumes those) {
         volumes = those;
+    }
+
+    public TaskSockets sockets() {
+        return sockets;
+    }
+
+    /** Call it before the first task comes. */
+    public void use(TaskSockets those) {
+        sockets = those;
     }
 
     /** What each kind of executor claims to run, one entry per kind; input of {@link ExecutorNeed}. */

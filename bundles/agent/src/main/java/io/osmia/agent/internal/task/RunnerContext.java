@@ -59,7 +59,7 @@ record RunnerContext(
         List<TaskFile> files =
                 payloads.files(TaskData.of(task, node), TaskMapping.container(task), container);
         ExecutorTask supplied = executors.volumes().with(task, mapped.withFiles(files));
-        return executors.networks().with(task, supplied);
+        return executors.networks().with(task, executors.sockets().with(task, supplied));
     }
 
     /** The container spec of the task with its templates expanded (rule 9.6.3). */

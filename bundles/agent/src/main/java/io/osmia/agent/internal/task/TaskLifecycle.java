@@ -140,6 +140,7 @@ final class TaskLifecycle {
      */
     private boolean releaseNamespace(Request request) throws AbandonedException, InterruptedException {
         networks().end(known.task());
+        context.executors().sockets().release(known.task());
         if (!(lease.controller().orElse(null) instanceof OwnNamespace own) || !NodeNetworks.needed(known.task())) {
             return true;
         }
@@ -233,6 +234,7 @@ final class TaskLifecycle {
                     binder.prepared();
                 }
                 context.executors().volumes().prepare(known.task());
+                context.executors().sockets().prepare(known.task());
                 networks().start(known.task(), controller, TaskMapping.hostPorts(known.task()));
                 controller.start();
             }
@@ -252,6 +254,7 @@ final class TaskLifecycle {
 
     private void prepare(TaskController controller) throws ExecutorException, InterruptedException {
         context.executors().volumes().prepare(known.task());
+        context.executors().sockets().prepare(known.task());
         networks().prepare(known.task(), controller);
         controller.prepare();
     }

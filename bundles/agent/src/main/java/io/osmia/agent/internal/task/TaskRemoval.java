@@ -43,6 +43,7 @@ final class TaskRemoval {
         if (handle.isEmpty() || removeWorkload(request, handle.get())) {
             context.executors().networks().end(known.task());
             context.executors().volumes().release(known.id());
+            context.executors().sockets().release(known.task());
             known.delete();
         }
     }

@@ -1,15 +1,31 @@
 package io.osmia.listener.http.internal;
 
-import io.grpc.ManagedChannel;
+import io.grpc.Channel;
 import java.io.IOException;
+import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Optional;
 
-/** What a socket offers: who answers its requests, and as which caller. */
+/** A way into the node: the front that answers its requests, and the caller that they count as. */
 public interface Entrance {
+
+    /**
+     * The client of a connection.
+     *
+     * @param chain its verified certificates; empty on a unix socket
+     * @param address host:port; empty on a unix socket
+     */
+    record Peer(List<X509Certificate> chain, String address) {
+
+        static final Peer LOCAL = new Peer(List.of(), "");
+    }
 
     /** See {@link io.osmia.listener.http.HttpFront#handle}. */
     void handle(Exchange exchange) throws IOException, InterruptedException;
 
-    /** Opens the channel of one request; empty if the cluster's API cannot be reached from here. */
-    Optional<ManagedChannel> openApi();
+    /**
+     * The channel of one request; empty if the cluster's API cannot be reached from here. A {@link io.grpc.ManagedChannel}
+     * is shut down after the request.
+     */
+    Optional<Channel> openApi(Peer peer);
 }

@@ -6,6 +6,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
@@ -14,6 +15,7 @@ import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
@@ -21,11 +23,13 @@ import io.netty.handler.codec.http.QueryStringDecoder;
 import io.osmia.listener.http.HttpException;
 import io.osmia.listener.http.HttpExchange;
 import java.io.BufferedOutputStream;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,20 +41,24 @@ import org.jspecify.annotations.Nullable;
 public final class Exchange implements HttpExchange {
 
     private static final int CHUNK = 32 << 10;
+    private static final Duration FOREVER = Duration.ofDays(36_500);
 
     private final Channel channel;
+    private final Inbound inbound;
     private final HttpRequest request;
     private final QueryStringDecoder target;
     private final RequestBody body;
-    private final Supplier<Optional<ManagedChannel>> opening;
+    private final Supplier<Optional<io.grpc.Channel>> opening;
     private final HttpHeaders headers = new DefaultHttpHeaders();
-    private @Nullable ManagedChannel api;
+    private io.grpc.@Nullable Channel api;
+    private byte @Nullable [] whole;
     private @Nullable OutputStream stream;
     private boolean begun;
     private boolean keepAlive;
 
-    Exchange(Channel channel, Inbound inbound, HttpRequest request, Supplier<Optional<ManagedChannel>> opening) {
+    Exchange(Channel channel, Inbound inbound, HttpRequest request, Supplier<Optional<io.grpc.Channel>> opening) {
         this.channel = channel;
+        this.inbound = inbound;
         this.request = request;
         this.target = QueryStringDecoder.builder().semicolonIsNormalChar(true).build(request.uri());
         this.body = new RequestBody(inbound, HttpConnection.IDLE);
@@ -90,18 +98,18 @@ public final class Exchange implements HttpExchange {
 
     @Override
     public InputStream body() {
-        return body;
+        return whole == null ? body : new ByteArrayInputStream(whole);
     }
 
     @Override
     public byte[] readBody() throws IOException {
-        if (HttpUtil.getContentLength(request, 0L) <= LARGEST_BODY) {
-            byte[] whole = body.readNBytes(LARGEST_BODY + 1);
-            if (whole.length <= LARGEST_BODY) {
-                return whole;
-            }
+        if (whole == null && HttpUtil.getContentLength(request, 0L) <= LARGEST_BODY) {
+            whole = body.readNBytes(LARGEST_BODY + 1);
         }
-        throw new HttpException(413, "the request body is longer than " + LARGEST_BODY + " bytes");
+        if (whole == null || whole.length > LARGEST_BODY) {
+            throw new HttpException(413, "the request body is longer than " + LARGEST_BODY + " bytes");
+        }
+        return whole;
     }
 
     @Override
@@ -113,8 +121,8 @@ public final class Exchange implements HttpExchange {
     }
 
     synchronized void closeApi() {
-        if (api != null) {
-            api.shutdownNow();
+        if (api instanceof ManagedChannel own) {
+            own.shutdownNow();
         }
     }
 
@@ -149,6 +157,38 @@ public final class Exchange implements HttpExchange {
         send(new DefaultHttpResponse(HttpVersion.HTTP_1_1, begin(status), headers));
         stream = new BufferedOutputStream(new Output(DefaultHttpContent::new), CHUNK);
         return stream;
+    }
+
+    /** Path and query as the client has encoded them. */
+    public String target() {
+        return request.uri();
+    }
+
+    /** Such as {@code HTTP/1.1}. */
+    public String protocol() {
+        return request.protocolVersion().text();
+    }
+
+    public List<Map.Entry<String, String>> headers() {
+        return request.headers().entries();
+    }
+
+    /**
+     * For {@code Upgrade}: the bytes that the client sends after the request, until it ends its output. Reads the body first,
+     * which {@link #body} still gives afterwards. Call this before the answer begins.
+     */
+    public InputStream rawInput() throws IOException {
+        readBody();
+        keepAlive = false;
+        inbound.makeRaw();
+        return new RequestBody(inbound, FOREVER);
+    }
+
+    /** An unbuffered stream for the whole answer, including its status line. The connection is closed afterwards. */
+    public OutputStream rawOutput() {
+        keepAlive = false;
+        begun = true;
+        return new Output(bytes -> bytes);
     }
 
     private boolean isChunkable() {
@@ -204,7 +244,9 @@ public final class Exchange implements HttpExchange {
 
     /** Waits while the channel's buffer is full. */
     private void send(Object message) throws IOException {
-        ChannelFuture written = channel.writeAndFlush(message);
+        // Writing at the codec's place in the pipeline bypasses it.
+        ChannelHandlerContext codec = channel.pipeline().context(HttpServerCodec.class);
+        ChannelFuture written = (message instanceof ByteBuf && codec != null ? codec : channel).writeAndFlush(message);
         try {
             if (!channel.isWritable() && !written.await().isSuccess()) {
                 throw new IOException("the connection is closed", written.cause());

@@ -1,11 +1,11 @@
 package io.osmia.listener.http.internal;
 
+import io.grpc.Context;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.http.DefaultHttpRequest;
 import io.netty.handler.codec.http.HttpDecoderConfig;
@@ -40,18 +40,19 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     private final Channel channel;
     private final Inbound inbound;
     private final Entrance entrance;
+    private final Entrance.Peer peer;
     private final Thread thread = Thread.ofVirtual().name("osmia-http").unstarted(this::serve);
 
-    private HttpConnection(Channel channel, Entrance entrance) {
+    private HttpConnection(Channel channel, Entrance entrance, Entrance.Peer peer) {
+        this.peer = peer;
         this.channel = channel;
         this.inbound = new Inbound(channel);
         this.entrance = entrance;
     }
 
-    /** Prepares a channel that is not registered yet. */
-    static void install(Channel channel, Entrance entrance) {
-        HttpConnection connection = new HttpConnection(channel, entrance);
-        channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+    /** Call this before the channel delivers its first bytes. */
+    static void install(Channel channel, Entrance entrance, Entrance.Peer peer) {
+        HttpConnection connection = new HttpConnection(channel, entrance, peer);
         channel.pipeline().addLast(
                 new HttpServerCodec(new HttpDecoderConfig()
                         .setMaxInitialLineLength(LONGEST_LINE)
@@ -63,7 +64,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     @Override
-    public void channelActive(ChannelHandlerContext context) {
+    public void handlerAdded(ChannelHandlerContext context) {
         thread.start();
     }
 
@@ -75,8 +76,10 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof ChannelInputShutdownEvent) {
-            inbound.add(new Inbound.Data(new byte[0], true));
-            var _ = context.executor().schedule(() -> channel.close(), LINGER_SECONDS, TimeUnit.SECONDS);
+            inbound.add(new Inbound.End());
+            if (!inbound.isRaw()) {
+                var _ = context.executor().schedule(() -> channel.close(), LINGER_SECONDS, TimeUnit.SECONDS);
+            }
         }
     }
 
@@ -112,10 +115,12 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             return false;
         }
         return next instanceof Inbound.Head head
-                && answer(new Exchange(channel, inbound, head.request(), entrance::openApi));
+                && answer(new Exchange(channel, inbound, head.request(), () -> entrance.openApi(peer)));
     }
 
     private boolean answer(Exchange exchange) throws IOException, InterruptedException {
+        Context.CancellableContext calls = Context.ROOT.withCancellation();
+        Context former = calls.attach();
         try {
             exchange.validate();
             entrance.handle(exchange);
@@ -129,6 +134,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             }
             exchange.refuse(500, "internal error, see the log of the node: " + e);
         } finally {
+            calls.detachAndCancel(former, null);
             exchange.closeApi();
         }
         return exchange.finish();

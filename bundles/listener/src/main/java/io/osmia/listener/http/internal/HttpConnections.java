@@ -1,18 +1,29 @@
 package io.osmia.listener.http.internal;
 
-import io.grpc.ManagedChannel;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioDomainSocketChannel;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.osmia.listener.http.HttpException;
+import io.osmia.text.HostPort;
+import io.osmia.transport.Handshakes;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;
+import java.security.cert.X509Certificate;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The open connections of one socket, and their event loop. */
 final class HttpConnections {
@@ -20,26 +31,75 @@ final class HttpConnections {
     /** Limit of connections, and thereby of open streams. As many again are told so; further ones are closed. */
     static final int MOST = 1_024;
 
+    private static final Logger LOG = LoggerFactory.getLogger(HttpConnections.class);
     private static final int STOP_SECONDS = 2;
 
     private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(
             1, new DefaultThreadFactory("osmia-http-io", true), NioIoHandler.newFactory());
-    private final AtomicInteger open = new AtomicInteger();
+    private final Handshakes handshakes = new Handshakes(LOG::warn);
+    private final @Nullable MachineTls tls;
     private final Entrance entrance;
+    private int open; // only used by the event loop
 
-    HttpConnections(Entrance entrance) {
+    HttpConnections(@Nullable MachineTls tls, Entrance entrance) {
+        this.tls = tls;
         this.entrance = entrance;
     }
 
     void add(SocketChannel accepted) throws IOException {
-        if (open.get() >= 2 * MOST) {
+        try {
+            Channel channel = tls == null ? new UnixChannel(accepted) : new NioSocketChannel(accepted);
+            SslHandler handshake = tls == null ? null : tls.context().newHandler(channel.alloc());
+            channel.pipeline().addLast(new ChannelInitializer<>() {
+                @Override
+                protected void initChannel(Channel registered) {
+                    if (handshake == null) {
+                        serve(registered, Entrance.Peer.LOCAL);
+                    } else {
+                        secure(registered, handshake);
+                    }
+                }
+            });
+            var _ = loop.register(channel);
+        } catch (IOException | RuntimeException e) {
             accepted.close();
+            throw e;
+        }
+    }
+
+    /** A connection only counts once its client is identified; {@link Handshakes} limits the others. */
+    private void secure(Channel channel, SslHandler handshake) {
+        if (!(channel.remoteAddress() instanceof InetSocketAddress remote)
+                || !handshakes.admit(remote, channel::close)) {
+            var _ = channel.close();
             return;
         }
-        Channel channel = new NioDomainSocketChannel(accepted);
-        HttpConnection.install(channel, open.incrementAndGet() > MOST ? new Full() : entrance);
-        var _ = loop.register(channel);
-        channel.closeFuture().addListener(_ -> open.decrementAndGet());
+        channel.config().setOption(ChannelOption.SO_KEEPALIVE, true);
+        channel.pipeline().addLast(handshake, new ChannelInboundHandlerAdapter() {
+            @Override
+            public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+                handshakes.failed(remote, cause);
+                var _ = channel.close();
+            }
+        });
+        handshake.handshakeFuture().addListener(outcome -> {
+            handshakes.finished(remote);
+            if (outcome.isSuccess()) {
+                serve(channel, new Entrance.Peer(
+                        Stream.of(handshake.engine().getSession().getPeerCertificates())
+                                .map(X509Certificate.class::cast).toList(),
+                        new HostPort(remote.getAddress().getHostAddress(), remote.getPort()).toString()));
+            }
+        });
+    }
+
+    private void serve(Channel channel, Entrance.Peer peer) {
+        if (open >= 2 * MOST || !channel.isOpen()) {
+            var _ = channel.close();
+            return;
+        }
+        HttpConnection.install(channel, ++open > MOST ? new Full() : entrance, peer);
+        channel.closeFuture().addListener(_ -> open--);
     }
 
     void close() {
@@ -56,7 +116,7 @@ final class HttpConnections {
         }
 
         @Override
-        public Optional<ManagedChannel> openApi() {
+        public Optional<io.grpc.Channel> openApi(Peer peer) {
             return Optional.empty();
         }
     }

@@ -3,6 +3,7 @@ package io.osmia.listener.http.internal;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -11,23 +12,31 @@ import org.slf4j.LoggerFactory;
 /** Accepts the connections of one socket. Netty's classes and its thread are not loaded before the first of them. */
 public final class HttpListener implements AutoCloseable {
 
+    /** For binding the socket. */
+    public static final int BACKLOG = 1_024;
+
     private static final Logger LOG = LoggerFactory.getLogger(HttpListener.class);
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
     private static final Duration STOP_TIME = Duration.ofSeconds(5);
 
     private final ServerSocketChannel socket;
+    private final @Nullable MachineTls tls;
     private final Entrance entrance;
     private final Thread acceptor = Thread.ofVirtual().name("osmia-http-accept").unstarted(this::acceptAll);
     private @Nullable HttpConnections connections; // only used by the acceptor
 
-    private HttpListener(ServerSocketChannel socket, Entrance entrance) {
+    private HttpListener(ServerSocketChannel socket, @Nullable MachineTls tls, Entrance entrance) {
         this.socket = socket;
+        this.tls = tls;
         this.entrance = entrance;
     }
 
-    /** @param socket bound; it is closed with the listener */
-    public static HttpListener start(ServerSocketChannel socket, Entrance entrance) {
-        HttpListener listener = new HttpListener(socket, entrance);
+    /**
+     * @param socket bound; it is closed with the listener
+     * @param tls for TCP; null for a unix socket
+     */
+    public static HttpListener start(ServerSocketChannel socket, @Nullable MachineTls tls, Entrance entrance) {
+        HttpListener listener = new HttpListener(socket, tls, entrance);
         listener.acceptor.start();
         return listener;
     }
@@ -46,14 +55,14 @@ public final class HttpListener implements AutoCloseable {
 
     private void acceptOne() throws ClosedChannelException, InterruptedException {
         try {
-            var accepted = socket.accept();
+            SocketChannel accepted = socket.accept();
             if (connections == null) {
-                connections = new HttpConnections(entrance);
+                connections = new HttpConnections(tls, entrance);
             }
             connections.add(accepted);
         } catch (ClosedChannelException closed) {
             throw closed;
-        } catch (IOException e) {
+        } catch (IOException | RuntimeException e) {
             LOG.warn("an HTTP connection cannot be accepted: {}", e.getMessage());
             Thread.sleep(PAUSE_AFTER_FAILURE);
         }

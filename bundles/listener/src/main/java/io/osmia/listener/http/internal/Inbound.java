@@ -8,6 +8,7 @@ import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.DecoderResultProvider;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
@@ -33,10 +34,14 @@ final class Inbound extends SimpleChannelInboundHandler<Object> {
     @SuppressWarnings("ArrayRecordComponent")
     record Data(byte[] bytes, boolean last) implements Part {}
 
+    /** The client has ended its output. */
+    record End() implements Part {}
+
     private record Malformed(Throwable cause) implements Part {}
 
     private final Channel channel;
     private final Queue<Part> waiting = new ArrayDeque<>(); // guarded by this
+    private volatile boolean raw;
 
     Inbound(Channel channel) {
         this.channel = channel;
@@ -53,6 +58,21 @@ final class Inbound extends SimpleChannelInboundHandler<Object> {
         } else if (message instanceof ByteBuf raw) {
             add(new Data(ByteBufUtil.getBytes(raw), false));
         }
+    }
+
+    /** Stops decoding: further input arrives as it is, and its end is the end of the connection's input. */
+    void makeRaw() {
+        raw = true;
+        channel.eventLoop().execute(() -> {
+            HttpServerCodec codec = channel.pipeline().get(HttpServerCodec.class);
+            if (codec != null) { // a closed channel has no handlers
+                codec.removeInboundHandler();
+            }
+        });
+    }
+
+    boolean isRaw() {
+        return raw;
     }
 
     synchronized void add(Part part) {
@@ -79,11 +99,12 @@ final class Inbound extends SimpleChannelInboundHandler<Object> {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the connection is closed");
         }
-        Part next = waiting.remove();
-        if (next instanceof Malformed(Throwable cause)) {
-            throw refusal(cause);
-        }
-        return next;
+        // The last part stays, so that each later reader learns why no more input comes.
+        return switch (waiting.element()) {
+            case Malformed(Throwable cause) -> throw refusal(cause);
+            case End end -> end;
+            default -> waiting.remove();
+        };
     }
 
     private static HttpException refusal(Throwable cause) {

@@ -1,5 +1,6 @@
 package io.osmia.listener.http.internal;
 
+import io.osmia.listener.http.HttpException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -39,10 +40,13 @@ final class RequestBody extends InputStream {
 
     private boolean fill() throws IOException {
         while (!current.hasRemaining() && !last) {
-            last = true; // stays set after a failure, since no more input follows one
             if (inbound.take(patience) instanceof Inbound.Data data) {
                 current = ByteBuffer.wrap(data.bytes());
                 last = data.last();
+            } else if (inbound.isRaw()) {
+                last = true;
+            } else {
+                throw new HttpException(400, "the request ends before its body does");
             }
         }
         return current.hasRemaining();

@@ -3,11 +3,11 @@ package io.osmia.listener.http.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import io.grpc.ManagedChannel;
+import io.grpc.Channel;
 import io.osmia.listener.http.HttpException;
 import io.osmia.listener.http.HttpExchange;
-import io.osmia.listener.http.HttpFront;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -58,6 +58,15 @@ class HttpListenerTest {
     }
 
     @Test
+    void aRequestThatArrivesWithItsConnectionIsNotLost() throws IOException {
+        serve(exchange -> exchange.respond(204));
+
+        for (int i = 0; i < 500; i++) {
+            assertThat(ask("GET /" + LAST)).contains(" 204 ");
+        }
+    }
+
+    @Test
     void aChunkedBodyIsReadAndAStreamEndsWhenTheFrontReturns() throws IOException {
         serve(exchange -> exchange.stream(200, "text/plain").write(exchange.readBody()));
 
@@ -87,6 +96,31 @@ class HttpListenerTest {
                 .contains(" 431 ", "65536 bytes");
         assertThat(ask("POST / HTTP/1.1\r\nConnection: close\r\nContent-Length: " + (HttpExchange.LARGEST_BODY + 1)
                 + "\r\n\r\n")).contains(" 413 ", "4194304 bytes");
+    }
+
+    @Test
+    void aBodyThatIsCutOffIsRefused() throws IOException {
+        serve(exchange -> exchange.respond(200, "text/plain", exchange.readBody()));
+
+        SocketChannel client = send("POST / HTTP/1.1\r\nContent-Length: 9\r\n\r\nabc").shutdownOutput();
+
+        assertThat(Channels.newInputStream(client)).asString(UTF_8).contains(" 400 ", "ends before its body");
+    }
+
+    @Test
+    void anUpgradedConnectionIsAnsweredAfterItsInputHasEnded() throws IOException {
+        serve(exchange -> {
+            InputStream in = exchange.rawInput();
+            OutputStream out = exchange.rawOutput();
+            out.write('>');
+            out.write(in.readAllBytes());
+        });
+
+        SocketChannel client = send("POST / HTTP/1.1\r\nUpgrade: tcp\r\n\r\n");
+        assertThat(Channels.newInputStream(client).read()).isEqualTo('>');
+        Channels.newOutputStream(client).write("not http".getBytes(UTF_8));
+
+        assertThat(Channels.newInputStream(client.shutdownOutput())).hasContent("not http");
     }
 
     @Test
@@ -139,12 +173,16 @@ class HttpListenerTest {
         assertThat(ask("GET / HTTP/1.1\r\n\r\n")).contains(" 503 ", "1024 open connections");
     }
 
+    private interface Handler {
+        void handle(Exchange exchange) throws IOException, InterruptedException;
+    }
+
     private UnixDomainSocketAddress address() {
         return UnixDomainSocketAddress.of(folder.resolve("s"));
     }
 
-    private void serve(HttpFront front) throws IOException {
-        opened.add(HttpListener.start(ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(address()),
+    private void serve(Handler front) throws IOException {
+        opened.add(HttpListener.start(ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(address()), null,
                 new Entrance() {
                     @Override
                     public void handle(Exchange exchange) throws IOException, InterruptedException {
@@ -152,7 +190,7 @@ class HttpListenerTest {
                     }
 
                     @Override
-                    public Optional<ManagedChannel> openApi() {
+                    public Optional<Channel> openApi(Peer peer) {
                         return Optional.empty();
                     }
                 }));

@@ -62,7 +62,7 @@ final class ClusterCertificate extends SessionCommand {
     @Parameters(index = "0", arity = "0..1", paramLabel = "NAME", description = "Name of the holder; give each person and program its own.")
     private String name = "";
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "DIR", description = "New folder for the certificate and its key, for use with --certificates.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "DIR", description = "New folder for the certificate and its key, for use with --certificates or DOCKER_CERT_PATH.")
     private @Nullable Path folder;
 
     @Option(names = "--role", paramLabel = "viewer|operator", description = "Role of the holder. Default: viewer.")
@@ -146,9 +146,9 @@ final class ClusterCertificate extends SessionCommand {
             Files.delete(made);
             throw refused;
         }
-        write(made.resolve("swarm-node.key"), pem(pair.getPrivate().getEncoded()));
-        write(made.resolve("swarm-node.crt"), issued.getCertificate().toByteArray());
-        write(made.resolve("swarm-root-ca.crt"), issued.getRoot().toByteArray());
+        write(made, "swarm-node.key", "key.pem", pem(pair.getPrivate().getEncoded()));
+        write(made, "swarm-node.crt", "cert.pem", issued.getCertificate().toByteArray());
+        write(made, "swarm-root-ca.crt", "ca.pem", issued.getRoot().toByteArray());
         Words.print(session.out(), "",
                 name + " has a certificate as " + role.name().toLowerCase(Locale.ROOT) + " until " + end
                         + ". To use it:");
@@ -175,9 +175,12 @@ final class ClusterCertificate extends SessionCommand {
         }
     }
 
-    private static void write(Path file, byte[] content) throws IOException {
-        Files.createFile(file, PosixFilePermissions.asFileAttribute(PRIVATE_FILE));
-        Files.write(file, content, StandardOpenOption.WRITE);
+    /** @param forDocker the name under which {@code docker --tlsverify} looks for the same content */
+    private static void write(Path folder, String name, String forDocker, byte[] content) throws IOException {
+        for (Path file : List.of(folder.resolve(name), folder.resolve(forDocker))) {
+            Files.createFile(file, PosixFilePermissions.asFileAttribute(PRIVATE_FILE));
+            Files.write(file, content, StandardOpenOption.WRITE);
+        }
     }
 
     private static byte[] pem(byte[] key) {

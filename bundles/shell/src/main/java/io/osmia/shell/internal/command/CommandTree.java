@@ -4,6 +4,7 @@ import io.osmia.shell.Surroundings;
 import io.osmia.shell.internal.attach.ShellCommand;
 import io.osmia.shell.internal.cluster.ClusterCommands;
 import io.osmia.shell.internal.cluster.StatusCommand;
+import io.osmia.shell.internal.docker.DockerCommands;
 import io.osmia.shell.internal.events.AuditCommand;
 import io.osmia.shell.internal.events.EventsCommand;
 import io.osmia.shell.internal.network.NetworkCommands;
@@ -81,6 +82,7 @@ public final class CommandTree {
                 PayloadCommands.SECRETS,
                 PayloadCommands.CONFIGS,
                 RegistryCommands.GROUP,
+                DockerCommands.GROUP,
                 PluginCommands.GROUP,
                 ExecutorCommands.GROUP,
                 StrategyCommands.GROUP,

@@ -6,6 +6,7 @@ import io.grpc.ClientCall;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.AbstractStub;
 import io.osmia.client.OsmiaClient;
+import io.osmia.client.connect.ManagerAddress;
 import io.osmia.client.connect.SocketPath;
 import io.osmia.shell.Surroundings;
 import io.osmia.shell.internal.text.AtTerminal;
@@ -78,6 +79,11 @@ public final class NodeConnection {
     /** The socket that the flags, the environment or the defaults select. */
     public Path socket() {
         return SocketPath.chosen(options.socket(), surroundings.environment());
+    }
+
+    /** The node that the global flags name. It is not contacted. */
+    public ManagerAddress address() {
+        return options.place(surroundings.environment());
     }
 
     /** A suffix for errors that names the socket if it was discovered; else empty. */

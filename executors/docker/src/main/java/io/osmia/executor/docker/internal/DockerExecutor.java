@@ -1,5 +1,6 @@
 package io.osmia.executor.docker.internal;
 
+import io.osmia.api.executor.EngineSocket;
 import io.osmia.api.executor.Executor;
 import io.osmia.api.executor.ExecutorDescription;
 import io.osmia.api.executor.ExecutorException;
@@ -35,7 +36,7 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 @Component(service = Executor.class, immediate = true, configurationPid = "io.osmia.executor.docker")
 @Designate(ocd = DockerExecutor.Config.class)
 public final class DockerExecutor
-        implements Executor, TaskOutput, TaskStatistics, TaskExec, TaskSignals, OtherContainers {
+        implements Executor, TaskOutput, TaskStatistics, TaskExec, TaskSignals, OtherContainers, EngineSocket {
 
     static final String KIND = "docker";
     static final int HANDLE_VERSION = 1;
@@ -238,6 +239,11 @@ public final class DockerExecutor
         } catch (EngineException e) {
             throw EngineFailures.of(handle.taskId(), "signal container " + name, e);
         }
+    }
+
+    @Override
+    public Optional<Path> engineSocket() {
+        return settings.unix() ? Optional.of(Path.of(settings.host().getPath())) : Optional.empty();
     }
 
     @Override

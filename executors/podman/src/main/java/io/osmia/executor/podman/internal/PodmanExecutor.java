@@ -3,6 +3,7 @@ package io.osmia.executor.podman.internal;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.osmia.api.executor.EngineSocket;
 import io.osmia.api.executor.Executor;
 import io.osmia.api.executor.ExecutorDescription;
 import io.osmia.api.executor.ExecutorException;
@@ -43,7 +44,7 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 @Component(service = Executor.class, immediate = true, configurationPid = "io.osmia.executor.podman", configurationPolicy = ConfigurationPolicy.REQUIRE)
 @Designate(ocd = PodmanExecutor.Config.class)
 public final class PodmanExecutor
-        implements Executor, TaskOutput, TaskStatistics, TaskSignals, TaskExec, OtherContainers {
+        implements Executor, TaskOutput, TaskStatistics, TaskSignals, TaskExec, OtherContainers, EngineSocket {
 
     static final String KIND = "podman";
     private static final int HANDLE_VERSION = 1;
@@ -70,6 +71,7 @@ public final class PodmanExecutor
 
     private final boolean enabled;
     private final String version;
+    private final Path socket;
     private final ControllerContext host;
 
     @Activate
@@ -101,6 +103,7 @@ public final class PodmanExecutor
         }
         this.enabled = enabled;
         this.version = version;
+        this.socket = socket;
         PodmanApi api = new PodmanApi(socket);
         ContainerChanges changes = new ContainerChanges();
         Containers containers = new Containers(api, changes);
@@ -255,6 +258,11 @@ public final class PodmanExecutor
         if (!host.containers().signal(name, number.getAsInt())) {
             throw notRunning(name);
         }
+    }
+
+    @Override
+    public Optional<Path> engineSocket() {
+        return Optional.of(socket);
     }
 
     @Override

@@ -1,0 +1,83 @@
+package io.osmia.listener.docker;
+
+import io.grpc.Channel;
+import io.osmia.listener.http.HttpExchange;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** A request whose answer goes to a stream instead of the client. The front refuses with exceptions, so the status is dropped. */
+final class DivertedExchange implements HttpExchange {
+
+    interface Destination {
+
+        /** Called when the answer begins; returns the stream for its body. */
+        OutputStream begin() throws IOException;
+    }
+
+    private final HttpExchange request;
+    private final Destination destination;
+
+    DivertedExchange(HttpExchange request, Destination destination) {
+        this.request = request;
+        this.destination = destination;
+    }
+
+    @Override
+    public String method() {
+        return request.method();
+    }
+
+    @Override
+    public String path() {
+        return request.path();
+    }
+
+    @Override
+    public Map<String, List<String>> query() {
+        return request.query();
+    }
+
+    @Override
+    public Optional<String> header(String name) {
+        return request.header(name);
+    }
+
+    @Override
+    public InputStream body() {
+        return request.body();
+    }
+
+    @Override
+    public byte[] readBody() throws IOException {
+        return request.readBody();
+    }
+
+    @Override
+    public Optional<Channel> api() {
+        return request.api();
+    }
+
+    @Override
+    public void setHeader(String name, String value) {
+        request.setHeader(name, value);
+    }
+
+    @Override
+    public void respond(int status) throws IOException {
+        stream(status, "");
+    }
+
+    @Override
+    public void respond(int status, String contentType, byte[] body) throws IOException {
+        stream(status, contentType).write(body);
+    }
+
+    @Override
+    public OutputStream stream(int status, String contentType) throws IOException {
+        return destination.begin();
+    }
+}

@@ -1,0 +1,99 @@
+package io.osmia.listener.docker;
+
+import io.grpc.Channel;
+import io.osmia.listener.http.HttpFront;
+import io.osmia.listener.http.internal.Entrance;
+import io.osmia.listener.http.internal.Exchange;
+import io.osmia.listener.http.internal.HttpListener;
+import io.osmia.listener.http.internal.MachineTls;
+import io.osmia.roles.ApiUser;
+import io.osmia.roles.Clock;
+import io.osmia.roles.Credentials;
+import io.osmia.roles.Endpoints;
+import io.osmia.roles.NodeSettings;
+import io.osmia.roles.ServerCertificates;
+import io.osmia.text.HostPort;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.UnresolvedAddressException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.osgi.framework.BundleContext;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Serves the port of {@code --listen-docker} with mutual TLS while this node is a manager. The manager runs without it if it
+ * cannot be bound.
+ */
+@Component(service = {}, immediate = true)
+public final class DockerPort implements Entrance {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DockerPort.class);
+
+    private final HttpFront front;
+    private final Endpoints endpoints;
+    private @Nullable HttpListener listener;
+
+    @Activate
+    public DockerPort(
+            BundleContext bundle,
+            @Reference NodeSettings settings,
+            @Reference Endpoints endpoints,
+            @Reference Credentials credentials,
+            @Reference ServerCertificates certificates,
+            @Reference Clock clock) {
+        this.front = new DockerFront(bundle);
+        this.endpoints = endpoints;
+        if (settings.listenDocker().isEmpty()) {
+            return;
+        }
+        HostPort wanted = HostPort.parse(settings.listenDocker());
+        HostPort address = wanted.host().isEmpty() ? wanted.withHost("127.0.0.1") : wanted;
+        List<String> names = new ArrayList<>(settings.dockerNames());
+        names.addAll(List.of(settings.hostname(), address.host(), HostPort.parse(endpoints.remoteAddress()).host()));
+        try {
+            ServerSocketChannel socket = bind(address);
+            listener = HttpListener.start(socket, new MachineTls(credentials, certificates, names, clock), this);
+            LOG.info("Docker API on {}", address.withPort(socket.socket().getLocalPort()));
+        } catch (IOException e) {
+            LOG.error(
+                    "the Docker API cannot listen on {}: {}; {} with --listen-docker HOST:PORT. The node runs without it",
+                    address, e.getMessage(), HostPort.remedy(String.valueOf(e.getMessage())));
+        }
+    }
+
+    private static ServerSocketChannel bind(HostPort address) throws IOException {
+        ServerSocketChannel socket = ServerSocketChannel.open();
+        try {
+            return socket.bind(new InetSocketAddress(address.host(), address.port()), HttpListener.BACKLOG);
+        } catch (IOException | UnresolvedAddressException e) {
+            socket.close();
+            throw e instanceof IOException refusal ? refusal : new IOException("there is no such host", e);
+        }
+    }
+
+    @Override
+    public void handle(Exchange exchange) throws IOException, InterruptedException {
+        front.handle(exchange);
+    }
+
+    @Override
+    public Optional<Channel> openApi(Peer peer) {
+        return Optional.of(endpoints.openAs(new ApiUser.Certified(peer.chain(), "docker", peer.address())));
+    }
+
+    @Deactivate
+    void stop() {
+        if (listener != null) {
+            listener.close();
+        }
+    }
+}

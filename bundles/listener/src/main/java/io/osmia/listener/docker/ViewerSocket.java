@@ -1,0 +1,62 @@
+package io.osmia.listener.docker;
+
+import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
+import io.grpc.Metadata;
+import io.grpc.stub.MetadataUtils;
+import io.osmia.listener.http.HttpException;
+import io.osmia.listener.http.HttpFront;
+import io.osmia.listener.http.internal.Entrance;
+import io.osmia.listener.http.internal.Exchange;
+import io.osmia.roles.DockerSockets;
+import io.osmia.wire.DockerSocket;
+import io.osmia.wire.swarmkit.Task;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The socket of a task with {@link DockerSocket#VIEWER}. Its calls go over the node's session, also on a manager, so that one
+ * check decides about them: that of the manager which receives them.
+ */
+public final class ViewerSocket implements Entrance {
+
+    /** Header of a call that a node makes for a task: the id of the task. */
+    public static final Metadata.Key<String> TASK = Metadata.Key.of("osmia-task", Metadata.ASCII_STRING_MARSHALLER);
+
+    private final HttpFront front;
+    private final Task task;
+    private final DockerSockets.Node node;
+
+    ViewerSocket(HttpFront front, Task task, DockerSockets.Node node) {
+        this.front = front;
+        this.task = task;
+        this.node = node;
+    }
+
+    @Override
+    public void handle(Exchange exchange) throws IOException, InterruptedException {
+        if (!List.of("GET", "HEAD").contains(exchange.method())) {
+            throw new HttpException(403, "this socket is read-only, because service "
+                    + task.getServiceAnnotations().getName() + " has the label " + DockerSocket.LABEL + "=viewer");
+        }
+        ApiPath path = ApiPath.of(exchange.path());
+        if (path.is("containers", ApiPath.ANY, "json")) {
+            new TaskContainers(new Engine(node, task, path.version()), node, task).inspectOwn(path.part(1))
+                    .send(exchange);
+        } else if (exchange.api().isEmpty() && !path.is("_ping")) {
+            throw new HttpException(503, "this node has no connection to a manager at the moment; try again");
+        } else {
+            front.handle(exchange);
+        }
+    }
+
+    @Override
+    public Optional<Channel> openApi(Peer peer) {
+        Metadata headers = new Metadata();
+        headers.put(TASK, task.getId());
+        return node.manager()
+                .map(session -> ClientInterceptors.intercept(session,
+                        MetadataUtils.newAttachHeadersInterceptor(headers)));
+    }
+}
