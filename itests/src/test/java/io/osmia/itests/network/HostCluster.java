@@ -192,7 +192,7 @@ public final class HostCluster implements AutoCloseable {
     }
 
     /** Kills the node of a machine, runs the work, and starts the node again. */
-    void whileStopped(int host, Executable work) throws Throwable {
+    public void whileStopped(int host, Executable work) throws Throwable {
         Node node = on(host);
         node.kill();
         try {

@@ -149,7 +149,7 @@ public final class Hosts implements AutoCloseable {
     }
 
     /** What a web server answers to the client; empty when it does not within five seconds. */
-    String get(String url) throws IOException, InterruptedException {
+    public String get(String url) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(node(client()));
         command.addAll(List.of("curl", "--silent", "--max-time", "5", "--noproxy", "*", url));
         return Distribution.run(Map.of(), command).out();
