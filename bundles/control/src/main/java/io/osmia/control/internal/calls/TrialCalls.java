@@ -1,12 +1,15 @@
 package io.osmia.control.internal.calls;
 
+import com.google.protobuf.Message;
 import io.osmia.control.internal.rules.Refusal;
 import io.osmia.control.internal.rules.RefusedException;
 import io.osmia.drivers.SecretDrivers;
 import io.osmia.scheduler.PlacementRules;
 import io.osmia.store.StoreException;
+import io.osmia.store.Table;
 import io.osmia.wire.osmia.TrialRequest;
 import io.osmia.wire.osmia.TrialResponse;
+import io.osmia.wire.swarmkit.Service;
 
 /**
  * Runs the requests of a trial through the same code as the calls of the Control service.
@@ -32,9 +35,23 @@ public record TrialCalls(StoreAccess fork, PlacementRules placement, SecretDrive
             case UPDATE_SECRET -> new SecretCalls(fork).update(request.getUpdateSecret()).getSecret().getId();
             case CREATE_SERVICE ->
                 new ServiceCalls(fork, placement).create(request.getCreateService()).getService().getId();
+            case UPDATE_CONFIG -> new ConfigCalls(fork).update(request.getUpdateConfig()).getConfig().getId();
             case UPDATE_SERVICE ->
-                new ServiceCalls(fork, placement).update(request.getUpdateService()).getService().getId();
+                withoutOldPorts(new ServiceCalls(fork, placement).update(request.getUpdateService()).getService());
+            case REMOVE_NETWORK -> noId(new NetworkCalls(fork).remove(request.getRemoveNetwork()));
+            case REMOVE_SECRET -> noId(new SecretCalls(fork).remove(request.getRemoveSecret()));
+            case REMOVE_CONFIG -> noId(new ConfigCalls(fork).remove(request.getRemoveConfig()));
+            case REMOVE_SERVICE -> noId(new ServiceCalls(fork, placement).remove(request.getRemoveService()));
             case CHANGE_NOT_SET -> throw Refusal.notYet("this kind of change in a trial").exception();
         };
+    }
+
+    /** No allocator runs on the fork to release the ports that the service has given up. */
+    private String withoutOldPorts(Service service) {
+        return fork.write(tx -> tx.update(Table.SERVICES, service.toBuilder().clearEndpoint().build())).getId();
+    }
+
+    private static String noId(Message unusedResponse) {
+        return "";
     }
 }
