@@ -53,7 +53,8 @@ public final class TextFile {
         return lines(content).stream().map(Line::text).collect(Collectors.joining("\n"));
     }
 
-    private static List<Line> lines(byte[] content) throws IOException {
+    /** The lines of the content of a file. */
+    public static List<Line> lines(byte[] content) throws IOException {
         byte[] bytes = WIDE.stream()
                 .flatMap(charset -> decoded(content, charset).filter(TextFile::beginsLikeText).stream())
                 .filter(text -> text.startsWith(BYTE_ORDER_MARK) || hasZero(content))

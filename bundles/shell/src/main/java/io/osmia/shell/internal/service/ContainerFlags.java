@@ -7,9 +7,13 @@ import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.Heading;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.Warning;
+import io.osmia.text.EnvFile;
+import io.osmia.text.FileErrors;
+import io.osmia.text.TextFile;
 import io.osmia.wire.GoDuration;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.ServiceSpec;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -141,10 +145,18 @@ final class ContainerFlags {
         }
         List<String> variables = List.of();
         for (Path file : envFiles) {
-            variables = EntryFlags.variables(variables, EnvFile.read(file, own, text -> Warning.print(session, text)),
-                    null);
+            variables = EntryFlags.variables(variables, envFile(file, session), null);
         }
         return EntryFlags.variables(variables, EntryText.environment(EntryFlags.given(env), own), null);
+    }
+
+    private static List<String> envFile(Path file, NodeConnection session) {
+        try {
+            return EnvFile.variables(file.toString(), TextFile.lines(file), session.surroundings().environment(),
+                    text -> Warning.print(session, text));
+        } catch (IOException e) {
+            throw Failure.usage(FileErrors.text(file, e));
+        }
     }
 
     private void mergeSurroundings(ContainerSpec.Builder spec) {

@@ -1,10 +1,5 @@
-package io.osmia.shell.internal.service;
+package io.osmia.text;
 
-import io.osmia.shell.internal.command.Failure;
-import io.osmia.text.FileErrors;
-import io.osmia.text.TextFile;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +10,7 @@ import java.util.regex.Pattern;
  * Reads a file with one variable a line, as Docker does: quotes and trailing text belong to the value; blank lines and lines that
  * begin with {@code #} are skipped.
  */
-final class EnvFile {
+public final class EnvFile {
 
     private static final Pattern QUOTED = Pattern.compile("[^=]*=([\"']).*\\1\\s*");
 
@@ -26,10 +21,12 @@ final class EnvFile {
      *
      * @param own the user's environment; a variable without a value is taken from it, or left out
      * @param warnings receives likely mistakes; they never contain values
+     * @throws IllegalArgumentException with file and line, for a malformed name
      */
-    static List<String> read(Path file, Map<String, String> own, Consumer<String> warnings) {
+    public static List<String> variables(String file, List<TextFile.Line> lines, Map<String, String> own,
+            Consumer<String> warnings) {
         List<String> variables = new ArrayList<>();
-        for (TextFile.Line line : lines(file)) {
+        for (TextFile.Line line : lines) {
             String where = file + ", line " + line.number() + ": ";
             String variable = line.text().stripLeading();
             if (variable.isEmpty() || variable.startsWith("#")) {
@@ -39,7 +36,7 @@ final class EnvFile {
             String key = equals < 0 ? variable : variable.substring(0, equals);
             String objection = objection(key);
             if (!objection.isEmpty()) {
-                throw Failure.usage(where + objection);
+                throw new IllegalArgumentException(where + objection);
             }
             if (line.guessed()) {
                 warnings.accept(where + TextFile.GUESSED);
@@ -65,13 +62,5 @@ final class EnvFile {
                 ? "the name '" + key
                         + "' has a blank in it; write KEY=VALUE without 'export' and without blanks around '='"
                 : "";
-    }
-
-    private static List<TextFile.Line> lines(Path file) {
-        try {
-            return TextFile.lines(file);
-        } catch (IOException e) {
-            throw Failure.usage(FileErrors.text(file, e));
-        }
     }
 }
