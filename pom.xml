@@ -55,6 +55,7 @@
     <module>bundles/raft</module>
     <module>bundles/scheduler</module>
     <module>bundles/shell</module>
+    <module>bundles/stack</module>
     <module>bundles/console</module>
     <module>bundles/store</module>
     <module>bundles/volumes</module>
@@ -118,6 +119,7 @@
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.10.0</prometheus.version>
     <re2j.version>1.8</re2j.version>
+    <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <sshd.version>2.20.0</sshd.version>
     <ratis.version>3.3.0</ratis.version>
     <ratis.thirdparty.version>1.1.0</ratis.thirdparty.version>
@@ -215,6 +217,7 @@
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-roles</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-scheduler</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-shell</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.osmia</groupId><artifactId>osmia-stack</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-store</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-strategy-binpack</artifactId><version>${project.version}</version></dependency>
@@ -251,6 +254,8 @@
 
       <!-- inside strategies/expression -->
       <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>${re2j.version}</version></dependency>
+      <!-- inside bundles/stack -->
+      <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><version>${snakeyaml-engine.version}</version></dependency>
       <!-- inside bundles/orchestrator -->
       <dependency><groupId>com.cronutils</groupId><artifactId>cron-utils</artifactId><version>${cron-utils.version}</version></dependency>
 

@@ -38,8 +38,9 @@ final class FelixRuntime {
      * Bundles that are installed but not started. The node starts the console on demand, which resolves the others. Gogo's
      * runtime must never be started: its activator would replace the standard streams of the whole process.
      */
-    private static final Set<String> ON_DEMAND = Set.of("io.osmia.console", "io.osmia.shell", "picocli", "org.jline",
-            "org.apache.sshd.osgi", "org.apache.felix.gogo.runtime");
+    private static final Set<String> ON_DEMAND =
+            Set.of("io.osmia.console", "io.osmia.shell", "io.osmia.stack", "picocli", "org.jline",
+                    "org.apache.sshd.osgi", "org.apache.felix.gogo.runtime");
 
     /** Time limit from the signal to the end of the process, without the startup and shutdown of the JVM itself. */
     private static final Duration STOP = Duration.ofMillis(9_500);

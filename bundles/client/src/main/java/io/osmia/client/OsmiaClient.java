@@ -170,7 +170,7 @@ public final class OsmiaClient implements AutoCloseable {
     }
 
     /** Every loop that waits calls this, so an interrupt or a cancelled gRPC context ends the loop. */
-    void sleep(Duration time) {
+    public void sleep(Duration time) {
         sleep.accept(time);
         if (Thread.currentThread().isInterrupted() || Context.current().isCancelled()) {
             throw Status.CANCELLED.withDescription("the waiting was interrupted").asRuntimeException();

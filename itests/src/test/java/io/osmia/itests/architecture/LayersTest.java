@@ -66,7 +66,8 @@ class LayersTest {
             // The front with the Docker Engine API.
             Map.entry("docker", Set.of("client", "listener", "wire", "roles")),
             Map.entry("importer", Set.of("wire")),
-            Map.entry("shell", Set.of("client", "importer", "text", "transport", "wire", "roles")),
+            Map.entry("stack", Set.of("client", "text", "wire")),
+            Map.entry("shell", Set.of("client", "importer", "stack", "text", "transport", "wire", "roles")),
             Map.entry("console", Set.of("shell", "text", "transport", "wire", "roles")),
             // Container engines and a storage driver for tests: on the class path here, but not shipped.
             Map.entry("engines", Set.of("wire")),

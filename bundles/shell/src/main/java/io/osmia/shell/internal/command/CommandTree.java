@@ -16,6 +16,7 @@ import io.osmia.shell.internal.plugin.StrategyCommands;
 import io.osmia.shell.internal.quickstart.QuickstartCommand;
 import io.osmia.shell.internal.registry.RegistryCommands;
 import io.osmia.shell.internal.service.ServiceCommands;
+import io.osmia.shell.internal.stack.StackCommands;
 import io.osmia.shell.internal.task.TaskCommands;
 import io.osmia.shell.internal.volume.VolumeCommands;
 import io.osmia.shell.internal.why.TaskWhy;
@@ -74,6 +75,7 @@ public final class CommandTree {
         List<Entry> entries = new ArrayList<>(List.of(
                 StatusCommand.ENTRY,
                 ServiceCommands.GROUP,
+                StackCommands.GROUP,
                 NodeCommands.GROUP,
                 TaskCommands.GROUP.with(TaskWhy.ENTRY),
                 ClusterCommands.GROUP,

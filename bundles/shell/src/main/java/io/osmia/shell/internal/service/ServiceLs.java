@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 
 @Command(name = "ls", description = "List services.")
-final class ServiceLs extends ListCommand<Service> {
+public class ServiceLs extends ListCommand<Service> {
 
-    ServiceLs(NodeConnection session) {
+    protected ServiceLs(NodeConnection session) {
         super(session);
     }
 

@@ -20,13 +20,15 @@ final class ServiceProgress {
     static final String CTRL_C_HINT = "still trying; Ctrl-C ends the waiting and leaves the service as it is";
 
     private final PrintStream err;
+    private final String prefix;
     private final Map<String, String> reasons = new HashMap<>();
     private String summary = "";
     private String advice;
 
     /** @param advice printed once, after the first reason of a task that has yet to run; may be empty */
-    ServiceProgress(PrintStream err, String advice) {
+    ServiceProgress(PrintStream err, String prefix, String advice) {
         this.err = err;
+        this.prefix = prefix;
         this.advice = advice;
     }
 
@@ -35,7 +37,7 @@ final class ServiceProgress {
         boolean isNew = !summary.equals(running);
         if (isNew) {
             summary = running;
-            err.println(VisibleText.message(running));
+            err.println(VisibleText.message(prefix + running));
         }
         for (WaitingTask task : waiting) {
             String slot = task.getName();

@@ -28,7 +28,12 @@ public final class ServiceWait {
 
     /** @param mentionsCtrlC whether the progress says that Ctrl-C is harmless, which holds if waiting is the command's last step */
     public static void run(ConvergenceWait wait, PrintStream err, boolean mentionsCtrlC) {
-        new ServiceWait(wait, new ServiceProgress(err, mentionsCtrlC ? ServiceProgress.CTRL_C_HINT : "")).run();
+        new ServiceWait(wait, new ServiceProgress(err, "", mentionsCtrlC ? ServiceProgress.CTRL_C_HINT : "")).run();
+    }
+
+    /** For one of several services: the progress begins with its name. */
+    public static void runNamed(String name, ConvergenceWait wait, PrintStream err) {
+        new ServiceWait(wait, new ServiceProgress(err, name + ": ", "")).run();
     }
 
     private void run() {

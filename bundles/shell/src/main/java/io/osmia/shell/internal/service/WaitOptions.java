@@ -14,9 +14,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
 /** {@code --wait}. */
-final class WaitOptions {
+public final class WaitOptions {
 
-    @Option(names = "--wait", description = "Wait until all tasks of the newest specification run, and have done so for the time of --update-monitor; for a job, until it is complete. Shows the progress, and why tasks do not run.")
+    @Option(names = "--wait", description = "Wait until all tasks of the newest specification run, and have done so for the monitor period of updates; for a job, until it is complete. Shows the progress, and why tasks do not run.")
     private boolean wait;
 
     @Option(names = {"-d",
@@ -27,7 +27,7 @@ final class WaitOptions {
     private @Nullable Duration timeout;
 
     /** Converts a duration such as {@code 5m} during parsing, so that a bad value fails before any change. */
-    static final class Time implements ITypeConverter<Duration> {
+    public static final class Time implements ITypeConverter<Duration> {
         @Override
         public Duration convert(String text) {
             try {
@@ -39,7 +39,7 @@ final class WaitOptions {
     }
 
     /** Validates the flags; call it before changing anything. */
-    void check() {
+    public void check() {
         if (wait && Boolean.TRUE.equals(detach)) {
             throw Failure.usage("give either --wait or --detach");
         }
@@ -59,13 +59,19 @@ final class WaitOptions {
      * @param err gets the progress
      */
     void await(NodeConnection session, Service service, boolean rollback, PrintStream err) {
-        if (!wait) {
-            return;
+        if (wait) {
+            ConvergenceWait waiting = waitFor(session, service);
+            ServiceWait.run(rollback ? waiting.expectRollback() : waiting, err, true);
         }
+    }
+
+    /** Valid after {@link #check()}. */
+    public boolean isAsked() {
+        return wait;
+    }
+
+    public ConvergenceWait waitFor(NodeConnection session, Service service) {
         ConvergenceWait waiting = session.client().waitFor(service);
-        if (timeout != null) {
-            waiting.timeout(timeout);
-        }
-        ServiceWait.run(rollback ? waiting.expectRollback() : waiting, err, true);
+        return timeout == null ? waiting : waiting.timeout(timeout);
     }
 }

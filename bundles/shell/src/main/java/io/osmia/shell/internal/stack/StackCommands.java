@@ -1,0 +1,20 @@
+package io.osmia.shell.internal.stack;
+
+import io.osmia.shell.internal.command.Entry;
+import java.util.List;
+
+/** {@code osmia stack}. */
+public final class StackCommands {
+
+    public static final Entry GROUP = Entry.group("stack", "Deploy Compose files as stacks of services.", List.of(
+            Entry.command("deploy", StackDeploy::new, "up").calling("Control/CreateService"),
+            Entry.command("ls", StackLs::new, "list").calling("Control/ListServices"),
+            Entry.command("ps", StackPs::new).calling("Control/ListTasks"),
+            Entry.command("services", StackServices::new).calling("Control/ListServices"),
+            Entry.command("rm", StackRm::new, "remove", "down").calling("Control/RemoveService"),
+            // In the shell of a node it reads files of that machine, which viewers may not do.
+            Entry.command("config", StackConfig::new).calling("Control/CreateService"),
+            Entry.command("export", StackExport::new).calling("Control/ListServices")));
+
+    private StackCommands() {}
+}

@@ -1,0 +1,63 @@
+package io.osmia.shell.internal.stack;
+
+import io.osmia.client.ConvergenceWait;
+import io.osmia.shell.ExitCode;
+import io.osmia.shell.internal.command.Failure;
+import io.osmia.shell.internal.command.NodeConnection;
+import io.osmia.shell.internal.service.ServiceWait;
+import io.osmia.shell.internal.text.Words;
+import io.osmia.text.VisibleText;
+import io.osmia.wire.swarmkit.Service;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+
+/** Waits for all services of a stack at once, so that the times for which their tasks are watched do not add up. */
+final class StackWait {
+
+    /** Each wait keeps a call open, and a manager limits the open calls of a caller. */
+    private static final int PARALLEL_WAITS = 128;
+
+    /** The exit codes of failed waits. The first one that occurs is that of the command. */
+    private static final List<Integer> CODES = List.of(ExitCode.NOT_UPDATED, ExitCode.REFUSED, ExitCode.TIMED_OUT);
+
+    private record Failed(String service, int exitCode) {}
+
+    private StackWait() {}
+
+    /** @param progress gets the state of each service; failures go to standard error */
+    static void await(NodeConnection session, List<Service> services, Function<Service, ConvergenceWait> waits,
+            PrintStream progress) {
+        List<Failed> failed = services.stream()
+                .gather(Gatherers.mapConcurrent(PARALLEL_WAITS, service -> await(session, service, waits, progress)))
+                .flatMap(Optional::stream)
+                .toList();
+        int code = CODES.stream().filter(any -> failed.stream().anyMatch(one -> one.exitCode() == any)).findFirst()
+                .orElse(ExitCode.REFUSED);
+        String message = failed.size() + " of " + services.size() + " services did not converge: "
+                + failed.stream().map(Failed::service).collect(Collectors.joining(", "));
+        if (!failed.isEmpty()) {
+            throw switch (code) {
+                case ExitCode.NOT_UPDATED -> Failure.notUpdated(message);
+                case ExitCode.TIMED_OUT -> Failure.timedOut(message);
+                default -> Failure.refused(message);
+            };
+        }
+    }
+
+    private static Optional<Failed> await(NodeConnection session, Service service,
+            Function<Service, ConvergenceWait> waits,
+            PrintStream progress) {
+        String name = service.getSpec().getAnnotations().getName();
+        try {
+            ServiceWait.runNamed(name, waits.apply(service), progress);
+            return Optional.empty();
+        } catch (Failure failure) {
+            Words.print(session.err(), "osmia: ", VisibleText.message(failure.getMessage()));
+            return Optional.of(new Failed(name, failure.exitCode()));
+        }
+    }
+}

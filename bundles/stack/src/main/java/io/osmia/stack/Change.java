@@ -1,0 +1,45 @@
+package io.osmia.stack;
+
+import io.osmia.wire.osmia.TrialRequest;
+import io.osmia.wire.swarmkit.ServiceSpec;
+import java.util.Locale;
+
+/**
+ * One write of a plan.
+ *
+ * @param name of the object in the cluster
+ * @param origin file and line of the object; empty for a removal
+ * @param request it refers to objects that earlier changes create by their {@link #provisionalId}
+ * @param former for the update of a service, the spec that it replaces; else the default instance
+ */
+public record Change(String name, String origin, TrialRequest request, ServiceSpec former) {
+
+    public Change(String name, String origin, TrialRequest.Builder request) {
+        this(name, origin, request.build(), ServiceSpec.getDefaultInstance());
+    }
+
+    /** {@code create}, {@code update} or {@code remove}. */
+    public String action() {
+        return word(0);
+    }
+
+    /** {@code network}, {@code secret}, {@code config} or {@code service}. */
+    public String kind() {
+        return word(1);
+    }
+
+    /** Stands for the id of a created object until that is known. */
+    public String provisionalId() {
+        return "new " + kind() + " " + name;
+    }
+
+    private String word(int index) {
+        return request.getChangeCase().name().toLowerCase(Locale.ROOT).split("_", -1)[index];
+    }
+
+    /** Such as {@code create service shop_web}. */
+    @Override
+    public String toString() {
+        return action() + " " + kind() + " " + name;
+    }
+}

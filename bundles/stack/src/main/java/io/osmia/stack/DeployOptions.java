@@ -1,0 +1,22 @@
+package io.osmia.stack;
+
+import io.osmia.wire.ImageReference;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Settings of a deployment.
+ *
+ * @param prune whether services of the stack that the files do not have are removed
+ * @param registryAuth the credentials to store in a service for its image, as pull options have them; without any, it keeps its own
+ */
+public record DeployOptions(boolean prune, Resolve resolve, Function<ImageReference, Optional<String>> registryAuth) {
+
+    /** When the registry is asked for the digest of an image. */
+    public enum Resolve {
+        ALWAYS,
+        /** For a new service, and if the file names another image than before. */
+        CHANGED,
+        NEVER
+    }
+}

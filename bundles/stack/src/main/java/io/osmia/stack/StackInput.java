@@ -1,0 +1,38 @@
+package io.osmia.stack;
+
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * The sources of a stack.
+ *
+ * @param files at least one Compose file; later ones override earlier ones, and {@code -} is standard input
+ * @param envFiles files with variables, in the syntax of {@code .env}
+ * @param environment its variables win over those of the files
+ * @param in standard input
+ */
+public record StackInput(List<Path> files, List<Path> envFiles, Map<String, String> environment, InputStream in) {
+
+    public StackInput {
+        files = List.copyOf(files);
+        envFiles = List.copyOf(envFiles);
+        environment = Map.copyOf(environment);
+    }
+
+    /** The folder of the first file. The relative paths of all files start here. */
+    public Path folder() {
+        return Objects.requireNonNullElse(files.getFirst().getParent(), Path.of(""));
+    }
+
+    /** With the file {@code .env} of {@link #folder}, if that exists and no other file with variables is named. */
+    public StackInput withDotEnv() {
+        Path dotEnv = folder().resolve(".env");
+        return envFiles.isEmpty() && Files.isRegularFile(dotEnv)
+                ? new StackInput(files, List.of(dotEnv), environment, in)
+                : this;
+    }
+}

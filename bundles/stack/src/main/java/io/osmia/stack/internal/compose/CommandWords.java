@@ -1,0 +1,49 @@
+package io.osmia.stack.internal.compose;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Divides a command into words as {@code docker stack deploy} does. Unlike in a shell, a backslash within double quotes escapes any
+ * character.
+ */
+final class CommandWords {
+
+    private CommandWords() {}
+
+    static List<String> of(String command) {
+        List<String> words = new ArrayList<>();
+        StringBuilder word = new StringBuilder();
+        boolean inWord = false;
+        char quote = 0;
+        for (int i = 0; i < command.length(); i++) {
+            char c = command.charAt(i);
+            if (quote == 0 && " \t\r\n".indexOf(c) >= 0) {
+                if (inWord) {
+                    words.add(word.toString());
+                }
+                word.setLength(0);
+                inWord = false;
+            } else if (c == '#' && !inWord) {
+                int end = command.indexOf('\n', i);
+                i = end < 0 ? command.length() : end;
+            } else {
+                inWord = true;
+                if (c == '\\' && quote != '\'' && i + 1 < command.length()) {
+                    word.append(command.charAt(++i));
+                } else if (quote == 0 ? c == '"' || c == '\'' : c == quote) {
+                    quote = quote == 0 ? c : 0;
+                } else {
+                    word.append(c);
+                }
+            }
+        }
+        if (quote != 0) {
+            throw new IllegalArgumentException("the quote " + quote + " is not closed");
+        }
+        if (inWord) {
+            words.add(word.toString());
+        }
+        return words;
+    }
+}

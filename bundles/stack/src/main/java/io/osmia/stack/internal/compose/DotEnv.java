@@ -1,0 +1,83 @@
+package io.osmia.stack.internal.compose;
+
+import io.osmia.stack.internal.yaml.Value;
+import io.osmia.stack.internal.yaml.Value.Style;
+import io.osmia.text.TextFile;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The file {@code .env}, with the syntax of Docker Compose: {@code export}, comments, quotes that may span lines, and variables in
+ * values that are not in single quotes.
+ */
+final class DotEnv {
+
+    private static final Pattern START =
+            Pattern.compile("\\s*+(?:export\\s+)?([\\w.-]++)\\s*+(?:[=:]\\s*+(.*))?", Pattern.DOTALL);
+    private static final Pattern COMMENT = Pattern.compile("\\s#");
+
+    private DotEnv() {}
+
+    /** @param environment its variables win over those of the file */
+    static void read(String file, List<TextFile.Line> content, Map<String, String> environment, Variables variables) {
+        for (Iterator<TextFile.Line> lines = content.iterator(); lines.hasNext();) {
+            TextFile.Line line = lines.next();
+            if (line.text().isBlank() || line.text().stripLeading().startsWith("#")) {
+                continue;
+            }
+            Value at = new Value(file, line.number(), "", null, Style.OTHER);
+            Matcher start = START.matcher(line.text());
+            if (!start.matches()) {
+                throw at.problem("write this line as NAME=VALUE");
+            }
+            String rest = start.group(2);
+            if (rest == null) {
+                continue;
+            }
+            String text = rest.startsWith("\"") || rest.startsWith("'")
+                    ? quoted(rest, lines, at)
+                    : COMMENT.split(line.text().substring(start.end(1)).stripLeading().substring(1), 2)[0].strip();
+            if (!environment.containsKey(start.group(1))) {
+                variables.define(start.group(1), rest.startsWith("'") ? text : variables.expand(at.with(text)).text());
+            }
+        }
+    }
+
+    private static String quoted(String first, Iterator<TextFile.Line> lines, Value at) {
+        char quote = first.charAt(0);
+        StringBuilder text = new StringBuilder();
+        for (String line = first.substring(1);; line = lines.next().text()) {
+            for (int i = 0; i < line.length(); i++) {
+                char c = line.charAt(i);
+                if (c == quote) {
+                    if (!line.substring(i + 1).matches("(?s)\\s*(#.*)?")) {
+                        throw at.problem("there is more text behind the closing quote");
+                    }
+                    return text.toString();
+                }
+                text.append(c == '\\' && i + 1 < line.length() ? escaped(line.charAt(++i), quote) : c);
+            }
+            if (!lines.hasNext()) {
+                throw at.problem("the quote " + quote + " is not closed");
+            }
+            text.append('\n');
+        }
+    }
+
+    private static String escaped(char c, char quote) {
+        if (c == quote || quote == '\'') {
+            return c == quote ? String.valueOf(c) : "\\" + c;
+        }
+        return switch (c) {
+            case 'n' -> "\n";
+            case 'r' -> "\r";
+            case 't' -> "\t";
+            case '\\' -> "\\";
+            case '$' -> "$$";
+            default -> "\\" + c;
+        };
+    }
+}

@@ -1,0 +1,235 @@
+package io.osmia.stack.internal.compose;
+
+import io.osmia.client.text.PortText;
+import io.osmia.stack.StackException;
+import io.osmia.stack.internal.yaml.Findings;
+import io.osmia.stack.internal.yaml.Value;
+import io.osmia.stack.internal.yaml.Value.Style;
+import io.osmia.stack.internal.yaml.YamlNumbers;
+import io.osmia.text.EnvFile;
+import io.osmia.wire.swarmkit.PortConfig;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Rewrites the short forms of one file, makes its paths absolute and reads its env files, so that later steps see one form. */
+final class LongForms {
+
+    private static final int MOST_PORTS = 20_000;
+    private static final Pattern PORT_WITH_ADDRESS = Pattern.compile("(\\[.*]|[^:]*):([^:]*):([^:]*)");
+
+    private final Path folder;
+    private final Map<String, String> variables;
+    private final Findings findings;
+    private int ports;
+
+    /** @param folder relative paths start here */
+    LongForms(Path folder, Map<String, String> variables, Findings findings) {
+        this.folder = folder;
+        this.variables = variables;
+        this.findings = findings;
+    }
+
+    Value service(Value service) {
+        Value result = environment(service)
+                .change("command", LongForms::words)
+                .change("entrypoint", LongForms::words)
+                .change("labels", this::pairs)
+                .change("sysctls", this::pairs)
+                .change("deploy", deploy -> deploy.change("labels", this::pairs))
+                .change("logging", logging -> logging.change("options", this::pairs))
+                .change("healthcheck", health -> health.change("test",
+                        test -> test.isText() ? test.with(List.of(test.with("CMD-SHELL"), test)) : test))
+                .change("extra_hosts", LongForms::hosts)
+                .change("networks", networks -> networks.isList() ? named(networks) : networks)
+                .change("ports", list -> list.with(list.list().stream().flatMap(this::port).toList()))
+                .change("volumes", list -> list.with(list.list().stream().map(this::mount).toList()));
+        for (String key : List.of("dns", "dns_search", "dns_opt")) {
+            result = result.change(key, LongForms::asList);
+        }
+        for (String key : List.of("secrets", "configs")) {
+            result = result.change(key, list -> list.with(list.list().stream()
+                    .map(item -> item.isText() ? item.with(null).put("source", item.text()) : item).toList()));
+        }
+        return result;
+    }
+
+    /** A network, volume, secret or config. */
+    Value definition(Value definition) {
+        Value external = definition.get("external");
+        if (external.isMap() && external.has("name") && definition.has("name")) {
+            throw external
+                    .problem("'external' and '" + definition.key() + "' both have a name; write 'external: true'");
+        }
+        Value result = external.isMap()
+                ? definition.put("external", true)
+                        .put(external.has("name") ? external.get("name") : definition.get("name"))
+                : definition;
+        return result.change("labels", this::pairs).change("driver_opts", this::pairs)
+                .change("file", file -> file.with(path(file).toString()));
+    }
+
+    Path path(Value name) {
+        String home = variables.get("HOME");
+        return name.parse(text -> folder
+                .resolve(home != null && (text + "/").startsWith("~/") ? home + text.substring(1) : text).normalize());
+    }
+
+    private static Value asList(Value value) {
+        return value.isText() ? value.with(List.of(value)) : value;
+    }
+
+    private static Value words(Value command) {
+        return command.isText() ? command.with(command.parse(CommandWords::of).stream().map(command::with).toList())
+                : command;
+    }
+
+    private static Value named(Value list) {
+        Map<String, Value> entries = new LinkedHashMap<>();
+        list.list().forEach(item -> entries.put(item.text(), item.child(item.text(), null)));
+        return list.with(entries);
+    }
+
+    private static Value hosts(Value hosts) {
+        return hosts.isList() ? hosts
+                : hosts.with(hosts.map().values().stream()
+                        .flatMap(host -> asList(host).list().stream()
+                                .map(address -> address.with(host.key() + ":" + address.text())))
+                        .sorted(Comparator.comparing(Value::text))
+                        .toList());
+    }
+
+    /** A mapping, from a mapping or from a list of {@code KEY=VALUE}. */
+    private Value pairs(Value value) {
+        Map<String, Value> entries = new LinkedHashMap<>();
+        if (value.isList()) {
+            value.list().forEach(item -> put(entries, item, item.text()));
+        } else {
+            value.map().forEach((key, entry) -> entries.put(key, reprinted(entry)));
+        }
+        return value.with(entries);
+    }
+
+    private static void put(Map<String, Value> entries, Value at, String pair) {
+        String[] parts = pair.split("=", 2);
+        if (parts[0].isEmpty()) {
+            throw at.problem("an entry of '" + at.key() + "' has no name; write KEY=VALUE");
+        }
+        entries.put(parts[0], at.child(parts[0], parts.length == 2 ? parts[1] : null));
+    }
+
+    private Value reprinted(Value value) {
+        String written = value.text("");
+        String read = value.style() == Style.PLAIN ? YamlNumbers.reprinted(written) : written;
+        if (read.equals(written)) {
+            return value;
+        }
+        findings.warn(value, "the value of " + value.key() + " is a number, and becomes " + read
+                + "; put it in quotes to keep it as written");
+        return value.with(read);
+    }
+
+    private Value environment(Value service) {
+        Value written = service.get("environment");
+        if (!written.isSet() && !service.has("env_file")) {
+            return service;
+        }
+        Map<String, Value> entries = new TreeMap<>();
+        for (Value file : asList(service.get("env_file")).list()) {
+            Path path = path(file.isMap() ? file.get("path") : file);
+            if (!file.isMap() || !file.has("required") || file.get("required").isTrue() || Files.exists(path)) {
+                envFile(path, file).forEach(pair -> put(entries, file, pair));
+            }
+        }
+        entries.putAll(pairs(written).map());
+        return service.without("env_file").put(written.with(entries).changeEach(this::inherited));
+    }
+
+    private List<String> envFile(Path path, Value at) {
+        byte[] content = InputFiles.bytes(path, at.position() + ": ");
+        try {
+            return EnvFile.variables(path.toString(), InputFiles.lines(path.toString(), content, findings), variables,
+                    findings::warn);
+        } catch (IllegalArgumentException e) {
+            throw new StackException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Docker takes an empty variable from the environment too, not only one without a value. */
+    private Value inherited(Value variable) {
+        String own = variables.get(variable.key());
+        if (own == null || !variable.text("").isEmpty() || variable.style() == Style.REPLACING) {
+            return variable;
+        }
+        if (variable.isSet() && !own.isEmpty()) {
+            findings.warn(variable, variable.key() + " is empty, so it gets its value from your environment");
+        }
+        return variable.with(own);
+    }
+
+    /** One entry for each port of a range. */
+    private Stream<Value> port(Value port) {
+        if (port.isMap() && !port.get("published").text("").contains("-")) {
+            return Stream.of(port);
+        }
+        String text = port.isMap() ? port.get("published").text() + ":" + port.get("target").text() : port.text();
+        Matcher address = PORT_WITH_ADDRESS.matcher(text);
+        if (address.matches()) {
+            if (!List.of("", "0.0.0.0", "[::]").contains(address.group(1))) {
+                findings.warn(port, "the address " + address.group(1)
+                        + " has no effect; the port is open on all addresses of all nodes");
+            }
+            text = address.group(2) + ":" + address.group(3);
+        }
+        List<PortConfig> range = port.with(text.replaceFirst("^:", "")).parse(form -> PortText.parse(form).toList());
+        ports += range.size();
+        if (ports > MOST_PORTS) {
+            throw port.problem(
+                    "the file publishes more than " + MOST_PORTS + " ports; use the network 'host' for large ranges");
+        }
+        return range.stream().map(one -> (port.isMap() ? port
+                : port.with(null).put("mode", Value.word(one.getPublishMode())).put("protocol",
+                        Value.word(one.getProtocol())))
+                .put("target", one.getTargetPort())
+                .put("published", one.getPublishedPort()));
+    }
+
+    private Value mount(Value written) {
+        Value mount = written.isMap() ? written : shortMount(written);
+        return mount.get("type").text("").equals("bind")
+                ? mount.change("source",
+                        source -> source.text().isEmpty() || source.text().startsWith("/") ? source
+                                : source.with(path(source).toString()))
+                : mount;
+    }
+
+    private Value shortMount(Value written) {
+        List<String> parts = List.of(written.text().split(":", -1));
+        if (parts.size() > 3 || parts.contains("")) {
+            throw written.problem("write the volume '" + written.text() + "' as SOURCE:TARGET or SOURCE:TARGET:ro");
+        }
+        Value mount = written.with(null).put("type",
+                parts.size() > 1 && parts.getFirst().matches("(?s)[./~].*") ? "bind" : "volume");
+        if (parts.size() == 1) {
+            return mount.put("target", parts.getFirst());
+        }
+        mount = mount.put("source", parts.get(0)).put("target", parts.get(1));
+        for (String option : parts.size() == 3 ? parts.get(2).split(",", -1) : new String[0]) {
+            switch (option) {
+                case "ro", "rw" -> mount = mount.put("read_only", option.equals("ro"));
+                case "nocopy" -> mount = mount.put(mount.get("volume").put("nocopy", true));
+                case "private", "rprivate", "shared", "rshared", "slave", "rslave" ->
+                    mount = mount.put(mount.get("bind").put("propagation", option));
+                default -> findings.warn(written, "the option '" + option + "' of a volume has no effect in a stack");
+            }
+        }
+        return mount;
+    }
+}

@@ -1,0 +1,112 @@
+package io.osmia.stack.internal.compose;
+
+import io.osmia.stack.internal.yaml.Findings;
+import io.osmia.stack.internal.yaml.Value;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Expands {@code $NAME}, {@code ${NAME}} and the forms with {@code -}, {@code +} and {@code ?} in the values of a file. */
+public final class Variables {
+
+    private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
+    private static final Pattern BRACED = Pattern.compile("(" + NAME + ")(?:(:?)([-+?])(.*))?", Pattern.DOTALL);
+    private static final int DEEPEST = 20;
+    private static final int MOST_CHARACTERS = 8 << 20;
+
+    private final Map<String, String> values;
+    private final Findings findings;
+    private long inserted;
+
+    public Variables(Map<String, String> environment, Findings findings) {
+        this.values = new HashMap<>(environment);
+        this.findings = findings;
+    }
+
+    public Map<String, String> values() {
+        return Collections.unmodifiableMap(values);
+    }
+
+    void define(String name, String value) {
+        values.put(name, value);
+    }
+
+    /** The tree with all its texts expanded. Keys stay as they are. */
+    Value expand(Value value) {
+        if (!value.isText()) {
+            return value.changeEach(this::expand);
+        }
+        return value.text().contains("$") ? value.with(expand(value.text(), value, 0)) : value;
+    }
+
+    private String expand(String text, Value at, int depth) {
+        StringBuilder result = new StringBuilder();
+        Matcher name = NAME.matcher(text);
+        int next = 0;
+        for (int dollar = text.indexOf('$'); dollar >= 0; dollar = text.indexOf('$', next)) {
+            result.append(text, next, dollar);
+            if (text.startsWith("${", dollar)) {
+                next = endOfBraces(text, dollar, at);
+                result.append(braced(text.substring(dollar + 2, next - 1), at, depth));
+            } else if (name.region(dollar + 1, text.length()).lookingAt()) {
+                next = name.end();
+                result.append(value(name.group(), at));
+            } else {
+                next = dollar + (text.startsWith("$$", dollar) ? 2 : 1);
+                result.append('$');
+            }
+        }
+        return result.append(text, next, text.length()).toString();
+    }
+
+    /** Counts all braces, because a default may be a template: {@code ${HOST:-{{.Node.Hostname}}}}. */
+    private static int endOfBraces(String text, int dollar, Value at) {
+        int open = 0;
+        for (int i = dollar + 1; i < text.length(); i++) {
+            open += text.charAt(i) == '{' ? 1 : text.charAt(i) == '}' ? -1 : 0;
+            if (open == 0) {
+                return i + 1;
+            }
+        }
+        throw at.problem("'${' is not closed; write $$ for a dollar sign");
+    }
+
+    private String braced(String inside, Value at, int depth) {
+        Matcher form = BRACED.matcher(inside);
+        if (!form.matches()) {
+            throw at.problem(
+                    "'${" + inside + "}' is not of the form ${NAME} or ${NAME:-default}; write $$ for a dollar sign");
+        }
+        if (depth == DEEPEST) {
+            throw at.problem("variables are nested more than " + DEEPEST + " levels deep");
+        }
+        String name = form.group(1);
+        if (form.group(3) == null) {
+            return value(name, at);
+        }
+        boolean set = values.containsKey(name) && (form.group(2).isEmpty() || !values.get(name).isEmpty());
+        if (form.group(3).equals("+")) {
+            return set ? expand(form.group(4), at, depth + 1) : "";
+        }
+        String result = set ? value(name, at) : expand(form.group(4), at, depth + 1);
+        if (!set && form.group(3).equals("?")) {
+            throw at.problem("the variable " + name + " needs a value" + (result.isEmpty() ? "" : ": " + result));
+        }
+        return result;
+    }
+
+    private String value(String name, Value at) {
+        String value = values.get(name);
+        if (value == null) {
+            findings.warn(at, "the variable " + name + " is not set and counts as empty; write $$ for a dollar sign");
+            return "";
+        }
+        inserted += value.length();
+        if (inserted > MOST_CHARACTERS) {
+            throw at.problem("the variables expand to more than " + (MOST_CHARACTERS >> 20) + " MiB");
+        }
+        return value;
+    }
+}

@@ -1,0 +1,42 @@
+package io.osmia.stack.internal.deploy;
+
+import io.osmia.stack.Change;
+import io.osmia.wire.osmia.TrialRequest;
+import io.osmia.wire.swarmkit.TaskSpec;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+/** Replaces provisional ids by the ids of the objects that earlier changes have created. */
+final class CreatedIds {
+
+    private final Map<String, String> ids = new HashMap<>();
+
+    void put(Change change, String id) {
+        ids.put(change.provisionalId(), id);
+    }
+
+    TrialRequest request(Change change) {
+        return withIds(change, id -> ids.getOrDefault(id, id));
+    }
+
+    /** Real ids have no blanks. */
+    boolean knowsReferencesOf(Change change) {
+        return request(change).equals(withIds(change, id -> id.contains(" ") ? ids.getOrDefault(id, "") : id));
+    }
+
+    private static TrialRequest withIds(Change change, UnaryOperator<String> real) {
+        TrialRequest.Builder request = change.request().toBuilder();
+        if (request.hasCreateService() || request.hasUpdateService()) {
+            TaskSpec.Builder task = (request.hasCreateService()
+                    ? request.getCreateServiceBuilder().getSpecBuilder()
+                    : request.getUpdateServiceBuilder().getSpecBuilder()).getTaskBuilder();
+            task.getNetworksBuilderList().forEach(network -> network.setTarget(real.apply(network.getTarget())));
+            task.getContainerBuilder().getSecretsBuilderList()
+                    .forEach(secret -> secret.setSecretId(real.apply(secret.getSecretId())));
+            task.getContainerBuilder().getConfigsBuilderList()
+                    .forEach(config -> config.setConfigId(real.apply(config.getConfigId())));
+        }
+        return request.build();
+    }
+}

@@ -1,0 +1,108 @@
+package io.osmia.stack.internal.deploy;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.osmia.client.OsmiaClient;
+import io.osmia.stack.DeployOptions;
+import io.osmia.stack.internal.yaml.Findings;
+import io.osmia.wire.ImageReference;
+import io.osmia.wire.osmia.RegistriesGrpc;
+import io.osmia.wire.osmia.ResolveImageRequest;
+import io.osmia.wire.osmia.ResolveImageResponse;
+import io.osmia.wire.swarmkit.ContainerSpec;
+import io.osmia.wire.swarmkit.ServiceSpec;
+import io.osmia.wire.swarmkit.TaskSpec;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Gatherers;
+
+/** Gives services the credentials for their images, and pins the images to digests. */
+final class Images {
+
+    private static final int PARALLEL_REQUESTS = 8;
+
+    private final OsmiaClient client;
+    private final DeployOptions options;
+    private final Findings findings;
+
+    Images(OsmiaClient client, DeployOptions options, Findings findings) {
+        this.client = client;
+        this.options = options;
+        this.findings = findings;
+    }
+
+    /** @param stored the present spec for the name of a service; an empty one for a new service */
+    void complete(List<ServiceSpec.Builder> services, Function<String, ServiceSpec> stored) {
+        Map<ResolveImageRequest, List<TaskSpec.Builder>> wanted = new LinkedHashMap<>();
+        for (ServiceSpec.Builder service : services) {
+            prepare(service, stored.apply(service.getAnnotations().getName())).ifPresent(
+                    request -> wanted.computeIfAbsent(request, _ -> new ArrayList<>()).add(service.getTaskBuilder()));
+        }
+        List<ResolveImageRequest> requests = List.copyOf(wanted.keySet());
+        List<ResolveImageResponse> answers =
+                requests.stream().gather(Gatherers.mapConcurrent(PARALLEL_REQUESTS, this::resolve)).toList();
+        wanted.forEach((request, tasks) -> tasks
+                .forEach(task -> pin(task, request.getImage(), answers.get(requests.indexOf(request)))));
+    }
+
+    /** Takes over what the stored spec knows of the same image. Returns the question for the registry, if there is one. */
+    private Optional<ResolveImageRequest> prepare(ServiceSpec.Builder service, ServiceSpec stored) {
+        ContainerSpec.Builder container = service.getTaskBuilder().getContainerBuilder();
+        ContainerSpec former = stored.getTask().getContainer();
+        String written = container.getImage();
+        ImageReference image = ImageReference.parse(written).orElseThrow();
+        // The password of one registry must not be sent to another.
+        if (former.hasPullOptions() && ImageReference.parse(former.getImage())
+                .filter(old -> old.domain().equals(image.domain())).isPresent()) {
+            container.setPullOptions(former.getPullOptions());
+        }
+        if (image.hasRegistry()) {
+            options.registryAuth().apply(image)
+                    .ifPresent(auth -> container.getPullOptionsBuilder().setRegistryAuth(auth));
+        }
+        boolean same = (former.getImage() + "@").startsWith(written + "@");
+        if (same) {
+            container.setImage(former.getImage());
+            service.getTaskBuilder().getPlacementBuilder()
+                    .addAllPlatforms(stored.getTask().getPlacement().getPlatformsList());
+        }
+        boolean ask = options.resolve() == DeployOptions.Resolve.ALWAYS
+                || (options.resolve() == DeployOptions.Resolve.CHANGED && !same);
+        return ask && image.hasRegistry()
+                ? Optional.of(ResolveImageRequest.newBuilder().setImage(written)
+                        .setRegistryAuth(container.getPullOptions().getRegistryAuth()).build())
+                : Optional.empty();
+    }
+
+    private ResolveImageResponse resolve(ResolveImageRequest request) {
+        try {
+            return RegistriesGrpc.newBlockingStub(client.channel()).withDeadlineAfter(OsmiaClient.CALL_TIMEOUT)
+                    .resolveImage(request);
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
+                throw e;
+            }
+            // SwarmKit and older versions take the image as it is written.
+            return ResolveImageResponse.getDefaultInstance();
+        }
+    }
+
+    /** Without an answer a service keeps its digest, so that an outage of the registry replaces no task. */
+    private void pin(TaskSpec.Builder task, String written, ResolveImageResponse answer) {
+        if (!answer.getProblem().isEmpty()) {
+            findings.warn("image " + written + " could not be resolved: " + answer.getProblem()
+                    + (task.getContainer().getImage().contains("@") ? "; its digest stays as it is"
+                            : "; nodes may run different versions of it"));
+        }
+        if (!answer.getDigest().isEmpty()) {
+            task.getContainerBuilder().setImage(written.contains("@") ? written : written + "@" + answer.getDigest());
+            task.getPlacementBuilder().clearPlatforms();
+            answer.getPlatformsList().forEach(platform -> task.getPlacementBuilder().addPlatformsBuilder()
+                    .setOs(platform.getOs()).setArchitecture(platform.getArchitecture()));
+        }
+    }
+}

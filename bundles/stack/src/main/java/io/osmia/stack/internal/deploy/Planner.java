@@ -1,0 +1,231 @@
+package io.osmia.stack.internal.deploy;
+
+import io.osmia.client.OsmiaClient;
+import io.osmia.stack.Change;
+import io.osmia.stack.DeployOptions;
+import io.osmia.stack.Plan;
+import io.osmia.stack.Stacks;
+import io.osmia.stack.internal.spec.NormalForm;
+import io.osmia.stack.internal.spec.StackSpecs;
+import io.osmia.stack.internal.spec.StackSpecs.Declared;
+import io.osmia.stack.internal.yaml.Findings;
+import io.osmia.wire.DockerSocket;
+import io.osmia.wire.PredefinedNetworks;
+import io.osmia.wire.ScheduleLabels;
+import io.osmia.wire.osmia.TrialRequest;
+import io.osmia.wire.swarmkit.ConfigReference;
+import io.osmia.wire.swarmkit.CreateNetworkRequest;
+import io.osmia.wire.swarmkit.CreateServiceRequest;
+import io.osmia.wire.swarmkit.Network;
+import io.osmia.wire.swarmkit.NetworkSpec;
+import io.osmia.wire.swarmkit.RemoveServiceRequest;
+import io.osmia.wire.swarmkit.SecretReference;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.ServiceSpec;
+import io.osmia.wire.swarmkit.TaskSpec;
+import io.osmia.wire.swarmkit.UpdateServiceRequest;
+import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Computes the changes of one deployment. */
+public final class Planner {
+
+    /** The same spec is submitted again in these states, which resumes the update. */
+    private static final Set<UpdateState> PAUSED = Set.of(UpdateState.PAUSED, UpdateState.ROLLBACK_PAUSED);
+
+    private final OsmiaClient client;
+    private final StackSpecs specs;
+    private final DeployOptions options;
+    private final Findings findings;
+    private final Payloads secrets;
+    private final Payloads configs;
+    private final Map<String, String> networkIds = new HashMap<>();
+    private final List<Change> changes = new ArrayList<>();
+
+    public Planner(OsmiaClient client, StackSpecs specs, DeployOptions options, Findings findings) {
+        this.client = client;
+        this.specs = specs;
+        this.options = options;
+        this.findings = findings;
+        this.secrets = new Payloads(PayloadKind.SECRET, client, specs.namespace());
+        this.configs = new Payloads(PayloadKind.CONFIG, client, specs.namespace());
+    }
+
+    public static Change removal(Service service) {
+        return new Change(service.getSpec().getAnnotations().getName(), "",
+                TrialRequest.newBuilder()
+                        .setRemoveService(RemoveServiceRequest.newBuilder().setServiceId(service.getId())));
+    }
+
+    public Plan plan() {
+        Map<String, Network> networks = client.networks().list().stream()
+                .collect(Collectors.toMap(network -> network.getSpec().getAnnotations().getName(), network -> network));
+        specs.networks().forEach(network -> findings.attempt(() -> network(network, networks.get(network.name()))));
+        try (Trial trial = new Trial(client)) {
+            specs.secrets().forEach(secret -> findings.attempt(() -> secrets.choose(secret, trial)));
+            specs.configs().forEach(config -> findings.attempt(() -> configs.choose(config, trial)));
+        }
+        findings.throwIfAny();
+        changes.addAll(secrets.changes());
+        changes.addAll(configs.changes());
+        services();
+        removeOldVersions();
+        try (Trial trial = new Trial(client)) {
+            trial.check(changes, findings);
+        }
+        findings.throwIfAny();
+        return new Plan(changes);
+    }
+
+    private void network(Declared<NetworkSpec> wanted, @Nullable Network stored) {
+        String name = wanted.name();
+        if (stored != null) {
+            networkIds.put(name, stored.getId());
+            if (!wanted.external()) {
+                compare(wanted, stored.getSpec());
+            }
+        } else if (PredefinedNetworks.is(name)) {
+            networkIds.put(name, name);
+        } else if (wanted.external()) {
+            throw wanted.source().problem("the external network " + name
+                    + " does not exist; create it with 'osmia network create " + name + "'");
+        } else {
+            changes.add(new Change(name, wanted.source().position(),
+                    TrialRequest.newBuilder()
+                            .setCreateNetwork(CreateNetworkRequest.newBuilder().setSpec(wanted.spec()))));
+            networkIds.put(name, changes.getLast().provisionalId());
+        }
+    }
+
+    private void compare(Declared<NetworkSpec> wanted, NetworkSpec stored) {
+        if (!specs.namespace().owns(stored.getAnnotations())) {
+            throw wanted.source().problem("network " + wanted.name()
+                    + " exists and does not belong to this stack; to use it, write 'external: true'");
+        }
+        List<String> differences = new ArrayList<>(NormalForm.differences(wanted.spec(), stored));
+        // Clients differ in whether they name the default driver.
+        differences.removeIf(path -> path.startsWith("ipam") && wanted.spec().getIpam().getConfigsList().equals(
+                stored.getIpam().getConfigsList().stream().map(config -> config.toBuilder().clearFamily().build())
+                        .toList()));
+        if (!differences.isEmpty()) {
+            findings.warn(wanted.source(),
+                    "network " + wanted.name() + " keeps its present " + String.join(", ", differences)
+                            + ": a network cannot be changed; give it another name, or remove the stack first");
+        }
+    }
+
+    private void services() {
+        Map<String, Service> stored = new TreeMap<>();
+        new Stacks(client).services(specs.namespace().name())
+                .forEach(service -> stored.put(service.getSpec().getAnnotations().getName(), service));
+        List<ServiceSpec.Builder> wanted =
+                specs.services().stream().map(service -> withReferences(service.spec())).toList();
+        new Images(client, options, findings).complete(wanted,
+                name -> stored.getOrDefault(name, Service.getDefaultInstance()).getSpec());
+        // A port that moves to another service has to be free first.
+        List<Change> releasing = new ArrayList<>();
+        List<Change> others = new ArrayList<>();
+        for (int i = 0; i < wanted.size(); i++) {
+            Declared<ServiceSpec> declared = specs.services().get(i);
+            ServiceSpec.Builder spec = wanted.get(i);
+            Service present = stored.remove(declared.name());
+            boolean releases = present != null
+                    && !spec.getEndpoint().getPortsList().containsAll(present.getSpec().getEndpoint().getPortsList());
+            Optional<TrialRequest> request = present == null ? Optional.of(create(spec)) : update(spec, present);
+            ServiceSpec former = present == null ? ServiceSpec.getDefaultInstance() : present.getSpec();
+            request.map(write -> new Change(declared.name(), declared.source().position(), write, former))
+                    .ifPresent((releases ? releasing : others)::add);
+        }
+        if (options.prune()) {
+            stored.values().forEach(service -> changes.add(removal(service)));
+        } else if (!stored.isEmpty()) {
+            findings.warn("the stack has services that the files do not have: " + String.join(", ", stored.keySet())
+                    + "; --prune removes them");
+        }
+        changes.addAll(releasing);
+        changes.addAll(others);
+    }
+
+    private ServiceSpec.Builder withReferences(ServiceSpec named) {
+        ServiceSpec.Builder spec = named.toBuilder();
+        spec.getTaskBuilder().getNetworksBuilderList()
+                .forEach(network -> network.setTarget(Objects.requireNonNull(networkIds.get(network.getTarget()))));
+        for (SecretReference.Builder secret : spec.getTaskBuilder().getContainerBuilder().getSecretsBuilderList()) {
+            Payloads.Reference chosen = secrets.get(secret.getSecretName());
+            secret.setSecretId(chosen.id()).setSecretName(chosen.name());
+        }
+        for (ConfigReference.Builder config : spec.getTaskBuilder().getContainerBuilder().getConfigsBuilderList()) {
+            Payloads.Reference chosen = configs.get(config.getConfigName());
+            config.setConfigId(chosen.id()).setConfigName(chosen.name());
+        }
+        return spec;
+    }
+
+    private static TrialRequest create(ServiceSpec.Builder spec) {
+        return TrialRequest.newBuilder()
+                .setCreateService(CreateServiceRequest.newBuilder().setSpec(DockerSocket.mark(spec.build()))).build();
+    }
+
+    /** Empty if the service stays as it is, and so keeps its previous spec for a rollback. A job without a schedule runs again at each deployment. */
+    private static Optional<TrialRequest> update(ServiceSpec.Builder wanted, Service stored) {
+        ServiceSpec present = stored.getSpec();
+        wanted.getTaskBuilder().setForceUpdate(present.getTask().getForceUpdate());
+        if (NormalForm.differences(wanted.getTask(), present.getTask()).stream()
+                .allMatch(path -> path.matches("placement.*|container\\.pull_options.*"))) {
+            wanted.setTask(withPlacementAndCredentials(present.getTask(), wanted.getTask()));
+        }
+        if (NormalForm.differences(wanted.getEndpoint(), present.getEndpoint()).isEmpty()) {
+            wanted.setEndpoint(present.getEndpoint());
+        }
+        ServiceSpec spec = DockerSocket.mark(wanted.build(), present);
+        boolean stays =
+                NormalForm.differences(spec, present).isEmpty() && !PAUSED.contains(stored.getUpdateStatus().getState())
+                        && (ScheduleLabels.isPeriodic(spec) || !(spec.hasReplicatedJob() || spec.hasGlobalJob()));
+        return stays ? Optional.empty()
+                : Optional.of(TrialRequest.newBuilder().setUpdateService(UpdateServiceRequest.newBuilder()
+                        .setServiceId(stored.getId()).setServiceVersion(stored.getMeta().getVersion()).setSpec(spec))
+                        .build());
+    }
+
+    /** The orchestrator keeps running tasks whose spec differs only in one of these two. */
+    private static TaskSpec withPlacementAndCredentials(TaskSpec present, TaskSpec wanted) {
+        TaskSpec.Builder task = present.toBuilder();
+        if (!wanted.getPlacement().equals(present.getPlacement())) {
+            task.setPlacement(wanted.getPlacement());
+        }
+        if (wanted.getContainer().hasPullOptions()) {
+            task.getContainerBuilder().setPullOptions(wanted.getContainer().getPullOptions());
+        }
+        return task.build();
+    }
+
+    /** A version stays while any service has it in its present or previous spec, so that a rollback finds it. */
+    private void removeOldVersions() {
+        if (secrets.otherVersions().isEmpty() && configs.otherVersions().isEmpty()) {
+            return;
+        }
+        Set<String> used = new HashSet<>();
+        client.services().list().stream().flatMap(service -> Stream.of(service.getSpec(), service.getPreviousSpec()))
+                .forEach(spec -> {
+                    spec.getTask().getContainer().getSecretsList().forEach(secret -> used.add(secret.getSecretId()));
+                    spec.getTask().getContainer().getConfigsList().forEach(config -> used.add(config.getConfigId()));
+                    spec.getTask().getResourceReferencesList()
+                            .forEach(reference -> used.add(reference.getResourceId()));
+                });
+        secrets.otherVersions().stream().filter(old -> !used.contains(old.getId())).map(PayloadKind.SECRET::removal)
+                .forEach(changes::add);
+        configs.otherVersions().stream().filter(old -> !used.contains(old.getId())).map(PayloadKind.CONFIG::removal)
+                .forEach(changes::add);
+    }
+}

@@ -1,0 +1,100 @@
+package io.osmia.stack.internal.deploy;
+
+import com.google.protobuf.Message;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.osmia.client.OsmiaClient;
+import io.osmia.stack.Change;
+import io.osmia.wire.osmia.TrialRequest;
+import io.osmia.wire.swarmkit.ControlGrpc;
+import io.osmia.wire.swarmkit.CreateConfigResponse;
+import io.osmia.wire.swarmkit.CreateNetworkResponse;
+import io.osmia.wire.swarmkit.CreateSecretResponse;
+import io.osmia.wire.swarmkit.GetServiceRequest;
+import io.osmia.wire.swarmkit.Service;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Makes the changes of one plan. */
+public final class Writer {
+
+    static final String STALE_VERSION = "update out of sequence";
+
+    private static final Duration PAUSE = Duration.ofMillis(100);
+    private static final int TRIES = 30;
+
+    private final OsmiaClient client;
+    private final CreatedIds ids = new CreatedIds();
+    private final List<String> changed = new ArrayList<>();
+
+    public Writer(OsmiaClient client) {
+        this.client = client;
+    }
+
+    public void write(Change change) {
+        TrialRequest request = ids.request(change);
+        for (int tries = 1;; tries++) {
+            try {
+                ids.put(change, call(request));
+                changed.add(change.name());
+                return;
+            } catch (StatusRuntimeException e) {
+                String text = String.valueOf(e.getStatus().getDescription());
+                if (tries < TRIES && text.equals(STALE_VERSION) && request.hasUpdateService()) {
+                    request = withPresentVersion(request, change);
+                } else if (tries < TRIES && endsSoon(text)) {
+                    client.sleep(PAUSE);
+                } else {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** The cluster releases ports and stops tasks shortly after a service has given them up. */
+    private boolean endsSoon(String refusal) {
+        return refusal.contains("is in use by task")
+                || changed.stream().anyMatch(name -> refusal.contains("in use by service '" + name + "'"));
+    }
+
+    /** The version also grows when the cluster records the progress of an update. */
+    private TrialRequest withPresentVersion(TrialRequest request, Change change) {
+        Service present = client.linearizable().control()
+                .getService(
+                        GetServiceRequest.newBuilder().setServiceId(request.getUpdateService().getServiceId()).build())
+                .getService();
+        if (!present.getSpec().equals(change.former())) {
+            throw Status.ABORTED.withDescription("service " + change.name() + " was changed by somebody else meanwhile")
+                    .asRuntimeException();
+        }
+        TrialRequest.Builder again = request.toBuilder();
+        again.getUpdateServiceBuilder().setServiceVersion(present.getMeta().getVersion());
+        return again.build();
+    }
+
+    /** Returns the id of a created object that services can refer to. */
+    private String call(TrialRequest request) {
+        ControlGrpc.ControlBlockingStub control = client.control();
+        Message response = switch (request.getChangeCase()) {
+            case CREATE_NETWORK -> control.createNetwork(request.getCreateNetwork());
+            case CREATE_SECRET -> control.createSecret(request.getCreateSecret());
+            case CREATE_CONFIG -> control.createConfig(request.getCreateConfig());
+            case CREATE_SERVICE -> control.createService(request.getCreateService());
+            case UPDATE_SECRET -> control.updateSecret(request.getUpdateSecret());
+            case UPDATE_CONFIG -> control.updateConfig(request.getUpdateConfig());
+            case UPDATE_SERVICE -> control.updateService(request.getUpdateService());
+            case REMOVE_NETWORK -> control.removeNetwork(request.getRemoveNetwork());
+            case REMOVE_SECRET -> control.removeSecret(request.getRemoveSecret());
+            case REMOVE_CONFIG -> control.removeConfig(request.getRemoveConfig());
+            case REMOVE_SERVICE -> control.removeService(request.getRemoveService());
+            default -> throw new IllegalArgumentException("a plan cannot have the change " + request.getChangeCase());
+        };
+        return switch (response) {
+            case CreateNetworkResponse created -> created.getNetwork().getId();
+            case CreateSecretResponse created -> created.getSecret().getId();
+            case CreateConfigResponse created -> created.getConfig().getId();
+            default -> "";
+        };
+    }
+}

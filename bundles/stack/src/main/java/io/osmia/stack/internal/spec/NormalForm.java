@@ -1,0 +1,76 @@
+package io.osmia.stack.internal.spec;
+
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Removes the differences between specs that mean nothing to a task: the order of some lists, and empty messages. Versions of Docker
+ * differ in these, and so do {@code stack deploy} and {@code service update}.
+ */
+public final class NormalForm {
+
+    private static final Set<String> UNORDERED = Set.of(
+            "env", "hosts", "mounts", "secrets", "configs", "ulimits", "capability_add", "capability_drop", "networks",
+            "aliases", "ports");
+
+    /** The fields whose empty message means the same as none. */
+    private static final Set<String> OPTIONAL = Set.of(
+            "resources", "limits", "reservations", "placement", "endpoint", "privileges", "dns_config", "pull_options",
+            "bind_options",
+            "volume_options", "tmpfs_options", "healthcheck", "interval", "timeout", "start_period", "start_interval",
+            "ipam");
+
+    private NormalForm() {}
+
+    /** The paths of the fields in which the normal forms differ. */
+    public static List<String> differences(Message one, Message other) {
+        List<String> paths = new ArrayList<>();
+        compare(of(one), of(other), "", paths);
+        return paths;
+    }
+
+    private static void compare(Message one, Message other, String path, List<String> paths) {
+        for (FieldDescriptor field : one.getDescriptorForType().getFields()) {
+            Object value = one.getField(field);
+            if (value instanceof Message nested && one.hasField(field) && other.hasField(field)) {
+                compare(nested, (Message) other.getField(field), path + field.getName() + ".", paths);
+            } else if (!value.equals(other.getField(field))
+                    || (field.hasPresence() && one.hasField(field) != other.hasField(field))) {
+                paths.add(path + field.getName());
+            }
+        }
+    }
+
+    private static Message of(Message message) {
+        Message.Builder normal = message.toBuilder();
+        message.getAllFields().forEach((field, value) -> {
+            if (value instanceof Message nested) {
+                Message inner = of(nested);
+                normal.setField(field, inner);
+                if (inner.getSerializedSize() == 0 && OPTIONAL.contains(field.getName())) {
+                    normal.clearField(field);
+                }
+            } else if (value instanceof List<?> list) {
+                Stream<?> items = field.isMapField() ? list.stream()
+                        : list.stream().map(item -> item instanceof Message nested ? of(nested) : item);
+                boolean sort = field.isMapField() || UNORDERED.contains(field.getName());
+                normal.setField(field,
+                        (sort ? items.sorted(Comparator.comparing(NormalForm::sortKey)) : items).toList());
+            }
+        });
+        return normal.build();
+    }
+
+    /** Variables of one name keep their order, because the last one wins. */
+    private static String sortKey(Object item) {
+        return item instanceof Message message
+                ? message.toByteString().toString(StandardCharsets.ISO_8859_1)
+                : item.toString().split("=", 2)[0];
+    }
+}

@@ -1,0 +1,136 @@
+package io.osmia.stack;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.wire.swarmkit.ContainerSpec;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The parts of the Compose specification that {@code docker stack deploy} lacks; the others are compared with it in an integration test. */
+class ComposeTest {
+
+    private StackFolder folder;
+
+    @BeforeEach
+    void folder(@TempDir Path dir) {
+        folder = new StackFolder(dir);
+        folder.environment.putAll(Map.of("SET", "x", "EMPTY", ""));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            $SET-${SET}               | x-x
+            $$SET $(date) 5$          | $SET $(date) 5$
+            ${EMPTY:-a}${EMPTY-b}${NONE-c} | ac
+            ${SET:+a}${EMPTY:+b}${EMPTY+c}${NONE+d} | ac
+            ${NONE:-${EMPTY:-$SET}}!  | x!
+            ${NONE:-{{.Task.Slot}}}   | {{.Task.Slot}}
+            ${SET:-${NONE:?unused}}   | x
+            """)
+    void variablesAreExpanded(String written, String expanded) {
+        assertThat(folder.container("user: '" + written + "'").getUser()).isEqualTo(expanded);
+        assertThat(folder.warnings).isEmpty();
+    }
+
+    @Test
+    void anUnsetVariableIsEmptyAndNamed() {
+        assertThat(folder.container("user: a$NONE").getUser()).isEqualTo("a");
+        assertThat(folder.warnings).singleElement().asString()
+                .startsWith("a.yml, line 4: the variable NONE is not set");
+    }
+
+    @Test
+    void dotEnvHasQuotesCommentsAndVariablesAndTheEnvironmentWins() {
+        folder.write(".env", """
+                # comment
+                SET=loses
+                export A = plain#text # comment
+                B="$SET\\n\\$SET \\"q\\"" # comment
+                C='$SET \\n'
+                D="two
+                lines"
+                E=${A}!
+                F= # nothing
+                """);
+
+        assertThat(folder.container("environment: [SET, A, B, C, D, E, F]").getEnvList()).containsExactly(
+                "A=plain#text", "B=x\n$SET \"q\"", "C=$SET \\n", "D=two\nlines", "E=plain#text!", "F=", "SET=x");
+    }
+
+    @Test
+    void aLaterFileMergesAndItsTagsReplace() {
+        Stack stack = folder.read(
+                folder.write("a.yml", StackFolder.service("""
+                        command: a b
+                        read_only: true
+                        ports: ["53:53", "53:53/udp"]
+                        dns: [192.0.2.1]
+                        cap_add: [A]
+                        labels: {a: b}
+                        healthcheck: {test: a, retries: 2}
+                        """)),
+                folder.write("b.yml", StackFolder.service("""
+                        command: c
+                        read_only: false
+                        ports: ["53:54"]
+                        dns: !override [192.0.2.2]
+                        cap_add: [B]
+                        labels: !reset {}
+                        healthcheck: {test: b}
+                        """)));
+
+        assertThat(stack.services()).containsExactly(folder.spec("""
+                command: c
+                ports: ["53:54", "53:53/udp"]
+                dns: 192.0.2.2
+                cap_add: [A, B]
+                healthcheck: {test: b, retries: 2}
+                """));
+    }
+
+    @Test
+    void anExtendedServiceKeepsThePathsOfItsOwnFile() {
+        Path base =
+                folder.write("common/base.yml", "services: {base: {user: a, hostname: a, volumes: ['./data:/data']}}");
+
+        ContainerSpec container = folder.container("extends: {file: common/base.yml, service: base}\nuser: b");
+
+        assertThat(List.of(container.getUser(), container.getHostname(), container.getMounts(0).getSource()))
+                .containsExactly("b", "a", base.resolveSibling("data").toString());
+    }
+
+    @Test
+    void aServiceWithProfilesNeedsOneOfThem() {
+        Path file = folder.write("a.yml", StackFolder.service("") + "  debug: {image: alpine, profiles: [tools]}");
+        assertThat(folder.read(file).services()).hasSize(1);
+        assertThat(folder.warnings).singleElement().asString().contains("service debug is left out");
+
+        folder.environment.put("COMPOSE_PROFILES", "other,tools");
+        assertThat(folder.read(file).services()).hasSize(2);
+    }
+
+    @Test
+    void anEnvFileMayBeOptional() {
+        folder.write("there.env", "A=b");
+
+        assertThat(folder.container("env_file: [{path: none.env, required: false}, {path: there.env}]").getEnvList())
+                .containsExactly("A=b");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1.10", "022", "yes", "null", "", "$$x", "a: b", " a ", "a\\n b \\n\\n", "\\e[1m\\r", "*a",
+        "<<", "2001-01-01", "\\U0001F41D"})
+    void thePrintedFileGivesTheSameSpecs(String value) {
+        Stack stack = folder.read(
+                folder.write("a.yml", StackFolder.service("labels: {a: \"" + value + "\", \"k" + value + "\": b}")));
+
+        assertThat(folder.read(folder.write("b.yml", stack.toYaml())).services()).isEqualTo(stack.services());
+        assertThat(folder.warnings).isEmpty();
+    }
+}
