@@ -14,10 +14,14 @@ import io.osmia.constraint.expression.WhereConstraints;
 import io.osmia.constraint.node.NodeConstraints;
 import io.osmia.shell.Shell;
 import io.osmia.shell.Surroundings;
+import io.osmia.stack.Stack;
+import io.osmia.stack.StackException;
+import io.osmia.stack.StackInput;
 import io.osmia.templates.ContainerTemplates;
 import io.osmia.templates.TaskData;
 import io.osmia.templates.TemplateException;
 import io.osmia.wire.swarmkit.ContainerSpec;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -93,6 +97,35 @@ public enum FuzzTarget {
         @Override
         void read(byte[] input) throws IOException {
             create("--env-file=" + Files.write(FOLDER.resolve("fuzz.env"), input));
+        }
+    },
+
+    /** The input is a Compose file, and also its {@code .env} if it begins with {@code #}. */
+    STACK_FILES {
+        @Override
+        void read(byte[] input) throws IOException {
+            // These keys would make the reader open any file of the machine.
+            if (text(input).replace("\0", "").matches("(?s).*(file|\\\\[xuU\\r\\n]).*")) {
+                return;
+            }
+            List<Path> envFiles =
+                    text(input).startsWith("#") ? List.of(Files.write(FOLDER.resolve("fuzz.env"), input)) : List.of();
+            Stack stack;
+            try {
+                stack = stack(input, envFiles);
+            } catch (StackException refused) {
+                assertThat(refused.problems()).isNotEmpty()
+                        .allMatch(problem -> problem.matches("(?s).*(standard input|fuzz.env).*"));
+                return;
+            }
+            assertThat(stack(stack.toYaml().getBytes(StandardCharsets.UTF_8), List.of()).services())
+                    .isEqualTo(stack.services());
+        }
+
+        private Stack stack(byte[] file, List<Path> envFiles) {
+            return Stack.read("s",
+                    new StackInput(List.of(Path.of("-")), envFiles, Map.of("SET", "x"), new ByteArrayInputStream(file)),
+                    _ -> {});
         }
     },
 
