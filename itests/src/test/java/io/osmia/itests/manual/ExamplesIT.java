@@ -28,6 +28,9 @@ class ExamplesIT {
     private static final Map<String, List<String>> OUTPUT = Map.of(
             "rolling-update.sh", List.of("greeter.4.* hello from version 1", "greeter.4.* hello from version 2"),
             "rollback.sh", List.of("exit code 5", "FAILED .* state is broken", "RUNNING +RUNNING"),
+            "stack.sh",
+            List.of("(?s)demo_bystander created\\nservice demo_announcer updated\\nID",
+                    "announcing the second version"),
             "job.sh", List.of("(?s)(parts\\S+ has finished.*){4}"),
             "periodic-job.sh", List.of("(?s)succeeded.*succeeded"),
             "placement.sh", List.of("but node.labels.example is \"\"", "picky.1 +RUNNING +RUNNING"));

@@ -50,6 +50,17 @@ class ManualIT {
     }
 
     @Test
+    void theStackFileOfTheReadmeIsReadWithoutAWarning(@TempDir Path dir) throws Exception {
+        Path file = Files.writeString(dir.resolve("stack.yml"), Page.read(REPOSITORY.resolve("README.md")).codeBlocks()
+                .filter(block -> block.startsWith("services:")).findFirst().orElseThrow());
+
+        Distribution.Result result = Distribution.osmia("stack", "config", "-c", file.toString());
+
+        assertThat(result.err()).isEmpty();
+        assertThat(result.out()).contains("image: nginx:1.27-alpine");
+    }
+
+    @Test
     void deadLinksAreFound(@TempDir Path dir) throws Exception {
         Files.writeString(dir.resolve("a.md"), """
                 ## Files under `conf/`
