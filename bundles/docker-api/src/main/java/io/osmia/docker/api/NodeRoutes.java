@@ -48,7 +48,7 @@ final class NodeRoutes {
                 throw new HttpException(400, "invalid " + key + ": \"\"; an update needs the whole spec of the node");
             }
         }
-        Node node = request.object(OsmiaClient::nodes);
+        Node node = request.latest(OsmiaClient::nodes);
         request.control().updateNode(UpdateNodeRequest.newBuilder()
                 .setNodeId(node.getId())
                 .setNodeVersion(version)

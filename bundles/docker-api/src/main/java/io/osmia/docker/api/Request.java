@@ -35,10 +35,9 @@ record Request(HttpExchange exchange, int version, String argument) {
     private static final Set<String> FALSE = Set.of("", "0", "no", "false", "none");
     private static final Pattern UNIX_TIME = Pattern.compile("(\\d{1,11})(?:\\.(\\d{1,9}))?");
 
-    /** The cluster's API, with the rights of this request's caller. A change must not be based on a follower's old copy. */
+    /** The cluster's API, with the rights of this request's caller. */
     OsmiaClient client() throws HttpException {
-        OsmiaClient client = OsmiaClient.over(exchange.api().orElseThrow(Errors::notAManager));
-        return exchange.method().equals("GET") ? client : client.linearizable();
+        return OsmiaClient.over(exchange.api().orElseThrow(Errors::notAManager));
     }
 
     ControlGrpc.ControlBlockingStub control() throws HttpException {
@@ -48,6 +47,11 @@ record Request(HttpExchange exchange, int version, String argument) {
     /** The object that the path refers to. */
     <T> T object(Function<OsmiaClient, Catalog<T>> kind) throws HttpException {
         return find(kind, argument);
+    }
+
+    /** The object that the path refers to, for an update: that must not be merged into a follower's old copy. */
+    <T> T latest(Function<OsmiaClient, Catalog<T>> kind) throws HttpException {
+        return object(client -> kind.apply(client.linearizable()));
     }
 
     /** Unlike {@link Catalog#get}, this lists no names for a suggestion: clients probe for objects as a matter of routine. */

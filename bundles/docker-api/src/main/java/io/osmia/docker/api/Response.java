@@ -4,6 +4,7 @@ import com.google.common.io.CharStreams;
 import com.google.gson.stream.JsonWriter;
 import com.google.protobuf.Message;
 import io.osmia.docker.api.json.DockerJson;
+import io.osmia.docker.api.json.ListWriter;
 import io.osmia.listener.http.HttpExchange;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -73,7 +74,7 @@ record Response(HttpExchange exchange) {
 
     private final class StreamedArray implements Sink {
         private final StringBuilder text = new StringBuilder();
-        private final JsonWriter out = new JsonWriter(CharStreams.asWriter(text));
+        private final JsonWriter out = new ListWriter(text);
         private @Nullable OutputStream body;
 
         StreamedArray() throws IOException {

@@ -106,7 +106,7 @@ final class ServiceRoutes {
         JsonObject body = request.body();
         UpdateServiceRequest.Builder update =
                 UpdateServiceRequest.newBuilder().setServiceVersion(request.objectVersion("service"));
-        Service service = request.object(OsmiaClient::services);
+        Service service = request.latest(OsmiaClient::services);
         switch (request.parameter("rollback")) {
             case "", "none" -> update.setSpec(changedSpec(request, body, service));
             case "previous" -> update.setSpec(service.getSpec()).setRollback(UpdateServiceRequest.Rollback.PREVIOUS);

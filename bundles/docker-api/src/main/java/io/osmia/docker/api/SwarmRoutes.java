@@ -43,13 +43,13 @@ final class SwarmRoutes {
                         "swarm is not locked; a locked manager takes its key at start: 'osmia node --unlock-key KEY'"));
     }
 
-    private static Cluster cluster(Request request) throws HttpException {
-        return request.client().clusters().list().stream().findFirst()
+    private static Cluster cluster(OsmiaClient client) throws HttpException {
+        return client.clusters().list().stream().findFirst()
                 .orElseThrow(() -> new HttpException(503, "the cluster is being founded; try again"));
     }
 
     private static void inspect(Request request) throws IOException {
-        Cluster cluster = cluster(request);
+        Cluster cluster = cluster(request.client());
         request.response().json(200, out -> {
             writeCluster(out.beginObject(), cluster);
             DockerJson.write(out.name("JoinTokens"), cluster.getRootCa().getJoinTokens());
@@ -82,7 +82,7 @@ final class SwarmRoutes {
     private static void update(Request request) throws IOException {
         JsonObject body = request.body();
         Version version = request.objectVersion("swarm");
-        Cluster cluster = cluster(request);
+        Cluster cluster = cluster(request.client().linearizable());
         ClusterSpec stored = cluster.getSpec();
         ClusterSpec.Builder spec = SpecMerge.of(stored, body, request.version()).toBuilder();
         // Clients leave out what they take for a default, but these three cannot change.

@@ -70,7 +70,7 @@ final class VolumeRoutes {
     private static void update(Request request) throws IOException {
         JsonElement changes = Json.at(request.body(), "Spec");
         Version version = request.objectVersion("volume");
-        Volume volume = request.object(OsmiaClient::volumes);
+        Volume volume = request.latest(OsmiaClient::volumes);
         JsonObject spec = DockerJson.echo(volume.getSpec(), request.version());
         if (!(changes instanceof JsonObject members)) {
             throw new HttpException(400, "invalid JSON: Spec must be an object");

@@ -1,9 +1,13 @@
 package io.osmia.docker.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import com.google.gson.stream.JsonWriter;
 import com.google.protobuf.Message;
 import io.osmia.docker.api.json.DockerJson;
+import io.osmia.docker.api.json.ListWriter;
 import io.osmia.docker.api.json.SpecMerge;
 import io.osmia.listener.http.HttpException;
 import io.osmia.wire.NonNullable;
@@ -22,6 +26,7 @@ import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.Volume;
 import io.osmia.wire.swarmkit.VolumeSpec;
+import java.io.IOException;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -94,6 +99,21 @@ class RoundTripPropertyTest {
             assertThat(DockerJson.echo(new RandomSpecs(random, Set.of()).of(prototype), ALL_VERSIONS).keySet())
                     .isNotEmpty();
         }
+    }
+
+    @Property(tries = 50)
+    void aListHasTheSameJsonAsItsSingleTasks(@ForAll Random random) throws IOException {
+        Task first = new RandomSpecs(random, Set.of()).of(Task.getDefaultInstance());
+        Task other = new RandomSpecs(random, Set.of()).of(Task.getDefaultInstance());
+        StringBuilder text = new StringBuilder();
+        JsonWriter out = new ListWriter(text).beginArray();
+        JsonArray expected = new JsonArray();
+        for (Task task : List.of(first, other, other.toBuilder().setSpec(first.getSpec()).build())) {
+            DockerJson.write(out, task);
+            expected.add(DockerJson.echo(task, ALL_VERSIONS));
+        }
+        out.endArray();
+        assertThat(text.toString()).isEqualTo(expected.toString());
     }
 
     private static Message visible(Random random, Message prototype) {

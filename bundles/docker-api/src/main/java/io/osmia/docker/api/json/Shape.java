@@ -71,12 +71,15 @@ record Shape(Message prototype, List<Member> members) implements Codec {
             }
             return;
         }
+        boolean absent = field.hasPresence() && !parent.hasField(field);
+        if (absent && member.zero() != Zero.WRITTEN) {
+            return;
+        }
         Object value = parent.getField(field);
         boolean written = switch (member.zero()) {
             case WRITTEN -> true;
             case ABSENT -> !isZero(field, value);
-            case USUAL -> value instanceof Message ? parent.hasField(field)
-                    : value instanceof EnumValueDescriptor || !isZero(field, value);
+            case USUAL -> value instanceof Message || value instanceof EnumValueDescriptor || !isZero(field, value);
         };
         if (written) {
             member.codec().write(out.name(member.key()), value, version);

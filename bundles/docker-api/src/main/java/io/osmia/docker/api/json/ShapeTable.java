@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 final class ShapeTable {
 
     private static final Pattern MEMBER = Pattern.compile("(?<key>\\w+|\\.\\.\\.)=?(?<path>[\\w.]*)"
-            + "(?:(?<relation>[:^])(?<shape>\\w+))?(?<zero>[!?]?)(?:@(?<since>\\d+))?(?:#(?<constant>.+))?");
+            + "(?:(?<relation>[:^])(?<shape>\\w+))?(?<zero>[!?]?)(?<recurs>\\*?)(?:@(?<since>\\d+))?(?:#(?<constant>.+))?");
     private static final Map<String, List<String>> LINES = lines();
     private static final Map<Descriptor, Shape> SHAPES = new ConcurrentHashMap<>();
 
@@ -67,7 +67,7 @@ final class ShapeTable {
             case "?" -> Zero.ABSENT;
             default -> Zero.USUAL;
         };
-        return new Member.Field(key, path, codec, zero,
+        return new Member.Field(key, path, parts.group("recurs").isEmpty() ? codec : new ListWriter.Recurring(codec), zero,
                 Integer.parseInt(Objects.requireNonNullElse(parts.group("since"), "0")));
     }
 
