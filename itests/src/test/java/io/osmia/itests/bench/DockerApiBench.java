@@ -82,14 +82,14 @@ public final class DockerApiBench {
                 host -> host.sh("docker stack deploy --resolve-image never -c " + file + " shop"),
                 host -> {
                     host.sh("docker stack rm shop");
-                    awaitTasks(host, 0);
+                    awaitTasks(host, "", 0);
                 });
     }
 
     private void lists() throws Exception {
         for (DockerHost host : List.of(dockerd, osmia)) {
             create(host, "web", REPLICAS);
-            awaitTasks(host, SERVICES * REPLICAS);
+            awaitTasks(host, "", SERVICES * REPLICAS);
         }
         compare("docker service ls, " + SERVICES + " services", host -> host.sh("docker service ls"), _ -> {});
         compare("GET /services?status=true", host -> read(host, "/services?status=true"), _ -> {});
@@ -115,8 +115,9 @@ public final class DockerApiBench {
 
     /** Clients that have begun to read the list and then wait show the memory that a list holds. */
     private static void manyTasks(DockerHost osmia, Process node) throws Exception {
-        create(osmia, "more", MANY_TASKS / SERVICES - REPLICAS);
-        awaitTasks(osmia, MANY_TASKS);
+        int replicas = MANY_TASKS / SERVICES - REPLICAS;
+        create(osmia, "more", replicas);
+        awaitTasks(osmia, "?filters=%7B%22service%22:%5B%22more" + (SERVICES - 1) + "%22%5D%7D", replicas);
         long begin = System.nanoTime();
         long bytes = read(osmia, "/tasks");
         Figures.print("GET /tasks, " + MANY_TASKS + " tasks, " + (bytes >> 20) + " MiB", Figures.millisSince(begin),
@@ -156,11 +157,11 @@ public final class DockerApiBench {
         }
     }
 
-    /** Waits until the scheduler has seen this number of tasks, and there are no others. */
-    private static void awaitTasks(DockerHost host, int count) {
+    /** Waits until the scheduler has seen this number of tasks, and the query finds no others. */
+    private static void awaitTasks(DockerHost host, String query, int count) {
         Awaitility.await().atMost(Duration.ofMinutes(10)).pollDelay(Duration.ZERO).pollInterval(Duration.ofSeconds(1))
                 .until(() -> {
-                    String tasks = host.call("GET", "/tasks", "").body();
+                    String tasks = host.call("GET", "/tasks" + query, "").body();
                     return count == 0
                             ? tasks.strip().equals("[]")
                             : Pattern.compile("no suitable node").matcher(tasks).results().count() == count;

@@ -1,7 +1,6 @@
 package io.osmia.docker.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.stream.JsonWriter;

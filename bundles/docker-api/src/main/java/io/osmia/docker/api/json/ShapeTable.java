@@ -67,7 +67,8 @@ final class ShapeTable {
             case "?" -> Zero.ABSENT;
             default -> Zero.USUAL;
         };
-        return new Member.Field(key, path, parts.group("recurs").isEmpty() ? codec : new ListWriter.Recurring(codec), zero,
+        return new Member.Field(key, path, parts.group("recurs").isEmpty() ? codec : new ListWriter.Recurring(codec),
+                zero,
                 Integer.parseInt(Objects.requireNonNullElse(parts.group("since"), "0")));
     }
 
