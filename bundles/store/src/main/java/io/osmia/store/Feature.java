@@ -1,6 +1,7 @@
 package io.osmia.store;
 
 import io.osmia.wire.DockerSocket;
+import io.osmia.wire.HostAccessLabels;
 import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.PredefinedNetworks;
 import io.osmia.wire.RegistryAuth;
@@ -24,6 +25,7 @@ import java.util.Set;
  */
 public enum Feature {
     DOCKER_SOCKET(3, "a Docker socket with swarm routes in a task"),
+    HOST_ACCESS(3, "a device or privilege of the machine"),
     PERIODIC_JOB(3, "a job with a schedule"),
     REGISTRY_LOGIN(2, "a stored login to a registry"),
     ADOPTED_STORAGE(2, "a volume with existing storage"),
@@ -56,6 +58,9 @@ public enum Feature {
         Set<Feature> used = EnumSet.noneOf(Feature.class);
         if (DockerSocket.of(spec).isServed()) {
             used.add(DOCKER_SOCKET);
+        }
+        if (HostAccessLabels.isUsed(spec.getTask())) {
+            used.add(HOST_ACCESS);
         }
         if (ScheduleLabels.isPeriodic(spec)) {
             used.add(PERIODIC_JOB);

@@ -17,7 +17,7 @@ import java.util.Set;
  *     names of the ContainerSpec fields ({@code command}, {@code stop_signal}, ...); those of limits with the prefix
  *     {@code resources.} ({@code resources.memory_bytes}); {@code log_driver}; {@code ports} for publishing ports
  *     on the host; and {@code networks} for joining a {@link TaskNetwork}. {@code secrets} and {@code configs} stand for
- *     {@link TaskFile}
+ *     {@link TaskFile}; {@link HostAccess} has further names
  * @param handleVersions versions of handles that it can recover
  * @param labels engine labels to add to the node's description
  * @param engineVersion version of the container engine; empty when there is none or it is unknown

@@ -8,13 +8,22 @@ package io.osmia.api.executor;
  * @param seccomp filter of system calls
  * @param appArmor AppArmor profile
  * @param noNewPrivileges whether the processes are prevented from gaining privileges, e.g. by setuid programs
+ * @param host devices, namespaces and privileges of the machine
  */
 public record Privileges(
-        CredentialSpec credentialSpec, SeLinux seLinux, Seccomp seccomp, AppArmor appArmor, boolean noNewPrivileges) {
+        CredentialSpec credentialSpec, SeLinux seLinux, Seccomp seccomp, AppArmor appArmor, boolean noNewPrivileges,
+        HostAccess host) {
 
     /** The engine's defaults. */
     public static final Privileges DEFAULT =
             new Privileges(CredentialSpec.NONE, SeLinux.DEFAULT, Seccomp.DEFAULT, AppArmor.DEFAULT, false);
+
+    /** Settings without access to the machine. */
+    public Privileges(
+            CredentialSpec credentialSpec, SeLinux seLinux, Seccomp seccomp, AppArmor appArmor,
+            boolean noNewPrivileges) {
+        this(credentialSpec, seLinux, seccomp, appArmor, noNewPrivileges, HostAccess.NONE);
+    }
 
     /**
      * Location of a credential spec; at most one of the fields is set.

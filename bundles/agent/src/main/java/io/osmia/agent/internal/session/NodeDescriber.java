@@ -7,6 +7,7 @@ import io.osmia.roles.Credentials;
 import io.osmia.templates.TaskData;
 import io.osmia.wire.ExecutorClaims;
 import io.osmia.wire.FeatureLevel;
+import io.osmia.wire.HostAccessLabels;
 import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.PredefinedNetworks;
 import io.osmia.wire.swarmkit.EngineDescription;
@@ -16,6 +17,7 @@ import io.osmia.wire.swarmkit.Platform;
 import io.osmia.wire.swarmkit.PluginDescription;
 import io.osmia.wire.swarmkit.Resources;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -99,6 +101,10 @@ public final class NodeDescriber {
                                 .filter(network -> executor.honours().contains("networks." + network))
                                 .forEach(network -> plugins.add(plugin(NETWORK, network)));
                         labels.putAll(executor.labels());
+                        List<String> permissions = HostAccessLabels.permissions(executor.honours());
+                        if (!permissions.isEmpty()) {
+                            labels.put(HostAccessLabels.nodeLabel(executor.kind()), String.join(",", permissions));
+                        }
                         if (!executor.engineVersion().isEmpty()) {
                             labels.put(ENGINE_LABEL + executor.kind(), executor.engineVersion());
                         }

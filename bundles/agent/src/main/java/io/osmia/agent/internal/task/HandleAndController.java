@@ -34,7 +34,8 @@ record HandleAndController(TaskHandle handle, TaskController controller) {
             if (field.isPresent()) {
                 throw new ExecutorException(name(offer) + " does not support " + field.get(), false);
             }
-            Optional<String> objection = MountPaths.objection(container);
+            Optional<String> objection = MountPaths.objection(container)
+                    .or(() -> HostAccessMapping.refusal(task, offer.description().honours()));
             if (objection.isPresent()) {
                 throw ExecutorException.permanent(objection.get());
             }

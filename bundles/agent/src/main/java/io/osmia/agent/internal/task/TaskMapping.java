@@ -80,7 +80,7 @@ public final class TaskMapping {
                 task.getSlot(),
                 task.getAnnotations().getLabelsMap(),
                 task.getServiceAnnotations().getLabelsMap(),
-                workload(task.getSpec().getGeneric().getKind(), container),
+                HostAccessMapping.addTo(workload(task.getSpec().getGeneric().getKind(), container), task),
                 resources(task),
                 ports(task),
                 ContainerParts.driver(task.getLogDriver()));

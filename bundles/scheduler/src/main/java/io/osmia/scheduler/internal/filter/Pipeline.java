@@ -70,6 +70,7 @@ public final class Pipeline {
         PluginFilter.of(task).ifPresent(filters::add);
         ExecutorFilter.of(task, need).ifPresent(filters::add);
         NetworkFilter.of(task, need).ifPresent(filters::add);
+        HostAccessFilter.of(task, need).ifPresent(filters::add);
         FeatureFilter.of(task).ifPresent(filters::add);
         ConstraintFilter.of(task, compiler, tracker).ifPresent(filters::add);
         PlatformFilter.of(task).ifPresent(filters::add);

@@ -1,10 +1,14 @@
 package io.osmia.shell.internal.service;
 
 import io.osmia.client.text.Pairs;
+import io.osmia.client.text.SecurityOptions;
 import io.osmia.shell.internal.command.Heading;
+import io.osmia.wire.HostAccessLabels;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -24,6 +28,9 @@ final class KernelFlags {
     @Option(names = "--container-label", paramLabel = "KEY=VALUE", description = "Label of the containers; replaces all. Repeatable.")
     private @Nullable List<String> labels;
 
+    @Option(names = "--security-opt", paramLabel = "OPTION", description = "no-new-privileges, apparmor=unconfined, seccomp=unconfined, label=disable, or label=user:NAME (also role, type, level); replaces all. Repeatable.")
+    private @Nullable List<String> security;
+
     @Option(names = "--isolation", paramLabel = "default|process|hyperv", description = "Isolation on Windows nodes.")
     private @Nullable String isolation;
 
@@ -38,7 +45,14 @@ final class KernelFlags {
             container(spec).clearSysctls().putAllSysctls(Pairs.parse(EntryText.nonEmpty(sysctls), "sysctl"));
         }
         if (labels != null) {
-            container(spec).clearLabels().putAllLabels(Pairs.parse(EntryText.nonEmpty(labels), "container label"));
+            // Flags of their own set the labels for host access, so users do not expect to repeat them here.
+            Map<String, String> kept = new TreeMap<>(container(spec).getLabelsMap());
+            kept.keySet().retainAll(HostAccessLabels.ALL);
+            container(spec).clearLabels().putAllLabels(kept)
+                    .putAllLabels(Pairs.parse(EntryText.nonEmpty(labels), "container label"));
+        }
+        if (security != null) {
+            container(spec).setPrivileges(SecurityOptions.parse(EntryText.nonEmpty(security)));
         }
         if (isolation != null) {
             container(spec).setIsolation(switch (isolation) {

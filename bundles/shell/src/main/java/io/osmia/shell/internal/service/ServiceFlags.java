@@ -75,6 +75,9 @@ final class ServiceFlags {
     private final RollbackFlags rollback = new RollbackFlags();
 
     @Mixin
+    private final HostAccessFlags hostAccess = new HostAccessFlags();
+
+    @Mixin
     private final ScheduleFlags schedule = new ScheduleFlags();
 
     @Option(names = "--strategy", paramLabel = "NAME", description = "Strategy that places the tasks, such as spread or binpack (see osmia strategy ls). An empty NAME: the default of the cluster.")
@@ -114,6 +117,7 @@ final class ServiceFlags {
             health.mergeInto(spec);
             mounts.mergeInto(spec);
             resources.mergeInto(spec);
+            hostAccess.mergeInto(spec.getTaskBuilder());
             placement.mergeInto(spec);
             restart.mergeInto(spec);
             update.mergeInto(spec);

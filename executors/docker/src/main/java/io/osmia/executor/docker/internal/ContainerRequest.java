@@ -126,6 +126,7 @@ record ContainerRequest(String name, String image, ObjectNode body, ApiVersion n
         strings(host, "CapDrop", workload.capabilityDrop());
         strings(host, "Sysctls", workload.sysctls());
         privileges(host, task);
+        HostAccessFields.put(host, workload.privileges().host());
         if (!task.logDriver().equals(Driver.NONE)) {
             ObjectNode log = host.putObject("LogConfig");
             text(log, "Type", task.logDriver().name());

@@ -74,26 +74,36 @@ public final class DockerExecutor
 
         @AttributeDefinition(description = "How many containers are made or started at once", min = "1", max = "1000")
         int parallel() default 16;
+
+        @AttributeDefinition(description = "Devices and privileges of this machine that containers may get, with commas between them")
+        String allow() default "";
     }
 
     private final Settings settings;
     private final String version;
+    private final Set<String> honoured;
     private final ControllerContext host;
     private final ContainerLogs logs;
 
     @Activate
     public DockerExecutor(BundleContext context, Config config) {
-        this(settings(config), context.getBundle().getVersion().toString());
+        this(settings(config), context.getBundle().getVersion().toString(), MountedFiles.SHARED, config.allow());
     }
 
     DockerExecutor(Settings settings, String version) {
         this(settings, version, MountedFiles.SHARED);
     }
 
+    DockerExecutor(Settings settings, String version, MountedFiles files) {
+        this(settings, version, files, "");
+    }
+
     /**
      * @param files secrets and configs of the tasks
+     * @param allow the access to the machine that tasks may get
      */
-    DockerExecutor(Settings settings, String version, MountedFiles files) {
+    private DockerExecutor(Settings settings, String version, MountedFiles files, String allow) {
+        this.honoured = ContainerFields.honoured(allow);
         this.settings = settings;
         this.version = version;
         Engine engine = new Engine(settings);
@@ -139,7 +149,7 @@ public final class DockerExecutor
                 settings.enabled() ? state.why() : off,
                 Set.of("*"),
                 Set.of(),
-                ContainerFields.HONOURED,
+                state.facts().cdi() ? ContainerFields.withCdi(honoured) : honoured,
                 Set.of(HANDLE_VERSION),
                 state.facts().labels(),
                 state.facts().version(),

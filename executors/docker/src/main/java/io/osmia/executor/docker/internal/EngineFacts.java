@@ -15,10 +15,12 @@ import java.util.Map;
  * @param labels labels of the engine; if a key appears several times, the last value counts
  * @param plugins plugins for containers
  * @param files how containers get access to secrets and configs
+ * @param cdi whether it knows CDI names, as Docker does from version 25 on if that is enabled
  */
-record EngineFacts(String version, Map<String, String> labels, List<EnginePlugin> plugins, FileAccess files) {
+record EngineFacts(String version, Map<String, String> labels, List<EnginePlugin> plugins, FileAccess files,
+        boolean cdi) {
 
-    static final EngineFacts NONE = new EngineFacts("", Map.of(), List.of(), FileAccess.PLAIN);
+    static final EngineFacts NONE = new EngineFacts("", Map.of(), List.of(), FileAccess.PLAIN, false);
 
     private static final Map<String, String> TYPE_OF_CAPABILITY =
             Map.of("volumedriver", "Volume", "networkdriver", "Network", "logdriver", "Log", "authz", "Authorization");
@@ -37,7 +39,8 @@ record EngineFacts(String version, Map<String, String> labels, List<EnginePlugin
         }
         plugins.add(new EnginePlugin("Network", "overlay"));
         return new EngineFacts(
-                info.path("ServerVersion").asText(), Map.copyOf(labels), sorted(plugins), FileAccess.of(info));
+                info.path("ServerVersion").asText(), Map.copyOf(labels), sorted(plugins), FileAccess.of(info),
+                !info.path("CDISpecDirs").isEmpty());
     }
 
     /**
@@ -57,7 +60,7 @@ record EngineFacts(String version, Map<String, String> labels, List<EnginePlugin
                 }
             }
         }
-        return new EngineFacts(version, labels, sorted(all), files);
+        return new EngineFacts(version, labels, sorted(all), files, cdi);
     }
 
     private static List<EnginePlugin> sorted(List<EnginePlugin> plugins) {

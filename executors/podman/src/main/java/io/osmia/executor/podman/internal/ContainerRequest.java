@@ -68,6 +68,7 @@ final class ContainerRequest {
         addProcess(request, task);
         addPlace(request, task, network);
         addPrivileges(request, workload);
+        HostAccessFields.addTo(request, workload.privileges().host());
         Mounts.addTo(request, task);
         Limits.addTo(request, task);
         LogSettings.addTo(request, task.logDriver());

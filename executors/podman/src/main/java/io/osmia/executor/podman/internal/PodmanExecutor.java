@@ -67,11 +67,15 @@ public final class PodmanExecutor
 
         @AttributeDefinition(description = "Network of containers: bridge, host, none, pasta or slirp4netns; empty for Podman's choice")
         String network() default "";
+
+        @AttributeDefinition(description = "Devices and privileges of this machine that containers may get, with commas between them")
+        String allow() default "";
     }
 
     private final boolean enabled;
     private final String version;
     private final Path socket;
+    private final Set<String> honoured;
     private final ControllerContext host;
 
     @Activate
@@ -80,7 +84,7 @@ public final class PodmanExecutor
                 config.enabled(),
                 Path.of(config.socket()),
                 config.network(),
-                context.getBundle().getVersion().toString());
+                context.getBundle().getVersion().toString(), MountedFiles.SHARED, config.allow());
     }
 
     PodmanExecutor(Path socket, String network, String version) {
@@ -91,11 +95,18 @@ public final class PodmanExecutor
         this(enabled, socket, network, version, MountedFiles.SHARED);
     }
 
+    PodmanExecutor(boolean enabled, Path socket, String network, String version, MountedFiles files) {
+        this(enabled, socket, network, version, files, "");
+    }
+
     /**
      * @param enabled whether it accepts new tasks; existing workloads are managed in any case
      * @param files secrets and configs of the tasks
+     * @param allow the access to the machine that tasks may get
      */
-    PodmanExecutor(boolean enabled, Path socket, String network, String version, MountedFiles files) {
+    private PodmanExecutor(boolean enabled, Path socket, String network, String version, MountedFiles files,
+            String allow) {
+        this.honoured = ContainerFields.withCdi(ContainerFields.honoured(allow));
         if (!NETWORKS.contains(network)) {
             throw new IllegalArgumentException(
                     "network '" + network + "' of io.osmia.executor.podman.cfg is not one of "
@@ -129,7 +140,7 @@ public final class PodmanExecutor
                 enabled ? engine.message() : OFF,
                 Set.of("*"),
                 Set.of(),
-                ContainerFields.HONOURED,
+                honoured,
                 Set.of(HANDLE_VERSION),
                 Map.of(),
                 engine.version(),

@@ -1,0 +1,182 @@
+package io.osmia.wire;
+
+import io.osmia.wire.swarmkit.GenericResource;
+import io.osmia.wire.swarmkit.NamedGenericResource;
+import io.osmia.wire.swarmkit.TaskSpec;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The devices, namespaces and privileges of its machine that a container asks for (rule 4.2.5). They are labels of the
+ * container and not of the service, so that a change replaces the tasks.
+ *
+ * @param devices {@code /dev/PATH[:TARGET][:rwm]}, a CDI name, or {@code resource:KIND} for the reserved names of that kind
+ * @param shmBytes size of {@code /dev/shm}; 0 for the engine's default
+ */
+public record HostAccessLabels(List<String> devices, boolean privileged, long shmBytes, boolean hostPid,
+        boolean hostIpc) {
+
+    public static final String DEVICES = "osmia.devices";
+    public static final String PRIVILEGED = "osmia.privileged";
+    public static final String SHM_SIZE = "osmia.shm-size";
+    public static final String PID = "osmia.pid";
+    public static final String IPC = "osmia.ipc";
+    public static final List<String> ALL = List.of(DEVICES, PRIVILEGED, SHM_SIZE, PID, IPC);
+
+    /** Prefix of a device entry that stands for generic resources. */
+    public static final String RESOURCE = "resource:";
+
+    /** The permission that an executor grants by itself if its engine knows CDI names. */
+    public static final String CDI = "cdi";
+
+    /** Prefix of the permissions among the fields that an executor honours. */
+    private static final String HONOURED = "host_access:";
+
+    private static final String PATH = "(?:/(?!\\.\\.?(?:[/:]|$))[^/:,\\s]+)+";
+    private static final Pattern DEVICE = Pattern.compile("/dev" + PATH + "(?::" + PATH + ")?(?::[rwm]{1,3})?");
+    private static final Pattern CDI_NAME = Pattern.compile("[a-zA-Z][\\w.-]*/[a-zA-Z][\\w.-]*=[\\w.:-]+");
+    private static final Pattern SIZE = Pattern.compile("(\\d{1,15})|(\\d{1,9})([kmg])b?");
+    private static final int LONGEST_ENTRY = 512;
+
+    public HostAccessLabels {
+        devices = List.copyOf(devices);
+    }
+
+    /** Whether the container has one of the labels. */
+    public static boolean isUsed(TaskSpec task) {
+        return task.getContainer().getLabelsCount() > 0 && ALL.stream().anyMatch(task.getContainer()::containsLabels);
+    }
+
+    /** @throws IllegalArgumentException with a message for the user */
+    public static HostAccessLabels of(TaskSpec task) {
+        Map<String, String> labels = task.getContainer().getLabelsMap();
+        HostAccessLabels access = new HostAccessLabels(
+                entries(labels.getOrDefault(DEVICES, "")).stream().map(entry -> device(entry, task)).toList(),
+                is(labels, PRIVILEGED, "true", "false"),
+                labels.containsKey(SHM_SIZE) ? size(labels.get(SHM_SIZE)) : 0,
+                is(labels, PID, "host", "private"),
+                is(labels, IPC, "host", "private"));
+        if (access.hostIpc && access.shmBytes > 0) {
+            throw invalid(SHM_SIZE,
+                    "with " + IPC + "=host the container uses the machine's /dev/shm; leave out one of them");
+        }
+        return access;
+    }
+
+    /** The parts of a list with commas. */
+    public static List<String> entries(String list) {
+        return Stream.of(list.split(",", -1)).map(String::strip).filter(entry -> !entry.isEmpty()).toList();
+    }
+
+    private static String device(String entry, TaskSpec task) {
+        if (entry.startsWith(RESOURCE)) {
+            String kind = entry.substring(RESOURCE.length());
+            if (task.getResources().getReservations().getGenericList().stream()
+                    .noneMatch(reserved -> reserved.getDiscreteResourceSpec().getKind().equals(kind))) {
+                throw invalid(DEVICES, entry + " needs a reservation of the generic resource " + kind);
+            }
+        } else if (entry.length() > LONGEST_ENTRY || !(DEVICE.matcher(entry).matches() || isCdiName(entry))) {
+            throw invalid(DEVICES,
+                    "'" + entry + "' is no device below /dev; write it like /dev/dri, /dev/ttyUSB0:/dev/modem:rw,"
+                            + " vendor.example/class=name (CDI) or resource:gpu");
+        }
+        return entry;
+    }
+
+    public static boolean isCdiName(String name) {
+        return CDI_NAME.matcher(name).matches();
+    }
+
+    private static boolean is(Map<String, String> labels, String key, String on, String off) {
+        String value = labels.getOrDefault(key, off);
+        if (!value.equals(on) && !value.equals(off)) {
+            throw invalid(key, "use " + on + " or " + off + ", not '" + value + "'");
+        }
+        return value.equals(on);
+    }
+
+    private static long size(String text) {
+        Matcher size = SIZE.matcher(text.toLowerCase(Locale.ROOT));
+        if (!size.matches()) {
+            throw invalid(SHM_SIZE, "'" + text + "' is no size; write it like 512m or 2g");
+        }
+        return size.group(1) != null
+                ? Long.parseLong(size.group(1))
+                : Long.parseLong(size.group(2)) << (10 * ("kmg".indexOf(size.group(3)) + 1));
+    }
+
+    private static IllegalArgumentException invalid(String label, String problem) {
+        return new IllegalArgumentException("container label " + label + ": " + problem);
+    }
+
+    /** The permissions among the fields that an executor honours. */
+    public static List<String> permissions(Set<String> honours) {
+        return honours.stream()
+                .filter(field -> field.startsWith(HONOURED))
+                .map(field -> field.substring(HONOURED.length()))
+                .sorted()
+                .toList();
+    }
+
+    /** The engine label with the permissions of an executor. */
+    public static String nodeLabel(String executorKind) {
+        return "osmia.executor." + executorKind + ".host-access";
+    }
+
+    /** The devices, with the names among these generic resources in place of each {@code resource:KIND}. */
+    public List<String> devices(List<GenericResource> resources) {
+        return devices.stream()
+                .flatMap(entry -> entry.startsWith(RESOURCE) ? names(entry, resources).stream() : Stream.of(entry))
+                .toList();
+    }
+
+    private static List<String> names(String entry, List<GenericResource> resources) {
+        return resources.stream()
+                .map(GenericResource::getNamedResourceSpec)
+                .filter(named -> entry.equals(RESOURCE + named.getKind()))
+                .map(NamedGenericResource::getValue)
+                .toList();
+    }
+
+    /**
+     * Why a node does not grant this access, if so.
+     *
+     * @param permissions those of the executor; one that ends in a star stands for all that begin like it
+     * @param resources the generic resources of the node, or those assigned to the task
+     */
+    public Optional<String> refusal(List<String> permissions, List<GenericResource> resources) {
+        List<String> missing =
+                needed().filter(need -> permissions.stream().noneMatch(given -> covers(given, need))).toList();
+        if (!missing.isEmpty()) {
+            return Optional.of("host access not allowed (" + String.join(", ", missing) + ")");
+        }
+        if (!permissions.contains(CDI) && devices(resources).stream().anyMatch(HostAccessLabels::isCdiName)) {
+            return Optional.of("no support for CDI devices");
+        }
+        return devices.stream()
+                .filter(entry -> entry.startsWith(RESOURCE) && names(entry, resources).isEmpty())
+                .findFirst()
+                .map(entry -> "no device names for " + entry);
+    }
+
+    private Stream<String> needed() {
+        Stream<String> switches = Stream.of(
+                privileged ? "privileged" : "", shmBytes > 0 ? "shm-size" : "", hostPid ? "pid" : "",
+                hostIpc ? "ipc" : "");
+        return Stream.concat(
+                devices.stream().map(entry -> entry.startsWith("/") ? entry.split(":", 2)[0] : entry),
+                switches.filter(name -> !name.isEmpty()));
+    }
+
+    private static boolean covers(String permission, String need) {
+        return permission.endsWith("*")
+                ? need.startsWith(permission.substring(0, permission.length() - 1))
+                : need.equals(permission);
+    }
+}
