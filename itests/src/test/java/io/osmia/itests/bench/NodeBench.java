@@ -53,7 +53,7 @@ public final class NodeBench {
                 LockSupport.parkNanos(1_000_000);
             }
             // Includes the running time of the command, because users wait for that too.
-            Distribution.Result result = node.cli("node", "ls");
+            Distribution.Result result = node.installedCli("node", "ls");
             if (result.code() != 0) {
                 throw new IllegalStateException(result.err());
             }
@@ -79,7 +79,7 @@ public final class NodeBench {
         List<Double> millis = new ArrayList<>();
         for (int i = 0; i < COMMANDS; i++) {
             long begin = System.nanoTime();
-            Distribution.Result result = node.cli("service", "ls");
+            Distribution.Result result = node.installedCli("service", "ls");
             millis.add((System.nanoTime() - begin) / 1e6);
             if (result.code() != 0) {
                 throw new IllegalStateException(result.err());

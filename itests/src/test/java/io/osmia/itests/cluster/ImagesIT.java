@@ -2,7 +2,6 @@ package io.osmia.itests.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.client.connect.Connections;
 import io.osmia.engines.BusyboxRoot;
 import io.osmia.engines.PrivateDocker;
 import io.osmia.engines.PrivateEngine;
@@ -15,23 +14,16 @@ import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
-import io.osmia.shell.Shell;
-import io.osmia.shell.Surroundings;
 import io.osmia.wire.swarmkit.Task;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -185,17 +177,7 @@ class ImagesIT {
         return result.out();
     }
 
-    /** Calls the command line in this JVM, which saves starting another one for each command. */
     private Distribution.Result run(String input, String line) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        ByteArrayOutputStream err = new ByteArrayOutputStream();
-        try (Connections connections = new Connections()) {
-            int code = new Shell(new Surroundings(
-                    new ByteArrayInputStream(input.getBytes(UTF_8)), new PrintStream(out, true, UTF_8),
-                    new PrintStream(err, true, UTF_8), Map.of("SWARM_SOCKET", manager.socket().toString()), "",
-                    InstantSource.system(), pause -> LockSupport.parkNanos(pause.toNanos()), connections))
-                    .run(line.split(" "));
-            return new Distribution.Result(code, out.toString(UTF_8), err.toString(UTF_8));
-        }
+        return Distribution.inThisJvm(input, manager.socket(), line.split(" "));
     }
 }

@@ -301,7 +301,13 @@ public final class Node implements AutoCloseable {
         return process().exitValue();
     }
 
-    public Distribution.Result cli(String... words) throws IOException, InterruptedException {
+    /** Runs a command for this node in the test's JVM. */
+    public Distribution.Result cli(String... words) {
+        return Distribution.inThisJvm("", socket(), words);
+    }
+
+    /** The same with the installed command, in a process of its own. */
+    public Distribution.Result installedCli(String... words) throws IOException, InterruptedException {
         List<String> all = new ArrayList<>(List.of("--socket", socket().toString()));
         all.addAll(List.of(words));
         return Distribution.osmia(all.toArray(String[]::new));

@@ -187,7 +187,7 @@ class ImportIT {
     void aTakenNameAndAnUnsupportedNetworkAreNamedWithTheirServices() throws Exception {
         cluster.osmia("secret", "create", "taken", dir.resolve("other").toString());
 
-        Distribution.Result result = cluster.manager().cli("cluster", "import", withSnapshot.toString());
+        Distribution.Result result = cluster.manager().installedCli("cluster", "import", withSnapshot.toString());
 
         assertThat(result.code()).isEqualTo(1);
         assertThat(result.out().replaceAll(" +", " ")).contains(
@@ -198,7 +198,7 @@ class ImportIT {
                 "service shop_web unchanged", "0 changes made.");
 
         cluster.osmia("network", "create", "six");
-        assertThat(cluster.manager().cli("cluster", "import", "--dry-run", withSnapshot.toString()).out())
+        assertThat(cluster.manager().installedCli("cluster", "import", "--dry-run", withSnapshot.toString()).out())
                 .containsPattern("six +differs .* imported services use it")
                 .containsPattern("needs-six +create");
     }
@@ -227,7 +227,7 @@ class ImportIT {
     }
 
     private static List<String> results(Path copy, String... flags) throws Exception {
-        Distribution.Result result = cluster.manager().cli(Stream
+        Distribution.Result result = cluster.manager().installedCli(Stream
                 .concat(Stream.of("cluster", "import", copy.toString(), "--format", "json"), Stream.of(flags))
                 .toArray(String[]::new));
         assertThat(result.code()).as(result.out() + result.err()).isZero();
@@ -242,7 +242,7 @@ class ImportIT {
     }
 
     private static String refusal(Path copy) throws Exception {
-        Distribution.Result result = cluster.manager().cli("cluster", "import", copy.toString());
+        Distribution.Result result = cluster.manager().installedCli("cluster", "import", copy.toString());
         assertThat(result.code()).isEqualTo(1);
         return result.err();
     }

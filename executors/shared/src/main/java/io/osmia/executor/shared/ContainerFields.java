@@ -52,7 +52,7 @@ public final class ContainerFields {
             "networks.bridge");
 
     private static final Pattern PERMISSION =
-            Pattern.compile("privileged|shm-size|pid|ipc|\\*|/dev/\\S+|resource:\\S+|[\\w.-]+/[\\w.-]+=\\S+");
+            Pattern.compile("privileged|shm-size|pid|ipc|\\*|/dev/\\S+|resource:\\S+|[\\w.-]+/([\\w.-]+=\\S+|\\*)");
 
     private ContainerFields() {}
 
