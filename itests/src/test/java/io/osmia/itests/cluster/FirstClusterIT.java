@@ -39,7 +39,7 @@ class FirstClusterIT {
     void theWalkLineByLine() throws Exception {
         try (Cluster cluster = Cluster.in(dir)) {
             Node first = cluster.found("node-1");
-            assertThat(AskingAgain.installedCli(first, "cluster", "inspect").out())
+            assertThat(AskingAgain.cli(first, "cluster", "inspect").out())
                     .containsPattern("Worker\\s*: SWMTKN-1-")
                     .containsPattern("Manager\\s*: SWMTKN-1-");
 
@@ -80,7 +80,7 @@ class FirstClusterIT {
 
     /** Uses the join command exactly as a manager prints it. */
     private static Node join(Cluster cluster, String name, String role) throws Exception {
-        String printed = AskingAgain.installedCli(cluster.node("node-1"), "cluster", "join-token", role).out();
+        String printed = AskingAgain.cli(cluster.node("node-1"), "cluster", "join-token", role).out();
         Matcher command = JOIN_COMMAND.matcher(printed);
         assertThat(command.find()).as(printed).isTrue();
         Node node = cluster.add(name, "--join-addr", command.group(1), "--join-token", command.group(2));
@@ -90,7 +90,7 @@ class FirstClusterIT {
 
     /** Expects all four nodes, one of them the leader. */
     private static void assertListed(Node asked) {
-        String table = AskingAgain.installedCli(asked, "node", "ls").out();
+        String table = AskingAgain.cli(asked, "node", "ls").out();
         assertThat(table.lines().findFirst().orElseThrow())
                 .matches("ID\\s+Name\\s+Membership\\s+Status\\s+Availability\\s+Manager Status\\s+Version");
         assertThat(table).containsPattern("node-1\\s+ACCEPTED\\s+READY\\s+ACTIVE\\s+REACHABLE( \\*)?" + VERSION);
@@ -101,7 +101,7 @@ class FirstClusterIT {
     }
 
     private static void create(Node asked, String name, int replicas) throws Exception {
-        AskingAgain.installedCli(asked, "service", "create", "--name", name, "--image", "osmia/host", "--replicas",
+        AskingAgain.cli(asked, "service", "create", "--name", name, "--image", "osmia/host", "--replicas",
                 replicas + "", "--command", "sleep", "--args", "100000");
     }
 
@@ -114,7 +114,7 @@ class FirstClusterIT {
     }
 
     private static void drain(Cluster cluster, Node drained) throws Exception {
-        AskingAgain.installedCli(drained, "node", "drain", "node-1");
+        AskingAgain.cli(drained, "node", "drain", "node-1");
         String id = drained.id().orElseThrow();
         Awaitility.await("all tasks run elsewhere")
                 .atMost(Node.SOON)
@@ -133,11 +133,11 @@ class FirstClusterIT {
         Collection<String> tasks = ids(asked.running());
         assertThat(HostProcesses.live(node.stateDir())).as("it has tasks of its own").isNotEmpty();
 
-        AskingAgain.installedCli(asked, "node", "promote", "node-2");
+        AskingAgain.cli(asked, "node", "promote", "node-2");
         cluster.awaitManager(node);
         assertSame(cluster, asked, processes, tasks);
 
-        AskingAgain.installedCli(cluster.node("node-4"), "node", "demote", "node-2");
+        AskingAgain.cli(cluster.node("node-4"), "node", "demote", "node-2");
         cluster.awaitWorker(node);
         assertSame(cluster, asked, processes, tasks);
     }
