@@ -190,8 +190,9 @@ class NodeShellTest {
         assertThat(consoles.complete(VIEWER, "ser")).containsExactly("service");
         assertThat(consoles.complete(VIEWER, "osmia:ser")).containsExactly("osmia:service");
         assertThat(consoles.complete(VIEWER, "service", "l")).containsExactlyInAnyOrder("ls", "logs");
-        assertThat(consoles.complete(OPERATOR, "osmia:service", "r")).containsExactly("restart", "rollback", "rm");
-        assertThat(consoles.complete(VIEWER, "service", "r")).isEmpty();
+        assertThat(consoles.complete(OPERATOR, "osmia:service", "r")).containsExactly("restart", "rollback", "run",
+                "runs", "rm");
+        assertThat(consoles.complete(VIEWER, "service", "r")).containsExactly("runs");
         assertThat(consoles.complete(OPERATOR, "node", "le")).isEmpty();
         assertThat(consoles.complete(OPERATOR, "quick")).isEmpty();
         assertThat(consoles.complete(VIEWER, "help", "service", "i")).containsExactly("inspect");
