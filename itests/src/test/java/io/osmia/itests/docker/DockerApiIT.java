@@ -77,12 +77,14 @@ class DockerApiIT {
                     deploy: {mode: global}
                 """);
         manager.sh("""
+                DOCKER_HOST=$DOCKER_HOST.wrong
+                eval "$(%s --socket %s docker env)"
                 docker network create -d overlay backend
                 docker service create -p 6379:6379 --network backend redis
                 NAME=$(docker service ls --format '{{.Name}}' --filter name=redis)
                 docker service scale $NAME=3
                 docker stack deploy -c %s shop
-                """.formatted(dir.resolve("stack.yml")));
+                """.formatted(Distribution.launcher(), cluster.on(1).socket(), dir.resolve("stack.yml")));
 
         cluster.awaitRunning("shop_cache", 2);
         String name = manager.sh("docker service ls --format '{{.Name}}' --filter name=redis");
