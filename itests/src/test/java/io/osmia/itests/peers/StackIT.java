@@ -27,6 +27,7 @@ class StackIT {
             x-process: &process
               image: osmia/host
               command: sleep 100000
+              stop_signal: SIGKILL
             x-quick: &quick
               monitor: 1s
             """;
@@ -134,10 +135,10 @@ class StackIT {
 
         assertThat(result.code()).isEqualTo(1);
         assertThat(result.err().lines()).satisfiesExactly(
-                line -> assertThat(line).contains("stack.yml, line 12: cannot create network s_tiny", "too small"),
+                line -> assertThat(line).contains("stack.yml, line 13: cannot create network s_tiny", "too small"),
                 line -> assertThat(line).contains(
-                        "line 8: cannot create service s_same-port: port '8080' is already in use by service 's_good'"),
-                line -> assertThat(line).contains("line 9: cannot create service s_template", "nothing was changed"));
+                        "line 9: cannot create service s_same-port: port '8080' is already in use by service 's_good'"),
+                line -> assertThat(line).contains("line 10: cannot create service s_template", "nothing was changed"));
         assertThat(manager.services()).isEmpty();
         assertThat(List.of(manager.networks(), manager.configs())).allMatch(List::isEmpty);
     }
@@ -152,8 +153,8 @@ class StackIT {
                 """);
 
         assertThat(result.code()).isEqualTo(1);
-        assertThat(result.err()).contains("line 8: the external network public does not exist",
-                "line 9: the external secret key does not exist");
+        assertThat(result.err()).contains("line 9: the external network public does not exist",
+                "line 10: the external secret key does not exist");
     }
 
     @Test
