@@ -36,7 +36,7 @@ class SwarmToolsIT {
     private static final String STACK = """
             version: "3.8"
             x-proxy: &proxy
-              image: ${BUSYBOX}
+              image: localhost/prometheus # for its dynamic loader; Traefik itself is too large to be copied
               command: /traefik --entrypoints.web.address=:8000 --global.checkNewVersion=false
                 --global.sendAnonymousUsage=false --providers.swarm.exposedByDefault=false
                 --providers.swarm.refreshSeconds=1
@@ -70,12 +70,9 @@ class SwarmToolsIT {
               prometheus:
                 image: localhost/prometheus
                 ports: ["9090:9090"]
-                configs: [prometheus.yml]
-                volumes: ["/var/run/docker.sock:/var/run/docker.sock:ro"]
+                volumes: ["./prometheus.yml:/prometheus.yml:ro", "/var/run/docker.sock:/var/run/docker.sock:ro"]
                 deploy:
                   placement: {constraints: [node.role == manager]}
-            configs:
-              prometheus.yml: {file: prometheus.yml}
             """;
 
     /** Targets are dropped, so nothing is scraped; the list of targets has them all the same. */
