@@ -72,7 +72,7 @@ class CommandRolesTest {
     void theseAreForNobody() {
         assertThat(of("nobody"))
                 .containsExactly("cluster certificate", "cluster import", "cluster recover", "cluster restore",
-                        "node doctor",
+                        "docker context", "docker env", "node doctor",
                         "node leave",
                         "quickstart", "shell");
     }

@@ -113,6 +113,15 @@ class SettingsTest {
                 .hasMessage("--listen-metrics is HOST:PORT, not '9090'");
     }
 
+    @Test
+    void theNamesOfTheDockerPortAreHostsAndAddresses() {
+        assertThat(flags.with("listen.docker.names", "a.example, 203.0.113.7,fd00::1").settings().dockerNames())
+                .containsExactly("a.example", "203.0.113.7", "fd00::1");
+        assertThatCode(settings()::requireSound).doesNotThrowAnyException();
+        assertThatThrownBy(flags.with("listen.docker.names", "tcp://a").settings()::requireSound)
+                .hasMessage("--docker-names is a list of host names and IP addresses, not 'tcp://a'");
+    }
+
     @Test // rule 6.15.13
     void aNodeHasOtherResourcesIfItIsTold() {
         assertThat(settings().genericResources()).isEmpty();
