@@ -307,8 +307,8 @@ class RenewalTest {
     }
 
     /**
-     * The certificate was issued while a clock was ahead. Other nodes refuse it, but the control socket of a manager
-     * asks for none.
+     * The certificate was issued while a clock was ahead. Other nodes refuse it, but a manager's control socket needs
+     * no certificate.
      */
     @Test
     void aCertificateThatHasYetToBeginIsRenewedAtOnce() throws Exception {

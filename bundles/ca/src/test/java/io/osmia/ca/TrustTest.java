@@ -47,7 +47,7 @@ class TrustTest {
         return signed(by, endedBefore, PrivateKeys.generate());
     }
 
-    /** A certificate with a lifetime of two hours that expired this long ago. */
+    /** A certificate with a lifetime of two hours that expired {@code endedBefore} ago. */
     private X509Certificate[] signed(RootCa by, Duration endedBefore, KeyPair pair) {
         Duration validity = Duration.ofHours(2);
         byte[] chain = by.sign(
@@ -95,7 +95,10 @@ class TrustTest {
         assertThatThrownBy(() -> node.trust(new byte[0])).isInstanceOf(CaException.class);
     }
 
-    /** It has the certificate of the first rotation, was off at its end, and returns during the second one. */
+    /**
+     * The node has its certificate from the first root rotation, was off when that rotation ended, and returns during
+     * the second rotation.
+     */
     @Test
     void aNodeThatMissedTheEndOfARotationKnowsItsManagersDuringTheNextOne() throws Exception {
         RootCa second = RootCa.create(founded);

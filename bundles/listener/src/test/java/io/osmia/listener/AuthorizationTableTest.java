@@ -63,7 +63,7 @@ class AuthorizationTableTest {
     private static final String MANAGER = Credentials.MANAGER_NAME;
     private static final String CLUSTER = ListenerFixture.CLUSTER;
 
-    /** All methods. */
+    /** The declared roles of every gRPC method. */
     private static final Map<String, MethodRoles> METHODS = methods();
 
     @TempDir
@@ -158,8 +158,7 @@ class AuthorizationTableTest {
     }
 
     /**
-     * Expects the result according to the declared roles: this text, followed by the list of roles, when the role is
-     * missing.
+     * Expects the result that the declared roles give: if the role is missing, this text followed by the list of roles.
      */
     private static Function<MethodRoles, String> asListed(String role, String text) {
         return method -> method.allows(role) ? null : text + "[" + String.join(" ", method.roles()) + "]";

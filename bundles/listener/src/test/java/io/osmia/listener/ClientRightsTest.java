@@ -40,7 +40,7 @@ class ClientRightsTest {
             "osmia.v1.Jobs/RunJob", "osmia.v1.Registries/Login", "osmia.v1.Registries/ResolveImage",
             "osmia.v1.Trials/Run");
 
-    /** Among managers, of nodes, and what gives out keys. */
+    /** Methods that clients may not call: calls among managers, calls of nodes, and calls that give out keys. */
     private static final List<String> OTHERS = List.of(
             "osmia.v1.Managers/Join", "osmia.v1.Managers/Leave", "osmia.v1.ManagerState/GetLogKeys",
             "osmia.v1.ManagerState/InstallLogKey", "osmia.v1.ManagerState/Backup", "osmia.v1.NodePlugins/Attend",

@@ -54,9 +54,7 @@ class DemotionTest {
         node.close();
     }
 
-    /**
-     * @param later how much newer the certificate is than the one in the store
-     */
+    /** @param later how much newer the presented certificate is than the stored certificate */
     private boolean isManager(Duration later) throws Exception {
         try {
             HealthGrpc.newBlockingStub(node.withCertificate(

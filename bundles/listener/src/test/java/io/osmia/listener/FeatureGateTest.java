@@ -33,7 +33,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Rule 8.9.2. The leader has no store here, so it checks nothing, like one of level 1. */
+/** Rule 8.9.2. The leader has no store here, so it checks no features, like a leader of feature level 1. */
 class FeatureGateTest extends TwoManagers {
 
     private static final Consumer<ServiceSpec.Builder> HOST =

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class FollowerReadsTest extends TwoManagers {
 
     /**
-     * A barrier controlled by the test. The first question succeeds at once, since a manager asks it when it starts.
+     * A read barrier controlled by the test. The first call succeeds at once, since a manager makes it at its start.
      */
     private static final class Barrier implements ReadBarrier {
 

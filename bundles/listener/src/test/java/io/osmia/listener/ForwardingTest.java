@@ -129,11 +129,11 @@ class ForwardingTest extends TwoManagers {
         membership.leads(ListenerFixture.NODE, leader.bound().remoteAddress());
 
         assertThat(answer.get(10, TimeUnit.SECONDS).getSecret().getId()).isEqualTo("s1");
-        // The call that was given up may still have reached the leader.
+        // The abandoned call may still have reached the leader.
         assertThat(names).containsOnlyOnce("a");
     }
 
-    /** The leader looks at the certificate of the connection at each call. */
+    /** The leader checks the connection's certificate at each call. */
     @Test
     void aConnectionDoesNotOutliveItsCertificate() {
         AtomicReference<Instant> issued = new AtomicReference<>(Instant.now().minus(Duration.ofHours(23)));

@@ -116,7 +116,7 @@ class HandshakesTest {
         awaitUnfinished(2);
     }
 
-    /** Connections without a network. */
+    /** An in-memory connection. */
     private static final class Line extends io.netty.channel.embedded.EmbeddedChannel {
 
         private final InetSocketAddress from;

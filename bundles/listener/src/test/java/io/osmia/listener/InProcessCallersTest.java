@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Channels that fronts open for their users. */
+/** In-process channels that an API front end opens on behalf of its users. */
 class InProcessCallersTest extends TwoManagers {
 
     private static ApiUser named(String name, ClientRole role) {

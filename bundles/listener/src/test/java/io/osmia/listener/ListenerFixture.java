@@ -48,7 +48,7 @@ final class ListenerFixture implements AutoCloseable {
     static final String NODE = "nodenodenodenodenodenode1";
     static final String CLUSTER = "clusterclusterclustercl01";
 
-    /** Longer than anything that a test does while the listeners stop. */
+    /** The listeners' grace period; longer than any test step that runs while they stop. */
     static final Duration GRACE = Duration.ofSeconds(30);
 
     final Services services = new Services();

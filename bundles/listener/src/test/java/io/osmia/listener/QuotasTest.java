@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** Rule 7.9.7. */
 class QuotasTest extends TwoManagers {
 
-    /** More than a client's flow control window takes. */
+    /** A config that is larger than a client's flow control window. */
     private static final Config LARGE = Config.newBuilder()
             .setSpec(ConfigSpec.newBuilder().setData(ByteString.copyFrom(new byte[(int) Quotas.CALLER_BYTES + 1])))
             .build();

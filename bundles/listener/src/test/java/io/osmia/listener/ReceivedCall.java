@@ -11,14 +11,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** A call as its client sees it. It reads no message until it is told to. */
+/** The client's side of a call. It reads no message until the test requests one. */
 final class ReceivedCall<Q, A> extends ClientCall.Listener<A> {
 
     final BlockingQueue<A> messages = new LinkedBlockingQueue<>();
     final CompletableFuture<Status> end = new CompletableFuture<>();
     private final ClientCall<Q, A> call;
 
-    /** Sends the headers only. */
+    /** Starts the call, and sends only its headers. */
     ReceivedCall(Channel channel, MethodDescriptor<Q, A> method) {
         call = channel.newCall(method, CallOptions.DEFAULT);
         call.start(this, new Metadata());

@@ -59,7 +59,7 @@ class RemoteApiTest {
         }
     }
 
-    /** Returns the root to everybody. */
+    /** Returns the root certificate to every caller. */
     private static final class Root extends CAGrpc.CAImplBase {
 
         @Override

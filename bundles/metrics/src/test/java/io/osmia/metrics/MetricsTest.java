@@ -231,7 +231,7 @@ class MetricsTest {
                     .write("GET /metrics HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
             return socket.getInputStream().read() >= 0;
         } catch (IOException e) {
-            return false; // reset
+            return false; // the server reset the connection
         }
     }
 

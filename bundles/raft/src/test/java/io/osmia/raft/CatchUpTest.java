@@ -41,7 +41,7 @@ class CatchUpTest {
         for (int i = 0; i < 300; i++) {
             cluster.create(great(prefix + i));
         }
-        // Only further entries bring the next snapshot, and how many depends on how long the last one took.
+        // Only new entries trigger the next snapshot; their number depends on how long the last snapshot took.
         TestCluster.soon().atMost(TestCluster.PATIENT).untilAsserted(() -> {
             touch(prefix + 0);
             for (String name : cluster.nodes.keySet()) {
@@ -62,7 +62,7 @@ class CatchUpTest {
         }));
     }
 
-    /** A large node: the log is purged by whole segments, of 4 MiB. */
+    /** A large node object, because the log is purged only in whole segments of 4 MiB. */
     private static io.osmia.wire.swarmkit.Node great(String id) {
         return Fixture.node(id).toBuilder()
                 .setDescription(NodeDescription.newBuilder().setHostname("x".repeat(16_000)))
@@ -76,14 +76,14 @@ class CatchUpTest {
         cluster.leader();
         createAndPurge("a", 0);
         Node second = cluster.join("n2");
-        // Its log has them before its store does.
+        // The new member's log has the entries before its store has applied them.
         TestCluster.soon().until(() -> second.raft.view().count(Table.NODES) == 300);
         cluster.join("n3");
 
         Node away = cluster.follower();
         cluster.stop(away.name);
         createAndPurge("b", away.raft.appliedIndex());
-        // It may get its former raft port again. The leader must not reach it before this test listens.
+        // The member may get its former raft port again. The leader must not reach it before this test listens.
         cluster.cut(away.name);
         Node back = cluster.open(away.name, Start.RECOVER);
         try (Subscription follower = back.raft.subscribe("test", 2000)) {
@@ -95,7 +95,7 @@ class CatchUpTest {
         cluster.create("c");
         cluster.awaitEverywhere("c");
 
-        // All of that is on its disk, too.
+        // The member's disk has the whole state too, so the member can restart from it.
         cluster.stop(back.name);
         Node again = cluster.restart(back.name);
         TestCluster.soon().until(() -> again.raft.view().count(Table.NODES) == 601);

@@ -18,12 +18,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** At whatever moment a member is closed, none of its threads goes on. */
+/** All threads of a member end, at whatever moment the member is closed. */
 class CloseTest {
 
     /**
-     * Each one is closed a little later than the one before, so that together they hit each step of an election, which comes
-     * a millisecond after the opening.
+     * Each member is closed a little later than the previous member, so that the closes hit every step of an election,
+     * which begins a millisecond after the member opens.
      */
     private static final int MEMBERS = 16;
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is on disk is damaged or not ours: the node does not start, says which file and why, and changes nothing. */
+/** With damaged or foreign files on disk the node does not start, names the file and the cause, and changes nothing. */
 class DamageTest {
 
     private static final RaftLimits LIMITS =
@@ -31,7 +31,7 @@ class DamageTest {
     @TempDir
     Path stateDir;
 
-    /** Three terms, so three segments and more; a snapshot; 120 nodes. */
+    /** Writes 120 nodes in three terms, which gives at least three log segments and a snapshot. */
     @BeforeAll
     static void fill() throws Exception {
         try (Fixture node = Fixture.open(whole)) {
@@ -155,7 +155,7 @@ class DamageTest {
         try (RandomAccessFile bytes = new RandomAccessFile(segment.toFile(), "rw")) {
             bytes.setLength(bytes.length() - 30);
         }
-        // The file names an entry that was applied, and one that was not completely written never was.
+        // This file names the last entry as applied, but a real crash never applies a half-written entry.
         Files.delete(stateDir.resolve("raft/reached"));
         try (Fixture node = Fixture.open(stateDir)) {
             assertThat(node.raft.view().count(Table.NODES)).isEqualTo(119);
@@ -199,8 +199,8 @@ class DamageTest {
     }
 
     /**
-     * This segment begins with the members, which another file has, too: so its loss is noticed without the file that is
-     * deleted here.
+     * The last segment begins with the list of members, which another file holds too. So the loss of the segment is
+     * noticed even without the file {@code raft/reached}.
      */
     @Test
     void theLastSegmentOfAManagerThatWasKilledIsMissing() throws IOException {

@@ -56,7 +56,7 @@ class DiskFullTest {
         }
     }
 
-    /** Fills the file system until only so much is left. */
+    /** Fills the file system until only {@code left} bytes are free. */
     private Path fillUpTo(long left) throws IOException {
         Path ballast = mountPoint.resolve("ballast");
         try (OutputStream out = Files.newOutputStream(ballast)) {
@@ -129,8 +129,9 @@ class DiskFullTest {
     }
 
     /**
-     * Writes until Ratis itself finds the disk full, since there is no reserve here. So it is when something else fills the
-     * disk between two looks. The writes are large, since a megabyte of the log is always allocated ahead.
+     * Writes until Ratis itself finds the disk full; this node keeps no reserve. The same happens when another program
+     * fills the disk between two checks of the free space. The writes are large, since a megabyte of the log is always
+     * preallocated.
      */
     private static int writeUntilItFails(Fixture node) {
         for (int i = 0;; i++) {

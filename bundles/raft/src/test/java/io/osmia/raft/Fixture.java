@@ -19,14 +19,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** A raft node on a directory of a test, with the term in which it leads. */
+/** A raft node in a test's directory, and the term in which it leads. */
 final class Fixture implements AutoCloseable {
 
     static final RaftIdentity IDENTITY = new RaftIdentity("cluster1", 0x5eed, "node1");
 
     /**
-     * As in production, but closing takes as long as it needs: what is left behind would write while a test looks at the
-     * files or deletes them.
+     * The limits of production, except that closing may take any time: a thread left running would write while a test
+     * reads or deletes the files.
      */
     static final RaftLimits LIMITS = new RaftLimits(
             RaftLimits.DEFAULT.snapshotInterval(),
@@ -62,7 +62,7 @@ final class Fixture implements AutoCloseable {
         return new RaftConfig(stateDir, IDENTITY, "127.0.0.1:4242", true, () -> Instant.EPOCH, limits);
     }
 
-    /** The next term told; fails after 20 s. */
+    /** Waits for the next term in which this node leads; fails after 20 s. */
     long awaitTerm() throws InterruptedException {
         OptionalLong next;
         do {
@@ -88,7 +88,7 @@ final class Fixture implements AutoCloseable {
         return tx -> tx.create(Table.NODES, node(id)).getMeta().getVersion().getIndex();
     }
 
-    /** Creates a node unless it is there, so that a writer who did not learn the outcome can try again. */
+    /** Creates a node object unless it exists, so that a write with an unknown outcome can be repeated. */
     static Function<Tx, Node> creatingOnce(Node node) {
         return tx -> {
             Node there = tx.get(Table.NODES, node.getId());

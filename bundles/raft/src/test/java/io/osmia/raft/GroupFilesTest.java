@@ -31,7 +31,7 @@ class GroupFilesTest {
             try (Fixture node = Fixture.open(stateDir, limits)) {
                 node.createMany(start, 30);
                 if (start.equals("second")) {
-                    // It is written in the background, and a node that closes does not wait for it.
+                    // The snapshot is written in the background, and a closing node does not wait for it.
                     await().atMost(Duration.ofSeconds(20)).until(() -> !Fixture.snapshots(stateDir).isEmpty());
                 }
             }
@@ -63,7 +63,7 @@ class GroupFilesTest {
             byte[] own = SegmentBytes.of(entries);
 
             assertThat(entries.getFirst().getIndex()).isEqualTo(GroupFiles.first(segment));
-            // Ratis has room behind the last record that it has not used yet.
+            // Ratis preallocates unused space after the last record.
             assertThat(Files.readAllBytes(segment)).startsWith(own);
         }
     }

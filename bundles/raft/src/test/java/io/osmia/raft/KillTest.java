@@ -60,7 +60,7 @@ class KillTest {
             for (String line = out.readLine(); line != null; line = out.readLine()) {
                 read.add(line);
                 if (read.size() == lines) {
-                    // Process.destroyForcibly() would close the pipe, with lines in it.
+                    // Process.destroyForcibly() would close the pipe and lose its unread lines.
                     writer.toHandle().destroyForcibly();
                 }
             }
@@ -82,7 +82,7 @@ class KillTest {
         }
     }
 
-    /** Each writer writes its objects in order, so none may be missing between two that are there. */
+    /** Each writer writes its objects in order, so the stored ids must have no gaps. */
     private static void assertGapless(TreeSet<String> ids) {
         String before = "";
         for (String id : ids) {

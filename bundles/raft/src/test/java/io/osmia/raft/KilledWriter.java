@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.OptionalLong;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** A process that writes, and prints what was acknowledged, until it is killed. */
+/** A process that writes objects and prints the acknowledged ids, until it is killed. */
 public final class KilledWriter {
 
     static final int WRITERS = 4;

@@ -74,7 +74,7 @@ class LogKeyRotationMembersTest {
         return node;
     }
 
-    /** Asks the others for a key, as a manager does when it meets one that it does not hold. */
+    /** Fetches a log key from the other members, as a manager does when it finds an unknown key version. */
     private void fetch(MemoryKeys own, int version) {
         for (MemoryKeys other : keys.values()) {
             SecretKey key = other.key(version);
@@ -90,7 +90,7 @@ class LogKeyRotationMembersTest {
         TestCluster.soon().until(joining.raft::joined);
     }
 
-    /** Sets another unlock key, without the mark that a log key was made for it. */
+    /** Sets a new unlock key, without the mark that says that the log key was rotated for it. */
     private void lock(String unlockKey) {
         Cluster locked = locked(unlockKey);
         cluster.asLeader(leader -> leader.update(tx -> {
@@ -119,7 +119,7 @@ class LogKeyRotationMembersTest {
                 .build();
     }
 
-    /** Runs the rotation wherever the node leads, for as long as it does, as in production. */
+    /** Runs the log key rotation whenever the node leads, as in production. */
     private void rotateWhereItLeads(Node node) {
         node.raft.onLeadership(term -> {
             LogKeyRotation former = rotations.remove(node.name);
@@ -160,8 +160,8 @@ class LogKeyRotationMembersTest {
     }
 
     /**
-     * The log key that was made for an unlock key. Waits for the mark beside the unlock key: from then on no leader makes
-     * another.
+     * The version of the log key that was made for an unlock key. Waits for the rotation mark, after which no leader
+     * makes another log key.
      */
     private int rotatedFor(String unlockKey) {
         TestCluster.soon().atMost(TestCluster.PATIENT).until(() -> {

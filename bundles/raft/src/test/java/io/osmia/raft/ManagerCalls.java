@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 
-/** What members of a test's cluster ask each other, at the addresses of their APIs. */
+/** Calls between the members of a test cluster, made at their API addresses. */
 final class ManagerCalls implements AutoCloseable {
 
     record Role(String nodeId, String clusterId) implements ManagerRole {}

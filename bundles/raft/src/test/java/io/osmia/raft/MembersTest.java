@@ -26,7 +26,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Several members, over TLS. */
+/** Raft clusters of several members, over TLS. */
 class MembersTest {
 
     @TempDir
@@ -71,7 +71,7 @@ class MembersTest {
         cluster.asLeader(leader -> leader.raft.add(moved));
         awaitAddress(follower.name, "10.0.0.7:4242");
         TestCluster.soon().until(follower.raft::joined);
-        // The same again changes nothing, so there is no change to wait for.
+        // Adding the same member again changes nothing, so there is no change to wait for.
         cluster.asLeader(leader -> leader.raft.add(moved));
 
         cluster.stop(follower.name);
@@ -92,7 +92,7 @@ class MembersTest {
         AtomicInteger written = new AtomicInteger();
         CompletableFuture<Void> added = new CompletableFuture<>();
         Runnable writer = () -> {
-            // With two members a loaded machine may cost the leadership, so the writers end when the port is open.
+            // With two members the leader may lose its term on a busy machine, so writers stop when the port opens.
             while (first.raft.raftAddress().isEmpty() && !added.isDone()) {
                 first.raft.update(term, Fixture.creating("w" + written.incrementAndGet()));
             }
@@ -206,7 +206,7 @@ class MembersTest {
     void aDeadNewcomerIsRefused() throws Exception {
         cluster.form("n1", "n2");
         cluster.awaitMembers("n1", "n2");
-        // When leadership moves meanwhile, the answer is another one; then the next leader is asked.
+        // If leadership moves meanwhile, the error differs; the next attempt asks the new leader.
         TestCluster.soon().atMost(TestCluster.PATIENT).untilAsserted(() -> {
             long before = System.nanoTime();
             assertThatThrownBy(() -> cluster.leader().raft.add(TestCluster.member("n3", "127.0.0.1:1")))

@@ -9,22 +9,22 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
-/** Log keys in memory, which outlive a node of a test. */
+/** Log keys in memory, which survive the restart of a test's node. */
 public class MemoryKeys implements LogKeys {
 
     private final TreeMap<Integer, SecretKey> held = new TreeMap<>();
     private int current;
 
-    /** Holds no key. */
+    /** Creates an empty set of keys. */
     public MemoryKeys() {}
 
-    /** Holds one version, which is in use. */
+    /** Creates a set with only this key version, which is in use. */
     public MemoryKeys(int version) {
         held.put(version, ofSeed(version));
         current = version;
     }
 
-    /** Holds version 1, which is in use. */
+    /** A set with only key version 1, which is in use. */
     public static MemoryKeys first() {
         return new MemoryKeys(1);
     }

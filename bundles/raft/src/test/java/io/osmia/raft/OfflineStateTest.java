@@ -17,7 +17,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Looking at, backing up and restoring a state without a node. */
+/** Inspection, backup and restore of a state directory while no node runs. */
 class OfflineStateTest {
 
     @TempDir

@@ -16,7 +16,7 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Questions to other members on the raft port, beside those of Ratis. */
+/** Osmia's own calls to other members, which share the raft port with Ratis. */
 class PeersTest {
 
     @TempDir

@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A real Ratis on a real disk. */
+/** A raft node with a real Ratis on a real disk. */
 class RaftNodeTest {
 
     @TempDir

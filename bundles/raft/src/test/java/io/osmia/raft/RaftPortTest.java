@@ -31,10 +31,10 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who is let in at the raft port. */
+/** Which clients the raft port accepts. */
 class RaftPortTest {
 
-    /** First byte of HTTP/2 that a server sends: the length of its settings. */
+    /** The first HTTP/2 byte that a server sends: the high byte of the length of its settings frame. */
     private static final int SETTINGS = 0;
 
     @TempDir
@@ -54,7 +54,7 @@ class RaftPortTest {
                 refused(context(cluster.ca.issue("e", TestCa.MANAGER, Instant.now().minus(3, ChronoUnit.DAYS))), port,
                         protocol);
             }
-            // This context has a session that it could resume; but each handshake is checked.
+            // This context could resume its TLS session, but the server checks every handshake.
             cluster.removed.add("m");
             refused(manager, port, "TLSv1.3");
             refused(manager, port, "TLSv1.2");
@@ -97,7 +97,7 @@ class RaftPortTest {
         }
     }
 
-    /** The server refuses with an alert, which a reset of the connection may overtake. */
+    /** Expects a refusal: a TLS alert, or a connection reset that overtakes the alert. */
     private static void refused(SSLContext context, int port, String protocol) {
         assertThatThrownBy(() -> firstByte(context, port, protocol))
                 .as(protocol)
@@ -124,7 +124,7 @@ class RaftPortTest {
         }
     }
 
-    /** Trusts every server: who that is does not matter here. */
+    /** Trusts every server, since these tests do not check the server's identity. */
     private static final class Anyone extends X509ExtendedTrustManager {
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String type) {}

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A linearizable read is never older than what was acknowledged before it. */
+/** A linearizable read sees every write that was acknowledged before the read. */
 class ReadIndexTest {
 
     @TempDir
@@ -34,7 +34,7 @@ class ReadIndexTest {
     void aLeaderThatWasCutOffDoesNotAnswerFromItsOldState() throws Exception {
         Node former = cluster.leader();
         cluster.create("before");
-        // A majority confirms the leader for this commit index; that must not count for ever.
+        // A majority confirms the leader at this commit index; later reads must not reuse the confirmation.
         former.raft.linearizable().get(10, TimeUnit.SECONDS);
 
         cluster.cut(former.name);
@@ -43,8 +43,7 @@ class ReadIndexTest {
         CompletableFuture<Boolean> read = finds(former, "after");
         cluster.heal();
 
-        // The read may fail, since it finds no leader in time, and is then repeated. But when it answers, it must know of the
-        // write.
+        // The read may fail for lack of a leader, and is then repeated. A read that succeeds must see the write.
         assertThat(read.exceptionallyCompose(late -> finds(former, "after")).get(30, TimeUnit.SECONDS)).isTrue();
     }
 
@@ -64,7 +63,7 @@ class ReadIndexTest {
         }
     }
 
-    /** While others join, members may be too busy to answer, or connections to them not made yet. */
+    /** During a join, members may be too busy to answer, or not be connected yet. */
     @Test
     void membersThatDoNotAnswerAtOnceCostNoLeadership() throws Exception {
         Node leader;
@@ -74,7 +73,7 @@ class ReadIndexTest {
             leader = cluster.leader();
             term = leader.term.get();
             answered = isAnsweredAfterRefusals(leader, term);
-            // Tried again when another member has won an election meanwhile, which happens on a busy machine.
+            // Repeats if another member has won an election meanwhile, which happens on a busy machine.
         } while (!answered && leader.term.get() != term);
         assertThat(answered).isTrue();
     }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Several members whose log is sealed, each with log keys of its own. */
+/** Several members with a sealed log; each member has its own set of log keys. */
 class SealedMembersTest {
 
     private static final RaftLimits OFTEN =
@@ -45,7 +45,7 @@ class SealedMembersTest {
                 .open(cluster.config(name, start).withLogKeys(own).withMissingKey(version -> fetch(name, version)));
     }
 
-    /** Asks the others for a key, as a manager does when it meets one that it does not hold. */
+    /** Fetches a log key from the other members, as a manager does when it finds an unknown key version. */
     private void fetch(String name, int version) {
         fetchers.add(name);
         for (MemoryKeys other : keys.values()) {
@@ -56,7 +56,7 @@ class SealedMembersTest {
         }
     }
 
-    /** Gives a member the next key before that is used, unless it has fetched it already. */
+    /** Gives a member the next log key before its first use, unless the member has fetched it already. */
     private void learn(String name, Set<String> lacking) {
         if (!keys.get(name).versions().contains(2)) {
             keys.get(name).learn(2, MemoryKeys.ofSeed(2));
@@ -83,7 +83,8 @@ class SealedMembersTest {
         cluster.awaitEverywhere("first");
         assertThat(keys.values()).extracting(MemoryKeys::current).containsOnly(1);
 
-        // One follower gets the next key before it is used. The other does not, as if it had been away, and has to fetch it.
+        // One follower gets the next log key before its first use. The other follower has to fetch the key, as if it
+        // had been away.
         fetchers.clear();
         Set<String> lacking = new HashSet<>(cluster.nodes.keySet());
         learn(cluster.follower().name, lacking);

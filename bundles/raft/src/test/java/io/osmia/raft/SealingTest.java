@@ -15,7 +15,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With sealing no file has anything of the store in clear text, and every start can read it. */
+/** With sealing, no file holds store content in clear text, and the node can read the files at every start. */
 class SealingTest {
 
     private static final String MARKER = "marker-that-nobody-else-writes";
@@ -58,8 +58,8 @@ class SealingTest {
     }
 
     /**
-     * Waits until no snapshot is being written, which closing would interrupt, and none is due soon. Writes meanwhile: a
-     * snapshot that was due while another was being written comes with a later entry.
+     * Waits until no snapshot is being written or due soon, since closing would interrupt it. Keeps writing, because a
+     * snapshot that became due during another snapshot starts only with a later entry.
      */
     private void awaitNewestSnapshot(Fixture node) {
         await().atMost(Duration.ofSeconds(20)).until(() -> {
@@ -111,8 +111,8 @@ class SealingTest {
     }
 
     /**
-     * A snapshot and its checksum are replaced one after the other, each in one step. This makes the files as a crash between
-     * the two leaves them.
+     * A snapshot and its checksum are replaced in two atomic steps. The test creates the files that a crash between the
+     * steps leaves.
      */
     @Test
     void aCrashWhileASnapshotIsReplacedHarmsNothing() throws Exception {

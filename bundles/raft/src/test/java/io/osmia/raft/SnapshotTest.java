@@ -74,7 +74,7 @@ class SnapshotTest {
         try (Fixture node = Fixture.open(stateDir, AT_ONCE)) {
             raft(node, RaftConfig.newBuilder().setSnapshotInterval(0));
             node.createMany("a", 20);
-            // One may have been under way when the interval was set.
+            // A snapshot may have been in progress when the interval was set.
             int before = Fixture.snapshots(stateDir).size();
             node.createMany("b", 100);
             assertThat(Fixture.snapshots(stateDir)).hasSize(before);

@@ -23,13 +23,13 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Several members. Some have another state on disk than was written, and cannot notice it by themselves. */
+/** Clusters in which the state of some members was altered on disk, in a way that they cannot detect alone. */
 class StateComparisonMembersTest {
 
     private static final RaftLimits OFTEN =
             Fixture.LIMITS.withSnapshotInterval(20).withKeptEntries(1000).withCheckInterval(5);
 
-    /** Size of the key version before the content of a snapshot; the checksum at its end is as long. */
+    /** Size of the key version at the start of a snapshot; the checksum at the end has the same size. */
     private static final int HEAD = Integer.BYTES;
 
     private static final int SUM = Integer.BYTES;
@@ -63,7 +63,7 @@ class StateComparisonMembersTest {
         cluster.close();
     }
 
-    /** Writes slowly enough that a comparison is not forgotten before all have asked for it. */
+    /** A wait whose polls write slowly enough that a comparison is kept until all members have asked for it. */
     private static ConditionFactory soonWhileWriting() {
         return TestCluster.soon().pollInterval(Duration.ofMillis(50)).atMost(Duration.ofSeconds(60));
     }
@@ -73,7 +73,7 @@ class StateComparisonMembersTest {
         written++;
     }
 
-    /** Stops all members, changes a letter in the snapshots of these, and starts all again. */
+    /** Stops all members, changes a letter in the snapshots of the given members, and restarts all members. */
     private void lead(Map<String, Character> diverged) throws Exception {
         cluster.close();
         for (Map.Entry<String, Character> member : diverged.entrySet()) {
@@ -82,7 +82,7 @@ class StateComparisonMembersTest {
         cluster.restartAll("n1", "n2", "n3");
     }
 
-    /** Changes one letter of one object, and makes all checksums fit. */
+    /** Changes one letter of one object in a snapshot, and recomputes all checksums. */
     private static void alter(Path snapshot, char letter) throws IOException {
         byte[] bytes = Files.readAllBytes(snapshot);
         int at = new String(bytes, StandardCharsets.ISO_8859_1).indexOf("xxxxx");

@@ -23,7 +23,7 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** A cluster's root, and certificates under it. */
+/** A cluster's root CA, which issues certificates for tests. */
 final class TestCa {
 
     static final String MANAGER = "swarm-manager";
@@ -44,7 +44,7 @@ final class TestCa {
         return issue(nodeId, role, Instant.now());
     }
 
-    /** @param now when it is issued; it expires a day later */
+    /** @param now time of issue; the certificate expires a day later */
     TestCredentials issue(String nodeId, String role, Instant now) throws GeneralSecurityException, IOException {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
         generator.initialize(new ECGenParameterSpec("secp256r1"));

@@ -29,18 +29,18 @@ import java.util.stream.Stream;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.awaitility.core.ConditionFactory;
 
-/** Several raft nodes in this process, on loopback, with certificates of their own. */
+/** Several raft nodes in this process, on loopback, each with its own certificate. */
 final class TestCluster implements AutoCloseable {
 
     static final Duration SOON = Duration.ofSeconds(20);
 
-    /** Time for an election, or for a change of the members, which alone may take 25 s. */
+    /** Time limit for an election or a membership change; the change alone may take 25 s. */
     static final Duration PATIENT = Duration.ofSeconds(60);
 
     private static final Duration CLOSED = Duration.ofMinutes(2);
     static final String CLUSTER = "cluster1";
 
-    /** One manager while it runs. */
+    /** A running manager. */
     static final class Node {
 
         final String name;
@@ -61,7 +61,7 @@ final class TestCluster implements AutoCloseable {
             return raft.update(term.get(), body);
         }
 
-        /** Creates a node; does nothing when it is there. */
+        /** Creates a node object unless it exists. */
         void create(String id) {
             update(Fixture.creatingOnce(Fixture.node(id)));
         }
@@ -124,7 +124,7 @@ final class TestCluster implements AutoCloseable {
         return node;
     }
 
-    /** Founds a cluster with the first, and lets the others join. */
+    /** The first manager founds the cluster, and the others join it. */
     void form(String... names) throws Exception {
         open(names[0], Start.FOUND);
         leader();
@@ -187,14 +187,14 @@ final class TestCluster implements AutoCloseable {
     }
 
     /**
-     * Makes a change through the leader. Like a client, it tries again, maybe through another leader, when the answer says
-     * that it may. So a change whose outcome was unknown is made twice.
+     * Makes a change through the leader. Like a client, it retries after a retryable error, possibly through a new
+     * leader, so a change with an unknown outcome is made twice.
      */
     void asLeader(Consumer<Node> change) {
         asLeaderOf(nodes.values(), change);
     }
 
-    /** The same through one of these members, while others may believe that they lead. */
+    /** Like {@link #asLeader}, but only through the given members; other members may still believe that they lead. */
     static void asLeaderOf(Collection<Node> some, Consumer<Node> change) {
         soon().atMost(PATIENT).ignoreExceptionsMatching(TestCluster::passes).until(() -> {
             Optional<Node> leader = leads(some);
@@ -211,12 +211,12 @@ final class TestCluster implements AutoCloseable {
         };
     }
 
-    /** Fails after 20 s. */
+    /** A wait that fails after 20 s. */
     static ConditionFactory soon() {
         return await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(5)).atMost(SOON);
     }
 
-    /** Starts a stopped member again. It gets another raft port when somebody has taken its former one. */
+    /** Restarts a stopped member. The member gets a new raft port if its former port is taken. */
     Node restart(String name) throws Exception {
         Node node = open(name, Start.RECOVER);
         if (nodes.size() > 1) {
@@ -225,7 +225,7 @@ final class TestCluster implements AutoCloseable {
         return node;
     }
 
-    /** The same for as many as are needed to elect a leader. */
+    /** Restarts several stopped members together, so that they can elect a leader. */
     void restartAll(String... names) throws Exception {
         for (String name : names) {
             open(name, Start.RECOVER);
@@ -240,7 +240,7 @@ final class TestCluster implements AutoCloseable {
         return nodes.values().stream().filter(n -> n != leader).findFirst().orElseThrow();
     }
 
-    /** Creates a node through the leader. */
+    /** Creates a node object through the leader. */
     void create(String id) {
         asLeader(leader -> leader.create(id));
     }
@@ -249,7 +249,7 @@ final class TestCluster implements AutoCloseable {
         asLeader(leader -> leader.update(Fixture.creatingOnce(node)));
     }
 
-    /** Cuts a member off: it hears nobody, and nobody hears it. */
+    /** Cuts a member off from all other members, in both directions. */
     void cut(String name) {
         cut.add(name);
         List.of("RaftServerImpl.appendEntries", "RaftServerImpl.requestVote")
@@ -293,7 +293,7 @@ final class TestCluster implements AutoCloseable {
         return OptionalLong.of(raftId(name));
     }
 
-    /** Closes all at once, so that none hands leadership over to another that closes, too. */
+    /** Closes all members at once, so that no member transfers leadership to a member that is closing too. */
     @Override
     public void close() {
         nodes.values().stream()

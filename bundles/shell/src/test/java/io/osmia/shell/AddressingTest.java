@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** How objects are named: rule 10.1.4. */
+/** How commands find an object by name or id: rule 10.1.4. */
 class AddressingTest {
 
     private Cli cli;

@@ -34,14 +34,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The command line against a fake node, with a clock that only pauses move. */
+/** Runs the command line against a fake node, with a clock that advances only when a command pauses. */
 final class Cli implements AutoCloseable {
 
-    /** What a command left behind. */
+    /** Exit code and output of a command. */
     record Result(int code, String out, String err) {}
 
     static {
-        // Before netty loads: it warns at each connection that unix sockets have no keep-alive.
+        // Must be set before netty loads, or netty warns at each connection that unix sockets have no keep-alive.
         System.setProperty("org.slf4j.simpleLogger.log.io.netty.bootstrap", "error");
     }
 
@@ -54,10 +54,10 @@ final class Cli implements AutoCloseable {
     final FakeNodePlugins nodePlugins = new FakeNodePlugins();
     final FakeLogBroker broker = new FakeLogBroker();
     final FakeTaskExecs execs = new FakeTaskExecs();
-    /** What each call said about how fresh its answer must be; empty for nothing. */
+    /** The read consistency that each call requested; an empty string if it requested none. */
     final List<String> reads = new CopyOnWriteArrayList<>();
     final List<Plugin> plugins = new CopyOnWriteArrayList<>();
-    /** What was asked of plugins: requests, and how many bytes were sent. */
+    /** The requests to the plugin service, and the numbers of bytes sent. */
     final List<Object> asked = new CopyOnWriteArrayList<>();
     volatile PluginChange change = PluginChange.getDefaultInstance();
     volatile String refusal = "";
@@ -66,9 +66,9 @@ final class Cli implements AutoCloseable {
     final Map<String, String> environment = new TreeMap<>();
     String home = "";
     String input = "";
-    /** Whether somebody sees what is printed. */
+    /** Whether the output goes to a terminal. */
     boolean atTerminal;
-    /** Happens at every pause of a command. */
+    /** Runs at every pause of a command. */
     Runnable meanwhile = () -> {};
 
     private final Path folder;
@@ -188,7 +188,7 @@ final class Cli implements AutoCloseable {
         }
     }
 
-    /** Runs a command that succeeds, and prints this and nothing else. */
+    /** Runs a command, and checks that it succeeds and prints exactly the expected text. */
     void prints(String expected, String... words) {
         Result result = run(words);
         assertThat(result.err()).isEmpty();
@@ -196,7 +196,7 @@ final class Cli implements AutoCloseable {
         assertThat(result.code()).isZero();
     }
 
-    /** Runs a command that fails with this exit code and one line about it, which is returned. */
+    /** Runs a command, and checks that it fails with this exit code and one error line; returns the line. */
     String refusal(int code, String... words) {
         Result result = run(words);
         assertThat(result.code()).isEqualTo(code);
@@ -215,7 +215,7 @@ final class Cli implements AutoCloseable {
         meanwhile.run();
     }
 
-    /** What the command has printed so far. */
+    /** The command's output so far. */
     String printed() {
         return printed.toString(StandardCharsets.UTF_8);
     }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 
-/** Every command has a role, or stands here as one that is for nobody in a shell of the node. */
+/** Every command has a role, or is listed here as unavailable in a node's shell. */
 class CommandRolesTest {
 
     private static final CommandContext STANDING = new CommandContext(ClientRole.OPERATOR, PipeFilters.ALL);
@@ -84,7 +84,7 @@ class CommandRolesTest {
         assertThat(roles().values()).isSubsetOf("viewer", "operator", "nobody");
     }
 
-    /** The files would be the node's. */
+    /** In a node's shell, a file argument would give a viewer access to the node's files. */
     @Test
     void noCommandOfViewersTakesAFile() {
         CommandTree tree = CommandTree.of(

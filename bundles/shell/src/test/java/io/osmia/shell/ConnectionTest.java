@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which socket, and how it is spoken to: rules 10.1.1 and 10.1.2. */
+/** The choice of the socket and of its protocol: rules 10.1.1 and 10.1.2. */
 class ConnectionTest {
 
     @TempDir
@@ -74,7 +74,7 @@ class ConnectionTest {
         }
     }
 
-    /** As SwarmKit's managers are once their certificate was renewed. */
+    /** SwarmKit's managers offer no ALPN protocol after their certificate was renewed. */
     @Test
     void aNodeWhoseTlsNamesNoProtocolIsSpokenTo() throws Exception {
         SslContext withoutAlpn = SslContextBuilder.forServer(keys).sslProvider(SslProvider.JDK).build();

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What users of {@code docker service} type (rule 10.3.12). */
+/** The command and flag spellings of {@code docker service} (rule 10.3.12). */
 class DockerSpellingsTest {
 
     private Cli cli;

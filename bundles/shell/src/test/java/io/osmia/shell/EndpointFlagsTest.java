@@ -79,7 +79,7 @@ class EndpointFlagsTest {
         return NetworkAttachmentConfig.newBuilder().setTarget(networkId);
     }
 
-    /** In both networks, with two ports; what the allocator gives is there. */
+    /** The service web with two networks and two ports, after allocation. */
     private Service.Builder web() {
         Service.Builder web = Samples.service("webid", "web", 1).toBuilder();
         web.getSpecBuilder().getTaskBuilder().addNetworks(to("backid").addAliases("www")).addNetworks(to("frontid"));

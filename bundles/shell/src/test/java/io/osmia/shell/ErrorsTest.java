@@ -130,7 +130,7 @@ class ErrorsTest {
                 .isEqualTo("it knows no leader; try again");
     }
 
-    /** Each with what the node says, and what is said about it. */
+    /** Each row has the node's status and description, and the expected exit code and message. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             UNKNOWN | | 1 | this was not carried out: the leader changed, or was too busy; try again
@@ -213,7 +213,7 @@ class ErrorsTest {
         assertThat(fails(2, "service", "ls", "--format", "xml")).contains("--format");
     }
 
-    /** Each with what somebody types who knows docker, and what is said about it. */
+    /** Each row has arguments that a docker user would type, and the expected message. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             --name web --memory 512m nginx | Unknown option: '--memory'; did you mean '--memory-limit'?

@@ -91,11 +91,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The Control service over lists that the test fills; it remembers what it was asked to change. */
+/** A Control service over lists that the test fills; it records the requested changes. */
 final class FakeControl extends ControlGrpc.ControlImplBase {
 
     final List<Service> services = new CopyOnWriteArrayList<>();
-    /** What the node counts for services. */
+    /** The task counts that the node reports for services. */
     final List<ServiceStatus> statuses = new CopyOnWriteArrayList<>();
     final List<Task> tasks = new CopyOnWriteArrayList<>();
     final List<Node> nodes = new CopyOnWriteArrayList<>();
@@ -105,11 +105,11 @@ final class FakeControl extends ControlGrpc.ControlImplBase {
     final List<Secret> secrets = new CopyOnWriteArrayList<>();
     final List<Config> configs = new CopyOnWriteArrayList<>();
     final List<Object> changes = new CopyOnWriteArrayList<>();
-    /** Tasks that ListTasks leaves out when only those up to date are wanted. */
+    /** Tasks that ListTasks omits when the request asks only for up-to-date tasks. */
     final List<String> outdated = new CopyOnWriteArrayList<>();
-    /** Answer to every change, if one is to be refused. */
+    /** If set, every change is refused with this status. */
     volatile @Nullable Status refusal;
-    /** How many further changes come too late, since somebody else wrote. */
+    /** How many of the next changes fail with a version conflict. */
     final AtomicInteger late = new AtomicInteger();
 
     private boolean isRefused(Object request, StreamObserver<?> observer) {
@@ -439,7 +439,7 @@ final class FakeControl extends ControlGrpc.ControlImplBase {
         }
     }
 
-    /** The only change that was asked for. */
+    /** The request of the only change so far. */
     <T> T onlyChange(Class<T> type) {
         if (changes.size() != 1) {
             throw new AssertionError("expected one change, got " + changes);

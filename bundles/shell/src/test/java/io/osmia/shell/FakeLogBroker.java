@@ -16,9 +16,9 @@ final class FakeLogBroker extends LogsGrpc.LogsImplBase {
 
     /** False for a leader of an older release. */
     volatile boolean present;
-    /** What each stream begins with. */
+    /** The log lines that each stream begins with. */
     final List<LogMessage> lines = new CopyOnWriteArrayList<>();
-    /** Why something is missing. */
+    /** The reasons that the broker gives for missing logs. */
     volatile String reasons = "";
     /** How many of the next streams break after their lines. */
     volatile int failures;

@@ -44,24 +44,24 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** What a manager serves beside the Control service. */
+/** Fakes of a manager's services other than Control. */
 final class FakeManager {
 
-    /** The manager that is asked. */
+    /** The node id of the manager that answers. */
     volatile String self = "";
     final List<ManagerStatus> statuses = new CopyOnWriteArrayList<>();
     final List<NodeEvidence> evidence = new CopyOnWriteArrayList<>();
     final List<ByteString> backup = new CopyOnWriteArrayList<>();
     final List<TransferLeadershipRequest> transfers = new CopyOnWriteArrayList<>();
-    /** By the id of the task. */
+    /** The scheduler's objections, by task id. */
     final Map<String, ListObjectionsResponse> objections = new ConcurrentHashMap<>();
-    /** By id of the service that is asked for. */
+    /** The decisions of shadow strategies, by the requested service id. */
     final Map<String, ListShadowDecisionsResponse> shadows = new ConcurrentHashMap<>();
-    /** What was asked about certificates of clients. */
+    /** The requests about client certificates. */
     final List<Object> issued = new CopyOnWriteArrayList<>();
-    /** Containers that were connected and disconnected. */
+    /** The requests to connect and disconnect containers. */
     final List<Object> attachments = new CopyOnWriteArrayList<>();
-    /** What hinders volumes, by their ids. */
+    /** The problems of volumes, by volume id. */
     final Map<String, String> troubles = new ConcurrentHashMap<>();
     final FakeRegistries registries = new FakeRegistries();
     volatile ByteString unlockKey = ByteString.EMPTY;

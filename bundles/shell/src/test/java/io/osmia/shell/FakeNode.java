@@ -29,7 +29,7 @@ final class FakeNode implements AutoCloseable {
     private final MultiThreadIoEventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final List<Server> servers = new ArrayList<>();
 
-    /** Plaintext without a context, else TLS and nothing else, as SwarmKit's socket is. */
+    /** Serves plaintext if {@code tls} is null; otherwise only TLS, like SwarmKit's socket. */
     FakeNode(Path socket, @Nullable SslContext tls, List<String> reads,
             List<? extends BindableService> services)
             throws IOException {

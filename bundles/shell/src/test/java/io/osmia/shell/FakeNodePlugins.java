@@ -20,23 +20,23 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 
-/** The leader's way to the plugins of nodes that have one each. */
+/** A fake of the leader's NodePlugins service, for nodes with one plugin each. */
 final class FakeNodePlugins extends NodePluginsGrpc.NodePluginsImplBase {
 
-    /** By node id; a node that is not here is away. */
+    /** The plugin of each node, by node id; a node without an entry is unreachable. */
     final Map<String, Plugin> plugins = new ConcurrentHashMap<>();
-    /** Why a node refuses to change anything. */
+    /** By node: the reason with which the node refuses every change. */
     final Map<String, String> refusals = new ConcurrentHashMap<>();
-    /** What nodes were told to change, and how many bytes came with it. */
+    /** The changes that nodes were asked for, each with the number of bytes sent. */
     final List<String> asked = new CopyOnWriteArrayList<>();
 
-    /** Whether the leader knows rollouts. */
+    /** Whether the leader supports rollouts. */
     volatile boolean rollsOut = true;
-    /** After so many nodes it leads no more. */
+    /** The number of nodes after which the leader loses its leadership during a rollout. */
     volatile int leadsFor = Integer.MAX_VALUE;
-    /** Why it begins no rollout. */
+    /** If not empty, the reason with which the leader refuses to start a rollout. */
     volatile String busy = "";
-    /** A rollout goes on until it is stopped. */
+    /** Whether a rollout continues until it is stopped. */
     volatile boolean takesLong;
     final CountDownLatch begun = new CountDownLatch(1);
     final CountDownLatch stopped = new CountDownLatch(1);

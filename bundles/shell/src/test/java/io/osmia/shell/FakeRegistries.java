@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
-/** A leader that asks no registry. */
+/** A fake of the leader's Registries service, which contacts no registry. */
 final class FakeRegistries extends RegistriesGrpc.RegistriesImplBase {
 
     final List<ResolveImageRequest> resolved = new CopyOnWriteArrayList<>();
     final List<LoginRequest> logins = new CopyOnWriteArrayList<>();
 
-    /** Null for a manager that does not have the call. */
+    /** The response to ResolveImage; null for a manager that lacks the call. */
     volatile @Nullable ResolveImageResponse image;
 
     @Override

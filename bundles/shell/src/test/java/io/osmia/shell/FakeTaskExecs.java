@@ -12,17 +12,17 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 
-/** Runs every program alike: it prints its input and complains, then ends with a code. */
+/** A fake exec service: every program echoes its input, writes to stderr, and exits with a code. */
 final class FakeTaskExecs extends TaskExecsGrpc.TaskExecsImplBase {
 
     final List<ExecStart> started = new CopyOnWriteArrayList<>();
     volatile int exitCode;
     volatile String refusal = "";
-    /** Whether programs print without an end, until the client cancels the call. */
+    /** Whether programs keep printing until the client cancels the call. */
     volatile boolean endless;
-    /** Reached when a program was started. */
+    /** Counted down when a program has started. */
     final CountDownLatch begun = new CountDownLatch(1);
-    /** Reached when a client has cancelled its call. */
+    /** Counted down when a client has cancelled its call. */
     final CountDownLatch cancelled = new CountDownLatch(1);
 
     @Override

@@ -8,12 +8,12 @@ import io.osmia.wire.swarmkit.WatchRequest;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** The Watch service with the changes that a test gives it. */
+/** A Watch service that sends the events which the test supplies. */
 final class FakeWatch extends WatchGrpc.WatchImplBase {
 
     final List<WatchRequest> requests = new CopyOnWriteArrayList<>();
     final List<WatchMessage> messages = new CopyOnWriteArrayList<>();
-    /** How the stream ends; it stays open if this is OK. */
+    /** The status that ends the stream; OK keeps the stream open. */
     volatile Status end = Status.UNAVAILABLE.withDescription("this manager is stopping; try again");
 
     @Override

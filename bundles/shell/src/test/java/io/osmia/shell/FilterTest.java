@@ -11,7 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** {@code --filter} of lists. */
+/** The {@code --filter} flag of list commands. */
 class FilterTest {
 
     private Cli cli;

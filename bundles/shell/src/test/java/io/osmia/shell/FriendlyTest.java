@@ -10,7 +10,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What people read at a terminal; what scripts read stays as the other tests have it. */
+/** Output for people at a terminal; the other tests cover the output for scripts. */
 class FriendlyTest {
 
     private static final String LONG = "abcdefghijkl0123456789xyz";

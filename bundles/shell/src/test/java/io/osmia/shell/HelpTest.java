@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-/** Help at every level. */
+/** The help texts of all commands and command groups. */
 class HelpTest {
 
     private Cli cli;

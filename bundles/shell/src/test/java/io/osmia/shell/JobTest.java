@@ -11,7 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What {@code service ls} and {@code --wait} tell of jobs. */
+/** The output of {@code service ls} and {@code --wait} for jobs. */
 class JobTest {
 
     private Cli cli;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What is done to nodes: rule 10.2. */
+/** The commands that change nodes: rule 10.2. */
 class NodeTest {
 
     private Cli cli;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Files of variables, health checks, preferences, and the way back. */
+/** Flags for environment files, health checks, placement preferences and rollback. */
 class PlacementAndHealthFlagsTest {
 
     private Cli cli;

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** {@code osmia plugin}, but for its list. */
+/** The {@code osmia plugin} commands, except the list. */
 class PluginTest {
 
     private static final int SIZE = 3_000_000;

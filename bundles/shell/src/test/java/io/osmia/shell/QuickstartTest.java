@@ -16,8 +16,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Quickstart with a real process that stands for the node: a script that sleeps, or ends. What it would serve is served
- * by a fake on the socket where the node's would be.
+ * Quickstart with a script, which sleeps or exits, in place of the node's process. A fake serves the API on the node's
+ * socket.
  */
 class QuickstartTest {
 
@@ -55,7 +55,7 @@ class QuickstartTest {
         return cli.run(words);
     }
 
-    /** The node begins to answer while quickstart waits, and starts what it is told to. */
+    /** Makes the fake node start answering while quickstart waits, and run the requested tasks. */
     private void answerSoon() {
         cli.meanwhile = () -> {
             letTimePass();
@@ -76,7 +76,7 @@ class QuickstartTest {
         };
     }
 
-    /** A pause of a command moves its clock alone, and real processes need time. */
+    /** Lets real time pass for the real process: a command's pause advances only the virtual clock. */
     private static void letTimePass() {
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
     }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A manager's remote API, which lets in who has a certificate of the cluster. */
+/** Commands over a manager's remote API, which accepts clients with a certificate of the cluster. */
 class RemoteTest {
 
     @TempDir

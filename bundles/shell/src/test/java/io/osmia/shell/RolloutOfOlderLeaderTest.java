@@ -2,7 +2,7 @@ package io.osmia.shell;
 
 import org.junit.jupiter.api.BeforeEach;
 
-/** The leader does not know how, and the command goes over the nodes itself. */
+/** The leader does not support rollouts, so the command changes the nodes one by one itself. */
 class RolloutOfOlderLeaderTest extends RolloutSuite {
 
     @BeforeEach

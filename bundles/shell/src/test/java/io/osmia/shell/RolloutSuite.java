@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** {@code osmia plugin} over several nodes, whoever goes over them. */
+/** {@code osmia plugin} on several nodes, whether the leader or the command drives the rollout. */
 abstract class RolloutSuite {
 
     private static final int SIZE = 3_000_000;

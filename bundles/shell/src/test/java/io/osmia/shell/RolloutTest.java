@@ -5,7 +5,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** The leader goes over the nodes. */
+/** Rollouts that the leader drives. */
 class RolloutTest extends RolloutSuite {
 
     @Test

@@ -13,7 +13,7 @@ import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 
-/** Objects as a node would hold them. */
+/** Sample objects, as a manager stores them. */
 final class Samples {
 
     private Samples() {}
@@ -58,7 +58,7 @@ final class Samples {
         return ended.build();
     }
 
-    /** Allocated, with the first address as gateway. */
+    /** An allocated network, with the first address as its gateway. */
     static Network network(String id, String name, String subnet) {
         Network.Builder network = Network.newBuilder().setId(id);
         network.getMetaBuilder().setCreatedAt(FakeControl.at(Cli.NOW - 60));
@@ -103,7 +103,7 @@ final class Samples {
         return cluster.build();
     }
 
-    /** Of a worker, for a single day before {@link Cli#NOW}; its key was thrown away. */
+    /** A worker's certificate that was valid for one day before {@link Cli#NOW}; its private key was discarded. */
     static ByteString certificate() {
         return ByteString.copyFromUtf8("""
                 -----BEGIN CERTIFICATE-----

@@ -309,7 +309,7 @@ class TablesTest {
         cli.plugins.add(strategy("binpack", ""));
         cli.plugins.add(strategy("spread", ""));
         asks(web, "binpack");
-        asks(db, ""); // as without the label
+        asks(db, ""); // an empty label selects the default
         cli.prints(
                 """
                 Name     Version  State   Services

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Programs beside tasks: rule 10.4.6. */
+/** Running programs in tasks with {@code task exec}: rule 10.4.6. */
 class TaskExecTest {
 
     private Cli cli;

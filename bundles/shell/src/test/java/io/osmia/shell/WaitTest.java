@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** {@code --wait}, on a clock that only its pauses move. */
+/** {@code --wait}, on a clock that advances only when the command pauses. */
 class WaitTest {
 
     private Cli cli;
@@ -47,7 +47,7 @@ class WaitTest {
             }
         };
         assertThat(update().code()).isZero();
-        // and have run for as long as an update watches them
+        // the command also waits until the tasks have run for the update's monitor period
         assertThat(cli.now().getEpochSecond()).isEqualTo(Cli.NOW + 8);
     }
 

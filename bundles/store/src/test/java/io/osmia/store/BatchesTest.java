@@ -136,7 +136,7 @@ class BatchesTest {
             int end = machine.propose(Instant.EPOCH, body).result();
             waiting.add(new CompletableFuture<>());
             if (waiting.size() == 5) {
-                // had the first one been waited for, this would not be reached
+                // reached only if the batches do not wait for the first commit
                 waiting.forEach(answer -> answer.complete(end));
             }
             return waiting.getLast();

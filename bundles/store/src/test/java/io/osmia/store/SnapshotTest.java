@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** Saving and restoring. */
+/** Saving the store to a snapshot, and restoring it. */
 class SnapshotTest {
 
     private final StoreMachine source = new StoreMachine();

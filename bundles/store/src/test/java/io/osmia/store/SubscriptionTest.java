@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** What subscribers receive. */
+/** The events that subscribers of the store receive. */
 class SubscriptionTest {
 
     private static final Duration LONG = Duration.ofSeconds(30);

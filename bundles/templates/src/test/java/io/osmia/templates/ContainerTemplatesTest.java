@@ -16,7 +16,7 @@ class ContainerTemplatesTest {
             new TaskData.Node("n1", "host-1", "x86_64", "linux"),
             new TaskData.Task("t1", "web.2.t1", "2"));
 
-    /** All that rule 9.6.2 names. */
+    /** Covers all template fields of rule 9.6.2. */
     @ParameterizedTest
     @CsvSource({
         "{{.Service.ID}},s1",

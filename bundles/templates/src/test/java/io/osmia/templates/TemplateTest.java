@@ -35,7 +35,7 @@ class TemplateTest {
         return Template.parse(text).expand(data(), LOOKUPS);
     }
 
-    /** The examples in the documentation of text/template that all give the same word, and more of the same kind. */
+    /** The examples from the documentation of text/template that all print the same word, and similar templates. */
     @ParameterizedTest
     @ValueSource(strings = {
         "{{\"\\\"output\\\"\"}}",

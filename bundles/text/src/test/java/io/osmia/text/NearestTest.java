@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What somebody probably meant. */
+/** Suggestions for a mistyped word. */
 class NearestTest {
 
     private static final List<String> WORDS = List.of("service", "node", "ls", "inspect", "--replicas", "web");

@@ -3,7 +3,7 @@ package io.osmia.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
-/** Control characters from others are made visible for terminals and logs. */
+/** Control characters in untrusted text are made visible for terminals and logs. */
 class VisibleTextTest {
 
     private static final String ESC = "\u001b";

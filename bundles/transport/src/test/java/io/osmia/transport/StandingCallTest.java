@@ -21,7 +21,7 @@ class StandingCallTest {
 
         @Override
         protected void take(String message) {
-            // heard
+            // the test ignores the messages
         }
 
         @Override

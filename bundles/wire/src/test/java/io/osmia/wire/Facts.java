@@ -14,7 +14,7 @@ import java.util.Collection;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What a descriptor says, one line per fact, so that two of them can be compared and a difference can be read. */
+/** Lists a descriptor as one line per fact, so that the difference between two descriptors is readable. */
 final class Facts {
 
     private final Set<String> facts = new TreeSet<>();

@@ -9,7 +9,7 @@ import io.osmia.wire.swarmkit.DispatcherGrpc;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** Who may call what. */
+/** Which roles may call each gRPC method. */
 class MethodRolesTest {
 
     @Test

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The .proto files say what the table says: nothing else, nothing less. */
+/** The .proto files match {@link WireTable} exactly. */
 class ProtocolTest {
 
     private static final List<FileDescriptor> OURS = List.of(

@@ -32,7 +32,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Builds descriptors from {@link WireTable}, as a protocol compiler would from files that say the same. */
+/** Builds descriptors from {@link WireTable}, as protoc would from equivalent .proto files. */
 final class TableDescriptors {
 
     private static final Map<String, FileDescriptor> KNOWN = known();
@@ -82,7 +82,7 @@ final class TableDescriptors {
         return file;
     }
 
-    /** One file on its way from rows to a descriptor. */
+    /** Builds the descriptor of one file from its rows. */
     private static final class File {
 
         private final String name;
@@ -256,7 +256,7 @@ final class TableDescriptors {
                     .setLabel(Label.LABEL_OPTIONAL);
         }
 
-        /** The compiler's rule: each part after an underscore with a capital, then Entry. */
+        /** The name that protoc gives a map's entry type: the field name in upper camel case, followed by Entry. */
         private static String entryName(String field) {
             StringBuilder name = new StringBuilder();
             for (String part : field.split("_")) {

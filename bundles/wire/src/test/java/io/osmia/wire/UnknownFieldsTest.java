@@ -7,7 +7,7 @@ import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import org.junit.jupiter.api.Test;
 
-/** What a newer peer says and we do not understand is kept. */
+/** Unknown fields from a newer peer are preserved. */
 class UnknownFieldsTest {
 
     private static final UnknownFieldSet NEWER = UnknownFieldSet.newBuilder()

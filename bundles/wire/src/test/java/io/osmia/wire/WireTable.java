@@ -42,7 +42,7 @@ final class WireTable {
             return optionList().contains(option);
         }
 
-        /** What stands behind {@code key=}, split at commas. */
+        /** The values of the option {@code key=}, split at commas. */
         List<String> values(String key) {
             return optionList().stream()
                     .filter(option -> option.startsWith(key + "="))

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 
-/** The objects of a cluster with an allocator, as tests of it make and read them. */
+/** Base of the allocator's tests: a cluster with an allocator, and methods to create and read its objects. */
 abstract class AllocatedCluster {
 
     Simulation simulation = new Simulation(Instant.parse("2026-01-01T00:00:00Z"));
@@ -31,7 +31,7 @@ abstract class AllocatedCluster {
         simulation.settle();
     }
 
-    /** Another manager leads, and has what the store has and no more. The allocator there is not started. */
+    /** Simulates a change of leader: only the stored objects survive. The new leader's allocator is not started. */
     void loseLeader() {
         View former = store.view();
         simulation = new Simulation(Instant.parse("2026-01-02T00:00:00Z"));

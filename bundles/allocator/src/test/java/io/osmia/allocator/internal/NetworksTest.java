@@ -18,7 +18,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Subnets and addresses of networks, and who has them. */
+/** Allocation of subnets to networks, and of addresses to services, nodes and tasks. */
 class NetworksTest extends AllocatedCluster {
 
     @Test
@@ -181,7 +181,7 @@ class NetworksTest extends AllocatedCluster {
         task("d", "web");
         simulation.settle();
         assertThat(task("d").getStatus().getErr()).isEqualTo("network tiny (tiny) has no address left");
-        move("a", TaskState.ORPHANED, "n"); // this manager's guess: its process may still run
+        move("a", TaskState.ORPHANED, "n"); // an orphaned task's process may still run
         assertThat(task("d").getStatus().getState()).isEqualTo(TaskState.NEW);
         move("b", TaskState.SHUTDOWN, "n");
         assertThat(task("d").getStatus().getState()).isEqualTo(TaskState.PENDING);

@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What one leader has given is taken over by the next one before it gives anything itself. */
+/** A new leader restores the former leader's allocations before it allocates anything itself. */
 class NewLeaderTest extends AllocatedCluster {
 
     @Test

@@ -8,7 +8,7 @@ import io.osmia.wire.swarmkit.Node;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** The choice of subnets among the routes of the machines. */
+/** The choice of subnets, given the routes that the machines already have. */
 class PoolsTest extends AllocatedCluster {
 
     private void machine(String routes) {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Which node is meant when nobody names one. All sockets are the test's own. */
+/** The choice of a local node's socket when the user names none. The test creates all sockets itself. */
 class LocalSocketsTest {
 
     private Path folder;

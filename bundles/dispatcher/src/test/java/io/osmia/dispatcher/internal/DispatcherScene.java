@@ -40,7 +40,7 @@ abstract class DispatcherScene {
     final LocalStore store = simulation.store();
     final List<Membership.Member> members =
             new ArrayList<>(List.of(new Membership.Member(1, "leader", "10.0.0.1:4242", "", true, true)));
-    /** What drivers of secrets were asked and have not answered. */
+    /** Unanswered requests to secret drivers. */
     final List<Question> questions = new ArrayList<>();
     final Dispatching dispatching = make();
 

@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Secrets that the store does not have (rule 6.9.8). */
+/** Secrets whose values come from a driver instead of the store (rule 6.9.8). */
 class DriverSecretsTest extends DispatcherScene {
 
     @BeforeEach
@@ -30,7 +30,7 @@ class DriverSecretsTest extends DispatcherScene {
         return Objects.using(Objects.task(id, "n", state), List.of("s"), List.of());
     }
 
-    /** Answers the oldest question. */
+    /** Answers the oldest request to a secret driver. */
     private void answer(String value, boolean reusable) {
         questions.removeFirst().answer().accept(Optional.of(new Value(ByteString.copyFromUtf8(value), reusable)));
         simulation.settle();
@@ -53,7 +53,7 @@ class DriverSecretsTest extends DispatcherScene {
                 : (sign + secret.getId() + " " + secret.getSpec().getData().toStringUtf8()).strip();
     }
 
-    /** An agent removes running tasks that the first message does not have. */
+    /** An agent removes running tasks that the first assignments message lacks. */
     @Test
     void theFirstMessageWaitsForTheDriver() {
         Objects.create(store, task("a", TaskState.RUNNING));

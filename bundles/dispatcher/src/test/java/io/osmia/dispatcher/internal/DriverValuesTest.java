@@ -18,7 +18,7 @@ class DriverValuesTest {
         ByteString get() throws DriverException;
     }
 
-    /** What the dispatcher gets from this driver. */
+    /** The secret value that the dispatcher gets from this driver. */
     private static Optional<SecretDrivers.Value> asked(Driver driver) throws Exception {
         SecretDrivers drivers = new SecretDrivers() {
             @Override

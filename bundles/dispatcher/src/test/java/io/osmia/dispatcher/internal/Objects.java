@@ -19,7 +19,7 @@ import io.osmia.wire.swarmkit.TaskStatus;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** Objects for tests, and short ways to put them into a store. */
+/** Factories for test objects, and short methods to store them. */
 final class Objects {
 
     static final long TERM = 7;

@@ -89,7 +89,7 @@ class RegistrationTest extends DispatcherScene {
         assertRefused(beat("nobody", "any").failure, Status.Code.NOT_FOUND, "node not registered");
     }
 
-    /** With a node n and a cluster object, which has the heartbeat period. */
+    /** Starts the dispatcher with a node n and a cluster object, which holds the heartbeat period. */
     private void beginInCluster() {
         Objects.create(store, Objects.node("n", NodeStatus.State.READY));
         store.update(Objects.TERM, tx -> tx.create(

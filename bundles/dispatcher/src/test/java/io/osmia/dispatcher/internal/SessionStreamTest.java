@@ -14,7 +14,7 @@ import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.SessionMessage;
 import org.junit.jupiter.api.Test;
 
-/** What agents are told about their node and the managers (rule 6.4). */
+/** Session messages, which tell agents about their node and the managers (rule 6.4). */
 class SessionStreamTest extends DispatcherScene {
 
     @Test

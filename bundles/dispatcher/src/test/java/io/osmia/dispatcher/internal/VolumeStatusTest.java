@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a node hears of volumes, and says of them (rules 6.8 and 6.9.10). */
+/** Volume assignments to a node, and the node's reports on volumes (rules 6.8 and 6.9.10). */
 class VolumeStatusTest extends DispatcherScene {
 
     private String session;

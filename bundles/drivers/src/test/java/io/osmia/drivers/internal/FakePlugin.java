@@ -18,7 +18,7 @@ final class FakePlugin implements AutoCloseable {
 
     static final String SILENCE = "";
 
-    /** The bodies of all requests but those for the manifest. */
+    /** The bodies of all requests, except the requests for the manifest. */
     final BlockingQueue<String> requests = new LinkedBlockingQueue<>();
 
     private final Map<String, String> answers = new ConcurrentHashMap<>();
@@ -36,7 +36,7 @@ final class FakePlugin implements AutoCloseable {
                 + json.getBytes(StandardCharsets.UTF_8).length + "\r\n\r\n" + json);
     }
 
-    /** Sets all bytes of an answer. */
+    /** Sets the raw HTTP response of a method. */
     FakePlugin says(String method, String answer) {
         answers.put(method, answer);
         return this;
@@ -73,7 +73,7 @@ final class FakePlugin implements AutoCloseable {
                 channel.write(rest);
             }
         } catch (IOException gone) {
-            // So is the caller.
+            // The caller has disconnected.
         }
     }
 

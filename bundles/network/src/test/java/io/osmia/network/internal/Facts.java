@@ -10,7 +10,7 @@ import io.osmia.wire.osmia.PublishedPort;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** What a leader tells, for tests. */
+/** Factories for the network facts that a leader sends to nodes. */
 final class Facts {
 
     static final NetworkFact BACK = network("back", 4096, "10.0.0.0/24");

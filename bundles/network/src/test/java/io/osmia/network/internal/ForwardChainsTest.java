@@ -18,7 +18,7 @@ class ForwardChainsTest {
     @TempDir
     private Path dir;
 
-    /** The changes to a machine with these rules in each backend. */
+    /** The iptables commands that change a machine which has these rules in each backend. */
     private List<String> changes(String... rules) throws Exception {
         List<String> changes = new ArrayList<>();
         new ForwardChains((input, command) -> {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class LocalMachineTest {
 
-    /** More than a pipe holds. */
+    /** A text that is larger than a pipe's buffer. */
     private static final String LONG = "x".repeat(1 << 20);
 
     @Test

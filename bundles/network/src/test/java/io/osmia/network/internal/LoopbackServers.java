@@ -83,7 +83,7 @@ final class LoopbackServers implements AutoCloseable {
                     work.run();
                 }
             } catch (IOException | InterruptedException e) {
-                // closed
+                // the socket was closed
             }
         });
         open.add(thread::interrupt);

@@ -49,14 +49,14 @@ class NodeStartTest {
         start = ran(state);
     }
 
-    /** Founds a cluster in the directory and stops again. */
+    /** Starts a node that founds a cluster in the directory, and stops the node again. */
     private static NodeStart ran(Path state) throws IOException {
         Files.createDirectories(state);
         NodeStart start = start(state);
         Remotes remotes = start.remotes();
         NodeCertificates certificates = start.certificates(remotes);
         try (RaftNode raft = start.raft(certificates, remotes, Exclusion.NOBODY)) {
-            // The node records a manager when it is served by one, which requires a committed log entry.
+            // The node records a manager once that manager serves it, which requires a committed log entry.
             await().atMost(Duration.ofSeconds(60)).until(() -> raft.trouble().isEmpty());
             remotes.observe(new Remote(certificates.nodeId(), ADDRESS), Remotes.SERVED);
             assertThat(raft.members()).hasSize(1);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** What someone reads who runs a node in the foreground. */
+/** The notice that a node in the foreground prints when it is ready. */
 class ReadyNoticeTest {
 
     private final ReadyNotice notice = new ReadyNotice(Path.of("/s/osmia.sock"));

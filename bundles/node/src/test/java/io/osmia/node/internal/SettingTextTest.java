@@ -6,7 +6,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The same value in many notations. */
+/** Parsing of the different notations of a setting's value. */
 class SettingTextTest {
 
     @ParameterizedTest

@@ -4,12 +4,12 @@ import java.util.concurrent.CountDownLatch;
 import org.osgi.framework.BundleActivator;
 import org.osgi.framework.BundleContext;
 
-/** Of plugins that do harm. */
+/** Bundle activators of misbehaving plugins. */
 public final class Activators {
 
     private Activators() {}
 
-    /** Never comes back. */
+    /** Never returns from {@code start}. */
     public static final class Blocking implements BundleActivator {
         @Override
         public void start(BundleContext context) {
@@ -18,7 +18,7 @@ public final class Activators {
                 try {
                     never.await();
                 } catch (InterruptedException e) {
-                    // it does not listen either
+                    // ignores interrupts
                 }
             }
         }
@@ -27,7 +27,7 @@ public final class Activators {
         public void stop(BundleContext context) {}
     }
 
-    /** Comes back from starting when the latch that it finds in the system properties is open, and not before. */
+    /** Returns from {@code start} only when the latch in the system properties opens. */
     public static final class Slow implements BundleActivator {
 
         public static final String GATE = "osmia.test.gate";
@@ -46,13 +46,13 @@ public final class Activators {
                 try {
                     gate.await();
                 } catch (InterruptedException e) {
-                    // it is busy, and would like to go on
+                    // ignores interrupts, like a busy plugin
                 }
             }
         }
     }
 
-    /** The same when it stops. */
+    /** Returns from {@code stop} only when the latch in the system properties opens. */
     public static final class SlowStopping implements BundleActivator {
         @Override
         public void start(BundleContext context) {}
@@ -63,7 +63,7 @@ public final class Activators {
         }
     }
 
-    /** Starts, and never comes back from stopping. */
+    /** Starts normally, and never returns from {@code stop}. */
     public static final class NeverStopping implements BundleActivator {
         @Override
         public void start(BundleContext context) {}
@@ -75,13 +75,13 @@ public final class Activators {
                 try {
                     never.await();
                 } catch (InterruptedException e) {
-                    // it does not listen
+                    // ignores interrupts
                 }
             }
         }
     }
 
-    /** Fails in a way that nobody expects. */
+    /** An activator that throws an unexpected error. */
     public static final class Throwing implements BundleActivator {
         @Override
         public void start(BundleContext context) {

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 
-/** A worker that notes what it is asked for, with letters in place of bundle ids, and refuses as it is told. */
+/** A worker that records its calls, with letters in place of bundle ids, and refuses calls as the test scripts it. */
 public final class ScriptedWorker implements ExecutorExchange {
 
     public final List<String> events = new ArrayList<>();

@@ -14,7 +14,7 @@ final class BlockingEvaluator implements ConstraintEvaluator {
     final AtomicInteger blockedCalls = new AtomicInteger();
     private final boolean inCompile;
 
-    /** @param inCompile whether it blocks when it compiles, or when it tests a node */
+    /** @param inCompile true to block while compiling a constraint, false to block while testing a node */
     BlockingEvaluator(boolean inCompile) {
         this.inCompile = inCompile;
     }

@@ -131,7 +131,7 @@ class ConstraintsTest {
         return evaluator(name, (key, operator, value) -> node -> answer);
     }
 
-    /** The body of an evaluator. */
+    /** The {@code compile} method of a test's evaluator. */
     private interface Compiling {
         NodePredicate compile(String key, ConstraintEvaluator.Operator operator, String value);
     }

@@ -69,7 +69,7 @@ class ExplainerTest {
         return other;
     }
 
-    /** The texts for the node with the smallest id. */
+    /** The reasons for the node with the smallest id. */
     private List<String> reasons() {
         return objections().firstEntry().getValue().stream().map(Objection::text).toList();
     }
@@ -218,7 +218,7 @@ class ExplainerTest {
         }
     }
 
-    /** Whatever the operator, no task of the service may be there. */
+    /** Rejects nodes that have a task of the named service, whatever the operator. */
     private static final class ServiceAffinity implements ConstraintEvaluator {
         @Override
         public Set<String> keys() {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which node can run what. */
+/** Which tasks a node can run, given its executors. */
 class NodeExecutorsTest {
 
     private final Scene scene = new Scene();

@@ -195,7 +195,7 @@ class PlacementPluginsTest {
         };
     }
 
-    /** A registration of a bundle of that version; only what is asked for works. */
+    /** A service reference from a bundle of this version; implements only the methods that the tests need. */
     @SuppressWarnings("unchecked")
     private <T> ServiceReference<T> reference(String version) {
         Long id = ++lastId;

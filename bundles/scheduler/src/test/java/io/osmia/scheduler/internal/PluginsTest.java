@@ -31,7 +31,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.osgi.framework.Version;
 
-/** Strategies and filters that come, go, throw and lie (design sections 4 and 5). */
+/** Strategies and filters that are added, are removed, throw or give wrong answers (design sections 4 and 5). */
 class PluginsTest {
 
     private static final Comparator<Candidate> LAST_ID =
@@ -173,7 +173,7 @@ class PluginsTest {
         scene.start();
         scene.tasks("s", 4, spec(1));
         scene.run();
-        // each time the first comparison is asked both ways
+        // the first comparison of each choice is made in both directions
         assertThat(calls).hasValue(6);
         assertThat(scene.spread("s")).isEqualTo(Map.of("n1", 2L, "n2", 2L));
     }
@@ -208,7 +208,7 @@ class PluginsTest {
         CountDownLatch ended = new CountDownLatch(1);
         AtomicInteger calls = new AtomicInteger();
         scene.install(new PluginSet.Builder().strategy(scene.strategy("spread", "1.0.0", (one, other) -> {
-            // some nodes are chosen before it gets stuck
+            // some nodes are chosen before the strategy blocks
             if (calls.incrementAndGet() < 3) {
                 return SPREAD.compare(one, other);
             }
@@ -305,7 +305,7 @@ class PluginsTest {
                 .getPlacementBuilder()
                 .setMaxReplicas(1)
                 .addConstraints("node.labels.name == n15");
-        // the scheduler sorts the nodes only when it is asked for them often enough
+        // the scheduler sorts the nodes only after enough placements
         scene.tasks("s", 3, task);
         scene.run();
         List<String> tasks = scene.tasks("s", 7, task.andThen(spec(1)));
@@ -313,7 +313,7 @@ class PluginsTest {
         assertThat(tasks).extracting(scene::nodeOf).doesNotContain("").doesNotHaveDuplicates();
     }
 
-    /** With an evaluator for a label that looks at the ids of nodes instead. */
+    /** Starts the scheduler with an evaluator for {@code node.labels.name} that matches node ids instead of labels. */
     private void startWithNames(BiPredicate<String, String> matches) {
         ConstraintEvaluator evaluator = new ConstraintEvaluator() {
             @Override
@@ -344,7 +344,7 @@ class PluginsTest {
         }
     }
 
-    /** So many that the scheduler does not look at all of them. */
+    /** Adds so many nodes that the scheduler does not examine all of them. */
     private void manyNodes() {
         for (int i = 10; i < 50; i++) {
             scene.node("n" + i);

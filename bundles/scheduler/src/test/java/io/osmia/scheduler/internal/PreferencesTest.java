@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.osgi.framework.Version;
 
-/** Soft constraints, and those that look at the tasks of a node (rules 3.10.2 and 3.10.3). */
+/** Soft constraints, and constraints on the tasks of a node (rules 3.10.2 and 3.10.3). */
 class PreferencesTest {
 
     private final Scene scene = new Scene();
@@ -142,7 +142,7 @@ class PreferencesTest {
         };
     }
 
-    /** {@code affinity:service}, with the whole name. */
+    /** Evaluates {@code affinity:service} by the exact service name. */
     private static final class Services implements ConstraintEvaluator {
 
         @Override

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.Consumer;
 
-/** Nodes and services of many sorts come, change, fail and go in a scene, at random; the same for each seed. */
+/** Adds, changes, fails and removes varied nodes and services in a scene, at random; a seed gives one history. */
 final class RandomHistory {
 
     private static final int ZONES = 4;
@@ -34,13 +34,13 @@ final class RandomHistory {
         this.chance = new Random(seed);
     }
 
-    /** Nodes have one of four sizes. */
+    /** Limits the nodes to four sizes. */
     RandomHistory withFewSizes() {
         fewSizes = true;
         return this;
     }
 
-    /** Lets it happen; what became of each task at last and at each stop on the way. */
+    /** Plays the history; returns the node and status of the tasks after each event. */
     List<String> run(int nodes, int events) {
         for (int i = 0; i < nodes; i++) {
             addNode();
@@ -97,7 +97,7 @@ final class RandomHistory {
         running.stream().filter(task -> chance.nextInt(running.size()) < 3).forEach(change);
     }
 
-    /** One service, so often that its nodes are avoided. */
+    /** Fails the tasks of one service so often that the scheduler avoids their nodes. */
     private void keepFailing() {
         if (services.isEmpty()) {
             return;
@@ -114,7 +114,7 @@ final class RandomHistory {
     }
 
     private void addNode() {
-        // not in the order of their ids
+        // nodes are added in random id order
         scene.node("n%02d-%d".formatted(chance.nextInt(100), nodes++), this::changeNode);
     }
 

@@ -15,10 +15,10 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
-/** Where a strategy gives ranks, the scheduler looks at few nodes, and finds the same as by a look at all of them. */
+/** With a strategy that ranks nodes, the scheduler examines few nodes and places tasks as a full scan would. */
 class RankedPlacementPropertyTest {
 
-    /** With fewer, most groups matter to so large a part of the nodes that the scheduler looks at all of them. */
+    /** With fewer nodes, most task groups affect so large a share of them that the scheduler scans all nodes. */
     private static final int NODES = 120;
     private static final int EVENTS = 40;
 
@@ -40,7 +40,7 @@ class RankedPlacementPropertyTest {
         }
     };
 
-    /** Fills nodes up one after the other: those with tasks of the service need not come last. */
+    /** Fills one node after another, so nodes with tasks of the service need not rank last. */
     private static final SchedulingStrategy FULLEST = new RankingStrategy() {
         @Override
         public String name() {
@@ -53,7 +53,7 @@ class RankedPlacementPropertyTest {
         }
     };
 
-    /** Has few different ranks, and a choice among equal ones that depends on the group. */
+    /** A strategy with few distinct ranks, whose choice among nodes of equal rank depends on the task group. */
     private static final SchedulingStrategy FITTING = new PackingStrategy() {
         @Override
         public String name() {
@@ -150,7 +150,7 @@ class RankedPlacementPropertyTest {
         return new RandomHistory(scene(strategy), seed).run(NODES, EVENTS);
     }
 
-    /** With too many different sizes, the scheduler looks at all nodes anyway. */
+    /** A history with few node sizes; with many sizes the scheduler would scan all nodes anyway. */
     private static List<String> historyOfSimilarNodes(long seed, SchedulingStrategy strategy) {
         return new RandomHistory(scene(strategy), seed).withFewSizes().run(NODES, EVENTS);
     }
@@ -161,7 +161,7 @@ class RankedPlacementPropertyTest {
         return scene;
     }
 
-    /** The same strategy as it was written before there were ranks. */
+    /** Wraps the strategy so that it gives no ranks, like a strategy written before ranks existed. */
     private static SchedulingStrategy withoutRanks(SchedulingStrategy strategy) {
         return new SchedulingStrategy() {
             @Override

@@ -36,7 +36,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** A cluster on a virtual clock: its store and its scheduler, and short ways to put things there. */
+/** A store and a scheduler on a virtual clock, with short methods to create nodes and tasks. */
 final class Scene {
 
     static final Comparator<Candidate> SPREAD = Comparator.<Candidate>comparingInt(
@@ -56,7 +56,7 @@ final class Scene {
         plugins = new ConstraintCompiler(builtIn().build());
     }
 
-    /** Spread and the constraints on nodes. */
+    /** The built-in plugins: the spread strategy and the node constraints. */
     PluginSet.Builder builtIn() {
         PluginSet.Builder builder = new PluginSet.Builder().strategy(strategy("spread", "1.0.0", SPREAD));
         InstalledPlugin<ConstraintEvaluator> evaluator =
@@ -102,7 +102,7 @@ final class Scene {
         return new org.osgi.framework.Version(text);
     }
 
-    /** Puts other plugins in the place of those that are there. */
+    /** Replaces the installed plugins. */
     void install(PluginSet.Builder builder) {
         plugins = new ConstraintCompiler(builder.build());
         if (scheduler != null) {
@@ -110,29 +110,29 @@ final class Scene {
         }
     }
 
-    /** Starts the scheduler, or starts it anew. */
+    /** Starts or restarts the scheduler. */
     Scene start() {
         scheduler = scheduler();
         simulation.add("scheduler", scheduler);
         return run();
     }
 
-    /** One that the test drives by hand. */
+    /** A scheduler outside the simulation, which the test calls directly. */
     Scheduler scheduler() {
         return new Scheduler(() -> plugins, attempts, () -> simulation.now().plus(slowness));
     }
 
-    /** Follows the scheduler; add it to the simulation. */
+    /** A shadow of the scheduler; the caller adds it to the simulation. */
     Shadow shadow(ShadowRecord decisions) {
         return new Shadow(decisions, () -> plugins, attempts, () -> simulation.now().plus(slowness));
     }
 
-    /** Lets time pass inside of a call. */
+    /** Advances the scheduler's clock during a call, to simulate a slow plugin. */
     void slow(Duration time) {
         slowness = slowness.plus(time);
     }
 
-    /** Lets it do all it has to do. */
+    /** Advances the clock by 100 ms, so that the scheduler finishes its pending work. */
     Scene run() {
         simulation.advance(Duration.ofMillis(100));
         return this;
@@ -142,7 +142,7 @@ final class Scene {
         node(id, builder -> {});
     }
 
-    /** A node that is ready and has room. */
+    /** Creates a ready node with free resources. */
     void node(String id, Consumer<Node.Builder> more) {
         Node.Builder builder = Node.newBuilder()
                 .setId(id)
@@ -192,12 +192,12 @@ final class Scene {
         return task(service, builder -> {});
     }
 
-    /** A pending task that is meant to run; its id. */
+    /** Creates a pending task with the desired state RUNNING; returns its id. */
     String task(String service, Consumer<Task.Builder> more) {
         return tasks(service, 1, more).getFirst();
     }
 
-    /** Several of them, in one transaction. */
+    /** Creates several pending tasks in one transaction; returns their ids. */
     List<String> tasks(String service, int count, Consumer<Task.Builder> more) {
         return simulation.store().update(1, tx -> java.util.stream.IntStream.range(0, count)
                 .mapToObj(i -> tx.create(Table.TASKS, build(service, more)).getId())
@@ -214,12 +214,12 @@ final class Scene {
         return builder.build();
     }
 
-    /** With the version of a spec, so that tasks form a group. */
+    /** Sets a task's spec version, so that tasks form a group. */
     static Consumer<Task.Builder> spec(long version) {
         return builder -> builder.getSpecVersionBuilder().setIndex(version);
     }
 
-    /** A task that runs on a node. */
+    /** Makes a task run on the given node. */
     static Consumer<Task.Builder> running(String node) {
         return builder -> builder.setNodeId(node).getStatusBuilder().setState(TaskState.RUNNING);
     }
@@ -261,7 +261,7 @@ final class Scene {
         return simulation.store().view().get(Table.TASKS, id);
     }
 
-    /** Where the task is to run; empty while it waits. */
+    /** The node that the task is assigned to; empty while the task is pending. */
     String nodeOf(String id) {
         return stored(id).getNodeId();
     }
@@ -270,7 +270,7 @@ final class Scene {
         return stored(id).getStatus().getErr();
     }
 
-    /** How many tasks of a service each node has, by id; those without a node under the empty one. */
+    /** The number of the service's tasks by node id; unassigned tasks count under the empty id. */
     Map<String, Long> spread(String service) {
         return simulation.store().view().find(Table.TASKS, By.service(service)).stream()
                 .filter(task -> task.getStatus().getState().getNumber() <= TaskState.RUNNING.getNumber())

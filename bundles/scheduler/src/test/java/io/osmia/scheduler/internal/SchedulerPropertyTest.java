@@ -15,12 +15,12 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** Whatever happens, no node has more than it can take, and nobody waits who could run. */
+/** After any events, no node is overcommitted, and no task is pending that fits on a node. */
 class SchedulerPropertyTest {
 
     private static final long ROOM = 1000;
 
-    /** Something happens to the node or task of that number. */
+    /** An event for the node or task with this number. */
     record Event(Kind kind, int number) {}
 
     enum Kind {

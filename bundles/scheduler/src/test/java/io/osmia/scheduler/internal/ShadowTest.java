@@ -43,7 +43,7 @@ class ShadowTest {
         scene.start();
     }
 
-    /** Until the shadow has compared, too. */
+    /** Advances time until the scheduler has placed the tasks and the shadow has compared the placements. */
     private void run() {
         scene.simulation.advance(Duration.ofSeconds(2));
     }

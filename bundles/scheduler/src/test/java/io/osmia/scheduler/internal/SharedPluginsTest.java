@@ -53,7 +53,7 @@ class SharedPluginsTest {
         return Optional.empty();
     });
 
-    /** The first call lasts until the other thread has to wait, or has done all its calls. */
+    /** Blocks the first call of the watched method until the other thread is blocked or has finished. */
     private void called(String method) {
         if (method.equals(watched) && calls.incrementAndGet() == 1) {
             other.start();

@@ -164,7 +164,7 @@ class VolumesTest {
     void aGroupAtWhichAPluginFailsHoldsNoVolume() {
         AtomicInteger calls = new AtomicInteger();
         scene.install(scene.builtIn().filter(scene.filter("failing", (group, candidate) -> {
-            // the second look at a node with one task is for the reason why the other task gets none
+            // the second call for a node with one task asks why the other task is rejected
             if (candidate.serviceTasks() > 0 && calls.incrementAndGet() == 2) {
                 throw new IllegalStateException("broken");
             }

@@ -76,7 +76,7 @@ class TemplateTest {
         return listener.getSummary();
     }
 
-    /** What the archetype plugin does with Velocity, as far as the template uses it. */
+    /** Expands a file as the archetype plugin does with Velocity, as far as the template needs it. */
     private static String generate(Path file) throws IOException {
         String text = Files.readString(file);
         for (Map.Entry<String, String> property : PROPERTIES.entrySet()) {
@@ -85,7 +85,7 @@ class TemplateTest {
         return text;
     }
 
-    /** Velocity would take them for directives or comments, and leave them out. */
+    /** Velocity would read these characters as directives or comments, and drop them. */
     @Test
     void noFileHasASignThatVelocityInterprets() throws IOException {
         for (Path file : files(TEMPLATE)) {

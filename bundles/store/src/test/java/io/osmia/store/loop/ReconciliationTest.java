@@ -25,7 +25,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** The writer of decisions. */
+/** How a reconciler's decisions are written to the store. */
 class ReconciliationTest {
 
     private static final Instant NOW = Instant.ofEpochSecond(1_000_000);
@@ -47,7 +47,7 @@ class ReconciliationTest {
         }
     }
 
-    /** Decides what the test tells it, and notes the numbers of tasks that it saw. */
+    /** A reconciler with scripted decisions, which records the number of tasks in each view. */
     private static final class Scripted implements Reconciler {
 
         private final Queue<Result> results = new ArrayDeque<>();
@@ -124,7 +124,7 @@ class ReconciliationTest {
         assertThat(store.view().count(Table.TASKS)).isZero();
     }
 
-    /** Gives up waiting for a batch, which is committed later. */
+    /** A store whose write of a batch times out, although the batch is committed later. */
     private static final class Slow implements Store {
 
         private final LocalStore log = new LocalStore(() -> NOW);

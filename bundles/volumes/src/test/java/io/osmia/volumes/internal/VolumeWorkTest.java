@@ -71,7 +71,7 @@ class VolumeWorkTest {
         simulation.advance(Duration.ZERO);
     }
 
-    /** What the leader says about the volumes. */
+    /** The problem that the leader reports about the volumes. */
     private String trouble() {
         return troubles.about(List.of()).getVolumesList().stream()
                 .map(VolumeTrouble::getReason)
@@ -297,7 +297,7 @@ class VolumeWorkTest {
         run();
     }
 
-    /** A task on n1 has asked for the volume. */
+    /** Makes a task on node n1 use the volume. */
     private void useOnFirstNode() {
         node("n1");
         node("n2");

@@ -26,7 +26,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A program of this machine stands for a container. It has the network namespace of this test, as one of the host network has. */
+/**
+ * A local process stands in for a container. It shares the test's network namespace, like a container in the host
+ * network.
+ */
 @Timeout(value = 1, unit = TimeUnit.MINUTES)
 class AttachmentExecutorTest {
 
@@ -95,7 +98,7 @@ class AttachmentExecutorTest {
         engines.clear();
         assertThat(guests.describe().available()).isFalse();
         assertThat(guests.recover(handle())).isEqualTo(new Recovery.Starting());
-        Files.writeString(names, "nameserver 127.0.0.11\n"); // the first agent ended too early
+        Files.writeString(names, "nameserver 127.0.0.11\n"); // as if the first agent had ended too early
         controller().start();
         assertThat(names()).isEqualTo("nameserver 10.0.0.2\n");
         controller().shutdown();

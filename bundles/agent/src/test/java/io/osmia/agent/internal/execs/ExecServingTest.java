@@ -50,7 +50,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real programs, from a client over the leader to the node and back. */
+/** Exec of real programs, from a client through the leader to the node and back. */
 @Timeout(60)
 class ExecServingTest {
 
@@ -126,7 +126,7 @@ class ExecServingTest {
         store.close();
     }
 
-    /** A program as its client sees it. */
+    /** The client's side of one exec call. */
     private final class Ran implements StreamObserver<ExecOutput> {
 
         final ByteArrayOutputStream out = new ByteArrayOutputStream();

@@ -11,7 +11,7 @@ import java.io.OutputStream;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Runs programs of this machine, whatever the task. */
+/** An executor that runs exec commands as local processes, for any task. */
 final class LocalPrograms extends FakeExecutor implements TaskExec {
 
     final List<Process> started = new CopyOnWriteArrayList<>();

@@ -21,7 +21,7 @@ class InstalledExecutorTest {
     void whoIsInterruptedWhileItDescribesItselfDoesNotPutItOutOfUse() {
         assertThat(installed.describe()).isPresent();
         Thread.currentThread().interrupt();
-        // Until the cached description has expired.
+        // Polls until the cached description has expired.
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(400);
         while (System.nanoTime() < end) {
             assertThat(installed.describe()).isPresent();

@@ -189,7 +189,7 @@ class LogPublishingTest {
         store.close();
     }
 
-    /** Collects what comes, and at last the end. */
+    /** Subscribes to the service's logs, and collects the lines and then the end of the stream. */
     private void subscribe(LogSubscriptionOptions.Builder options) {
         SubscribeLogsRequest request = SubscribeLogsRequest.newBuilder()
                 .setSelector(LogSelector.newBuilder().addServiceIds("service"))
@@ -219,7 +219,7 @@ class LogPublishingTest {
                 + (MissingOutput.is(line) ? " missing: " : stream) + line.getData().toStringUtf8().replace("\n", "⏎");
     }
 
-    /** The next lines; those of different nodes come in any order. */
+    /** The next log lines; lines of different nodes come in any order. */
     private List<String> next(int count) throws InterruptedException {
         List<String> next = new ArrayList<>();
         for (int i = 0; i < count; i++) {

@@ -53,7 +53,7 @@ final class ScriptedManager extends DispatcherGrpc.DispatcherImplBase implements
     private boolean thinking;
     private Runnable thought = () -> {};
 
-    /** Reachable only in this process, under its name. */
+    /** Creates a manager that is reachable only in this process, under the given name. */
     ScriptedManager(String name) throws IOException {
         this.name = name;
         this.server = InProcessServerBuilder.forName(name)
@@ -117,7 +117,7 @@ final class ScriptedManager extends DispatcherGrpc.DispatcherImplBase implements
         }
     }
 
-    /** Takes sessions, and answers to the last of them when it has {@linkplain #thought thought}. */
+    /** Accepts sessions without answering; {@link #thought} then answers the last session request. */
     synchronized void thinks() {
         thinking = true;
     }
@@ -152,7 +152,7 @@ final class ScriptedManager extends DispatcherGrpc.DispatcherImplBase implements
         return true;
     }
 
-    /** Waits for so many heartbeats. */
+    /** Waits for the given number of heartbeats. */
     void awaitBeats(int count) throws InterruptedException {
         await(count + " heartbeats", manager -> manager.patience.size() >= count);
     }
@@ -202,7 +202,7 @@ final class ScriptedManager extends DispatcherGrpc.DispatcherImplBase implements
         answer.onCompleted();
     }
 
-    /** Waits for so many session requests; returns the last one. */
+    /** Waits for the given number of session requests; returns the last request. */
     SessionRequest awaitSessions(int count) throws InterruptedException {
         await(count + " sessions", manager -> manager.sessions.size() >= count);
         synchronized (this) {

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which manager an agent connects to, and what it carries over from the previous session. */
+/** The agent's choice of a manager, and the state that it carries over from the previous session. */
 class SessionsTest {
 
     @TempDir
@@ -122,7 +122,7 @@ class SessionsTest {
         assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThan(Duration.ofMillis(99 + 299));
     }
 
-    /** Makes each pause as long as it may be. */
+    /** A random generator that makes each pause between attempts as long as allowed. */
     private static final class Longest implements RandomGenerator {
         @Override
         public long nextLong() {
@@ -255,7 +255,7 @@ class SessionsTest {
 
     @Test // rule 6.11.1
     void aManagerThatStartsLateEndsTheWaitForOne() throws Exception {
-        // Not to be used: only the node itself knows the address that its manager is bound to.
+        // The agent must not use this advertised address, but the address that its own manager is bound to.
         remotes.observe(new Remote("me", run + "advertised"), 100);
         make().start();
         ScriptedManager own = manager("own");

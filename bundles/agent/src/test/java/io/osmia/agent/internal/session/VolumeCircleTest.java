@@ -53,7 +53,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The way of a volume through driver, leader, dispatcher and agent, and back again. */
+/** The life cycle of a volume through driver, leader, dispatcher and agent. */
 class VolumeCircleTest {
 
     private static final long TERM = 3;

@@ -74,7 +74,7 @@ class CrashPointTest {
         RecordingReports reports = start(CrashPoint.Watcher.NOBODY);
         worker.assign(Tasks.update(Tasks.task("t", TaskState.RUNNING)));
         if (!ends) {
-            // In the end the agent waits for the running workload, whichever way it got there.
+            // After any crash point, the agent ends up waiting for the running workload.
             machine.await("it runs", now -> now.pid("t") > 0 && now.verbs().getLast().equals("await t"));
             assertThat(worker.statuses().get("t").getState()).isEqualTo(TaskState.RUNNING);
             machine.exit("t", 5);

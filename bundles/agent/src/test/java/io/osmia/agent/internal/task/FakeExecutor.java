@@ -33,7 +33,7 @@ public class FakeExecutor implements Executor, TaskOutput {
     volatile boolean detached;
     /** Whether listing the workloads fails. */
     volatile boolean listless;
-    /** The thread that is stuck in making a controller. */
+    /** The thread that is blocked while creating a controller. */
     volatile @Nullable Thread makes;
     /** The only handle version that this executor makes and understands. */
     volatile int handles = 1;
@@ -48,7 +48,7 @@ public class FakeExecutor implements Executor, TaskOutput {
         this.version = version;
     }
 
-    /** The next calls of the verb fail with these, in order. */
+    /** The next calls of the verb fail with the given exceptions, in order. */
     public synchronized FakeExecutor fail(String verb, ExecutorException... with) {
         failures.computeIfAbsent(verb, any -> new ArrayDeque<>()).addAll(List.of(with));
         return this;

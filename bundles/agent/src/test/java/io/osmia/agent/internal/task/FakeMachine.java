@@ -40,7 +40,7 @@ public final class FakeMachine {
         notifyAll();
     }
 
-    /** The verbs so far, in order. */
+    /** The executor calls so far, in order. */
     public synchronized List<String> verbs() {
         return List.copyOf(verbs);
     }
@@ -110,7 +110,7 @@ public final class FakeMachine {
         }
     }
 
-    /** Waits until the verb has been called so many times. */
+    /** Waits until the verb has been called the given number of times. */
     public void awaitVerb(String verb, int times) throws InterruptedException {
         await(verb + " x" + times, machine -> machine.verbs.stream().filter(verb::equals).count() >= times);
     }

@@ -208,7 +208,7 @@ class HandOverTest {
         assertThat(handOver.trouble(FORMER)).isEmpty();
     }
 
-    /** The new executor is refused, the old one comes back, and the tasks are not affected. */
+    /** Checks that the new executor is refused, the old executor is restored, and the tasks are not affected. */
     private void refused(Duration bound, String why) throws InterruptedException {
         run("t", "u");
         int reported = reports.states("t").size();

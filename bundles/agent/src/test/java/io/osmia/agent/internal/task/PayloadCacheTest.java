@@ -194,7 +194,7 @@ class PayloadCacheTest {
         assertThat(text(files(spec.build()).getFirst())).isEqualTo("<x>");
     }
 
-    /** Without this change, the task would wait for the retry, which is a day later. */
+    /** If the secret's arrival did not wake the task, the task would wait for its retry, a day later. */
     @Test
     void aTaskContinuesAtOnceWhenItsSecretArrives(@TempDir Path directory) throws Exception {
         FakeMachine machine = new FakeMachine();
@@ -222,7 +222,7 @@ class PayloadCacheTest {
         }
     }
 
-    /** A complete list may name the task before its secret. */
+    /** A complete list of assignments may name the task before its secret. */
     @Test
     void theOrderWithinAListDoesNotMatter(@TempDir Path directory) throws Exception {
         FakeMachine machine = new FakeMachine();

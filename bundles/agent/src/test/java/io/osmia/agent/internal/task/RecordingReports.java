@@ -43,7 +43,7 @@ final class RecordingReports implements Reports {
         }
     }
 
-    /** Waits until the task has reported so many errors with this prefix. */
+    /** Waits until the task has reported the given number of errors with this prefix. */
     synchronized void awaitErrs(String taskId, String err, int times) throws InterruptedException {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
         while (errs(taskId, err) < times) {
@@ -61,7 +61,10 @@ final class RecordingReports implements Reports {
                 .count();
     }
 
-    /** Waits until the task has reported so many errors with this prefix, and then a status without an error. */
+    /**
+     * Waits until the task has reported the given number of errors with this prefix, and then a status without an
+     * error.
+     */
     synchronized TaskStatus awaitWellAfter(String taskId, String err, int times) throws InterruptedException {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
         while (true) {

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
-/** A node begins and ends a few tasks at a time, and none of them can hold up the others. */
+/** A node starts and stops only a few tasks at a time, and no task can block the others. */
 class RunnerPermitTest extends WithWorker {
 
     private static final List<String> IDS =
@@ -102,7 +102,7 @@ class RunnerPermitTest extends WithWorker {
         awaitAll(TaskState.RUNNING);
     }
 
-    /** Runs all tasks and removes them; those that have a permit stay in the journal until the result is counted down. */
+    /** Runs all tasks and removes them. Removals that hold a permit block until the returned latch is counted down. */
     private CountDownLatch holdRemovals(Set<String> ending) throws Exception {
         CountDownLatch written = new CountDownLatch(1);
         watch((point, id) -> {

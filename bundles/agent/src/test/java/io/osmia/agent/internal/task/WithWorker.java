@@ -39,7 +39,9 @@ abstract class WithWorker {
         worker.start();
     }
 
-    /** The executors in these tests always return, so the times for leaving are only upper limits. */
+    /**
+     * Creates a worker. The executors in these tests always return, so the departure timeouts are only upper limits.
+     */
     Worker worker(Duration retry) {
         return new Worker(Tasks.ME, journal, executors, reports, () -> Instant.EPOCH, retry,
                 CrashPoint.Watcher.NOBODY, new DepartureTimeouts(BOUND, BOUND));

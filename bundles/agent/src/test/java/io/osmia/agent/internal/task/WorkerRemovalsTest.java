@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What is removed from a node, and when. */
+/** Which tasks a worker removes from its node, and when. */
 class WorkerRemovalsTest extends WithWorker {
 
     @Test

@@ -77,14 +77,14 @@ public final class FakeCa implements AutoCloseable {
     public final Queue<String> rolesBefore = new ConcurrentLinkedQueue<>();
     /** The time at which certificates are signed. */
     public volatile Clock clock = Instant::now;
-    /** Run before a certificate is signed. */
+    /** Runs before a certificate is signed. */
     public volatile Runnable whenAsked = () -> {};
     public volatile byte[] root;
     public volatile ByteString unlockKey = ByteString.EMPTY;
     public volatile long version = 1;
     public volatile RootCa signsWith;
     public volatile GetLogKeysResponse logKeys = GetLogKeysResponse.getDefaultInstance();
-    /** Whether it does not know the calls of Osmia's own managers. */
+    /** Whether the fake acts as a SwarmKit manager, which lacks Osmia's own calls. */
     public volatile boolean ofSwarmKit;
     public volatile Duration expiry = Duration.ofHours(2);
     /**
@@ -127,7 +127,7 @@ public final class FakeCa implements AutoCloseable {
         this(own, tcp(own), first.signer, first.pending);
     }
 
-    /** The same cluster on a unix socket, without TLS. */
+    /** A manager of the same cluster on a unix socket, without TLS. */
     public FakeCa(FakeCa first, Path socket) {
         this(first.own, NettyServerBuilder.forAddress(UnixDomainSocketAddress.of(socket))
                 .channelType(NioServerDomainSocketChannel.class)

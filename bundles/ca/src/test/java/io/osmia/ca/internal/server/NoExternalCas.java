@@ -5,7 +5,7 @@ import io.osmia.ca.CaException;
 import io.osmia.ca.RootCa;
 import java.util.List;
 
-/** For clusters without external CAs. */
+/** An {@link ExternalCas} for clusters without external CAs. */
 final class NoExternalCas implements ExternalCas {
 
     @Override

@@ -184,7 +184,7 @@ class RootRotationTest {
         ca.simulation.settle();
         assertThat(rotatingNodes()).containsExactly("a");
 
-        // the new description without the new state: another leader has told the node meanwhile
+        // the node reports the new root but is still marked for rotation: another leader marked it again meanwhile
         ca.update("a", node -> node.setDescription(described(next.certificates().getFirst())));
         ca.simulation.advance(ROUND);
         assertThat(ca.cluster().getRootCa().hasRootRotation()).isFalse();

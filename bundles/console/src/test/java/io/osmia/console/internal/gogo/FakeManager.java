@@ -52,10 +52,10 @@ final class FakeManager implements AutoCloseable {
     final List<Service> services = new CopyOnWriteArrayList<>();
     final List<CreateSecretRequest> secrets = new CopyOnWriteArrayList<>();
 
-    /** Reached when a watch has sent its event. */
+    /** Counted down when a watch has sent its event. */
     final CountDownLatch watched = new CountDownLatch(1);
 
-    /** Reached when a client has cancelled a watch or an exec. */
+    /** Counted down when a client has cancelled a watch or an exec. */
     final CountDownLatch cancelled = new CountDownLatch(1);
 
     /** Whether watches and programs send until they are cancelled. Otherwise a watch sends one event, and an exec fails. */

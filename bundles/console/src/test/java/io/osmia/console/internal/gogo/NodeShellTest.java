@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Lines in a shell inside a node: pipes, roles, completion. */
+/** Command lines in a node's shell: pipes, roles, completion. */
 class NodeShellTest {
 
     @TempDir
@@ -208,7 +208,7 @@ class NodeShellTest {
 
     @Test
     void namesOfObjectsAreCompleted() throws IOException {
-        // What is asked for the first time takes longer than who completes a word waits.
+        // Warms up the connection: the first call takes longer than the time limit of a completion.
         assertThat(consoles.run(VIEWER, "service ls").code()).isZero();
         assertThat(consoles.complete(VIEWER, "service", "inspect", "")).containsExactly("db", "web");
         assertThat(consoles.complete(OPERATOR, "service", "create", "--network", "")).containsExactly("back");

@@ -26,10 +26,10 @@ import org.apache.felix.gogo.runtime.CommandSessionImpl;
 import org.apache.felix.service.command.Process;
 import org.jline.terminal.impl.LineDisciplineTerminal;
 
-/** Consoles without a framework around them. */
+/** Runs consoles without an OSGi framework. */
 final class TestConsoles {
 
-    /** What a line left behind. */
+    /** Exit code and output of a command line. */
     record Result(int code, String out, String err) {}
 
     private final Path socket;
@@ -39,7 +39,7 @@ final class TestConsoles {
         this.socket = socket;
     }
 
-    /** A command of somebody else, that says it was called and returns its words. */
+    /** Adds a Gogo command of another bundle, which returns "called with" and its arguments. */
     TestConsoles with(String scope, String name, String role) {
         others.add(new GogoCommands.Command(scope, name, (session, words) -> "called with " + words,
                 ClientRole.of(role).orElse(null)));
@@ -78,14 +78,14 @@ final class TestConsoles {
         return new Result(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 
-    /** What a line prints on a terminal of 80 columns. */
+    /** The output of a command line on a terminal of 80 columns. */
     String shown(ClientRole role, String line) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         consoles().run(user(role), line, InputStream.nullInputStream(), new ScreenOutput(out, () -> 80), out);
         return out.toString(StandardCharsets.UTF_8);
     }
 
-    /** One command that is interrupted while it prints, and then the line. */
+    /** Interrupts a command that is printing, then runs the given command line. */
     Result interrupted(ClientRole role, String line) throws InterruptedException {
         CountDownLatch waits = new CountDownLatch(1);
         others.add(new GogoCommands.Command("test", "wait", (session, words) -> {
@@ -112,7 +112,7 @@ final class TestConsoles {
         }
     }
 
-    /** The line, which is interrupted at this moment. */
+    /** Runs the command line, and interrupts it when the latch opens. */
     Result interruptedAt(CountDownLatch moment, ClientRole role, String line) throws InterruptedException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
@@ -126,7 +126,9 @@ final class TestConsoles {
         return new Result(code.get(), out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 
-    /** All that a terminal shows when somebody types the line, Ctrl-C once this is shown, and exit after that. */
+    /**
+     * Types the line, Ctrl-C once the text {@code shown} appears, and then exit. Returns the terminal's whole output.
+     */
     String interruptedAtTerminal(String shown, ClientRole role, String line) throws Exception {
         Screen screen = new Screen();
         try (PipedOutputStream keys = new PipedOutputStream();
@@ -143,7 +145,10 @@ final class TestConsoles {
         return screen.toString(StandardCharsets.UTF_8);
     }
 
-    /** All that a terminal shows when an operator types the line, then the input once this is shown, and exit at the next prompt. */
+    /**
+     * Types the line as an operator, the input once the text {@code shown} appears, and exit at the next prompt.
+     * Returns the terminal's whole output.
+     */
     String answered(String line, String shown, String input) throws Exception {
         Screen screen = new Screen();
         try (PipedOutputStream keys = new PipedOutputStream();
@@ -162,7 +167,7 @@ final class TestConsoles {
         return screen.toString(StandardCharsets.UTF_8);
     }
 
-    /** A session at a terminal in which somebody types these lines, each at a prompt. Returns all that was on the screen. */
+    /** Types each line at a prompt of one terminal session. Returns the terminal's whole output. */
     String typed(ClientRole role, String... lines) throws IOException {
         Screen screen = new Screen();
         try (LineDisciplineTerminal terminal = RemoteTerminals.open("ansi", 100, 30, screen)) {
@@ -176,7 +181,7 @@ final class TestConsoles {
         keys.flush();
     }
 
-    /** Tells whoever waits for something on it. */
+    /** Terminal output in which a test can wait for a text. */
     private static final class Screen extends ByteArrayOutputStream {
 
         private int seen;
@@ -193,7 +198,7 @@ final class TestConsoles {
             notifyAll();
         }
 
-        /** Waits for a prompt after that of the last time. */
+        /** Waits for a prompt that is newer than the last awaited prompt. */
         synchronized void awaitPrompt() throws InterruptedException {
             await("> ", seen);
             seen = toString(StandardCharsets.UTF_8).length();
@@ -213,7 +218,7 @@ final class TestConsoles {
         }
     }
 
-    /** Types when there is a prompt, and then sits there until the session has ended. */
+    /** Terminal input that types one line at each prompt, and then blocks until the session has ended. */
     private static final class Typist extends InputStream {
 
         private final Screen screen;
@@ -243,7 +248,7 @@ final class TestConsoles {
         }
     }
 
-    /** What may follow; the last word is the one that is being written, empty after a blank. */
+    /** The completions of the last word, which is empty after a space. */
     List<String> complete(ClientRole role, String... words) {
         List<String> before = List.of(words).subList(0, words.length - 1);
         ByteArrayOutputStream none = new ByteArrayOutputStream();

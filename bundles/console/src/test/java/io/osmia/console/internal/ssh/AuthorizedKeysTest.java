@@ -15,10 +15,10 @@ import org.apache.sshd.common.config.keys.PublicKeyEntry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who is let in, and as what. */
+/** Which SSH keys are accepted, and with which role. */
 class AuthorizedKeysTest {
 
-    /** As ssh-keygen makes them by default. */
+    /** A public key of ssh-keygen's default type. */
     private static final String ED25519 =
             "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIM5NELPFOHivHIsKkxRp8pp9CynjbLGTs0WGgf2xB66h";
 

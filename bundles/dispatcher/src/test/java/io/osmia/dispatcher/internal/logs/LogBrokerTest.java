@@ -241,9 +241,9 @@ class LogBrokerTest {
         var client = subscribe(it -> it.addTaskIds("t1"));
         var other = listen("n2");
         subscribe(it -> it.addNodeIds("n2"));
-        other.next(); // so the broker has the first subscription too
+        other.next(); // the broker now has the first subscription too
         skipped = Duration.ofSeconds(6);
-        setState("n2", NodeStatus.State.READY); // wakes the loop, which measures with another clock than it waits with
+        setState("n2", NodeStatus.State.READY); // wakes the loop, whose wait ignores the test's clock
         assertThat(client.end()).endsWith("reasons: node n1 is not available");
     }
 
@@ -256,7 +256,7 @@ class LogBrokerTest {
         one.next();
         two.next();
         one.call.cancel("the connection is lost", null);
-        setState("n2", NodeStatus.State.DOWN); // its machine has no power, so its connection does not end
+        setState("n2", NodeStatus.State.DOWN); // as after a power cut: the connection stays open
         assertThat(client.end())
                 .contains("node n1 disconnected unexpectedly")
                 .contains("node n2 disconnected unexpectedly");
@@ -338,7 +338,7 @@ class LogBrokerTest {
         assertThat(text(notice)).contains("while node n1 was away");
     }
 
-    /** Nodes of Osmia send it, because SwarmKit's managers accept no line without a time. */
+    /** Osmia's nodes send a time of zero for a line without a time, because SwarmKit's managers require the field. */
     @Test
     void aTimeOfZeroIsNone() throws Exception {
         var node = listen("n1");
@@ -389,7 +389,7 @@ class LogBrokerTest {
 
             @Override
             public void onNext(PublishLogsResponse nothing) {
-                // it has no content
+                // the response is empty
             }
 
             @Override

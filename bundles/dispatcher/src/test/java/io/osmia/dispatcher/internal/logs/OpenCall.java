@@ -8,7 +8,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** The other end of a call. */
+/** The client's side of an open streaming call. */
 final class OpenCall<Q, A> implements ClientResponseObserver<Q, A> {
 
     private final BlockingQueue<A> messages = new LinkedBlockingQueue<>();

@@ -36,7 +36,7 @@ class NetworkFeedTest {
     private final NetworkFeed feed =
             new NetworkFeed(new NetworkFacts(id -> id.equals("manager") ? "192.168.0.9" : ""), store.view());
 
-    /** What a node knows after all that it was told. */
+    /** A node's view of the networks, built from all messages of the feed. */
     private static final class Known implements Sink<NetworkNews> {
 
         private final TreeMap<String, NetworkFact> facts = new TreeMap<>();
@@ -249,7 +249,7 @@ class NetworkFeedTest {
                 .containsExactly("shop.2.db", "db-2", "10.9.9.9");
     }
 
-    /** Asks for the withdrawal of task t2, and returns the ends of the call. */
+    /** Waits for the withdrawal of task t2; the returned list receives the final status of the call. */
     private List<Status> withdraw() {
         List<Status> ends = new ArrayList<>();
         feed.withdrawals().await("worker", "t2", new Sink<>() {

@@ -121,7 +121,7 @@ class InstallChecksTest extends PluginsInFelix {
         return offered;
     }
 
-    /** Another bundle: the framework's own context sees all services. */
+    /** The context of a stand-in bundle for the scheduler; the framework's own context would see all services. */
     private BundleContext scheduler() throws Exception {
         byte[] jar = TestJars.jar("1.0.0", Map.of(Constants.BUNDLE_SYMBOLICNAME, "test.scheduler"));
         Bundle scheduler = framework().installBundle("scheduler", new ByteArrayInputStream(jar));

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.osgi.framework.Constants;
 
-/** What commands do. */
+/** The effect of plugin commands on a node's plugin folder. */
 class FolderChangesTest extends PluginsInFelix {
 
     private static final Map<String, String> EXECUTOR = Map.of(JarReader.HEADER, "executor;name=spread");
@@ -239,7 +239,7 @@ class FolderChangesTest extends PluginsInFelix {
         assertThat(active()).containsExactly("1.0.0");
     }
 
-    /** A node that follows the cluster, with the jars that it finds there. */
+    /** A follower of the cluster's desired plugins, which can fetch the given jars. */
     private ClusterFollower follower(Map<String, byte[]> cluster) {
         return new ClusterFollower(plugins, changes, new ClusterJars(own.resolve(".kept")), (digest, into) -> {
             byte[] jar = cluster.get(digest);
@@ -367,7 +367,7 @@ class FolderChangesTest extends PluginsInFelix {
 
                     @Override
                     public void onCompleted() {
-                        // the answer was given
+                        // the response has already arrived
                     }
                 });
         return answers.getFirst();
@@ -379,7 +379,7 @@ class FolderChangesTest extends PluginsInFelix {
         install(jar, false, false);
         assertThat(read(jar, 0).getData().toByteArray()).isEqualTo(jar);
         assertThat(read(jar, 10).getData().toByteArray()).isEqualTo(Arrays.copyOfRange(jar, 10, jar.length));
-        for (long outside : new long[] {jar.length, Long.MAX_VALUE, -1}) { // the last is the greatest, without a sign
+        for (long outside : new long[] {jar.length, Long.MAX_VALUE, -1}) { // -1 is the greatest unsigned offset
             assertThat(read(jar, outside).getData().isEmpty()).isTrue();
             assertThat(read(jar, outside).getSize()).isEqualTo(jar.length);
         }

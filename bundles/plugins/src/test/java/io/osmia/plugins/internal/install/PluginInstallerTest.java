@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.Constants;
 
-/** With jars that hold nothing but a manifest. */
+/** The installer, tested with jars that hold only a manifest. */
 class PluginInstallerTest extends PluginsInFelix {
 
     private List<String> active() {

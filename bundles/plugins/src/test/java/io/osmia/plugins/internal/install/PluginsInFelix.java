@@ -27,10 +27,10 @@ import org.osgi.framework.Version;
 import org.osgi.framework.launch.Framework;
 import org.osgi.framework.launch.FrameworkFactory;
 
-/** The plugins of two folders, in a real Felix. */
+/** Base of tests that install plugins from two folders into a real Felix. */
 public abstract class PluginsInFelix {
 
-    /** For plugins that start and stop. */
+    /** A time limit that well-behaved plugins never reach when they start or stop. */
     public static final Duration AMPLE = Duration.ofSeconds(30);
 
     @TempDir
@@ -53,7 +53,7 @@ public abstract class PluginsInFelix {
         plugins = installer();
     }
 
-    /** A framework that keeps its bundles in that folder, and offers them these packages of the test's class path. */
+    /** Starts a framework with the given bundle cache, which exports these packages of the test's class path. */
     public static Framework started(Path cache, String... packages) throws BundleException {
         Framework felix = ServiceLoader.load(FrameworkFactory.class)
                 .iterator()

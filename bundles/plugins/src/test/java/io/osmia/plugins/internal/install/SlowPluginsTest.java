@@ -19,7 +19,7 @@ import org.osgi.framework.Constants;
 @Timeout(60)
 class SlowPluginsTest extends PluginsInFelix {
 
-    /** From now on plugins have two seconds, and the framework, which has done everything once, will not end in time. */
+    /** Warms up the framework with one plugin, then limits the start and stop of plugins to two seconds. */
     private void hurry() throws IOException {
         write(own.resolve("first.jar"), TestJars.jar("0.1.0", Map.of(Constants.BUNDLE_SYMBOLICNAME, "test.first")));
         plugins.look();
@@ -66,7 +66,7 @@ class SlowPluginsTest extends PluginsInFelix {
         assertThat(running()).as("before its time").isEmpty();
 
         gate.countDown();
-        // The start that took too long may end by itself first.
+        // The start that timed out may still finish before the retry.
         while (!states().equals(List.of("1.0.0 ACTIVE"))) {
             nanos.addAndGet(Duration.ofMinutes(5).toNanos());
             plugins.look();

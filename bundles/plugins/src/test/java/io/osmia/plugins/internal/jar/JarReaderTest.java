@@ -18,13 +18,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.osgi.framework.Constants;
 
-/** Jars that somebody damaged, or made to do harm. */
+/** Damaged and malicious jars. */
 class JarReaderTest {
 
     @TempDir
     Path dir;
 
-    /** What is written into a jar. */
+    /** Writes the content of a test jar. */
     @FunctionalInterface
     private interface Content {
         void writeTo(ZipOutputStream zip) throws IOException;
@@ -116,7 +116,7 @@ class JarReaderTest {
         assertThat(refused(file, "it is not a whole jar").isTemporary()).isFalse();
     }
 
-    /** A deflated entry whose end is missing, in a jar whose directory is whole. */
+    /** A deflated entry is truncated, while the jar's directory is intact. */
     @Test
     void anEntryThatEndsTooEarlyIsNotReadOverAndOver() throws Exception {
         Path file = zip(zip -> {

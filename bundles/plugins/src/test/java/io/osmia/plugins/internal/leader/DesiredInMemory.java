@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** What a cluster wants of plugins, without a store. Changes are numbered. */
+/** A cluster's desired plugins, in memory instead of a store. Changes are numbered. */
 final class DesiredInMemory implements DesiredPlugins {
 
     private final Map<String, DesiredPlugin> plugins = new ConcurrentSkipListMap<>();

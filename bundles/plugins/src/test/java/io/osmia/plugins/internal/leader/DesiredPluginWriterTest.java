@@ -32,7 +32,7 @@ class DesiredPluginWriterTest {
         assertThat(wishes.installed(jar(version))).isEmpty();
     }
 
-    /** Made once: its bytes tell when. */
+    /** The jar of a version. It is built only once, because its bytes contain the time of the build. */
     private PluginJar jar(String version) throws Exception {
         Path file = dir.resolve(version + ".jar");
         return JarReader.read(Files.exists(file) ? file : Files.write(file, TestJars.jar(version)), false);
@@ -60,7 +60,7 @@ class DesiredPluginWriterTest {
         assertThat(desired.list()).as("the same jar again").containsExactly(before);
         installed("2.0.0");
         assertThat(wish()).isEqualTo("INSTALLED 2.0.0");
-        // Nobody has it any more, so the command knows no name of its bundle.
+        // No node has the plugin any more, so the command does not know its bundle's symbolic name.
         wishes.changed(PluginRollout.newBuilder()
                 .setSymbolicName("spread")
                 .setRemove(RemovePluginRequest.newBuilder().setName("spread"))

@@ -17,12 +17,12 @@ import io.osmia.transport.Caller;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
-/** A leader that nodes and clients reach within this process, as whoever they say they are. */
+/** An in-process leader that accepts the identity which a node or client claims. */
 final class InProcessLeader implements AutoCloseable {
 
     private static final Metadata.Key<String> NODE = Metadata.Key.of("node", Metadata.ASCII_STRING_MARSHALLER);
 
-    /** The name of the caller that has this role; all others are workers. */
+    /** The name of the only caller with the viewer role; all other callers are workers. */
     static final String VIEWER = "viewer";
 
     private final Server server;

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The road from who gives an order over the leader to a node, and back. */
+/** Plugin orders, from a client through the leader to a node and back. */
 @Timeout(60)
 class NodePluginsServiceTest {
 
@@ -63,14 +63,14 @@ class NodePluginsServiceTest {
         leader.close();
     }
 
-    /** Does nothing with plugins, and remembers what it was told. */
+    /** A node's plugin service that only records its requests. */
     private static final class NodeHands extends PluginsGrpc.PluginsImplBase {
 
         final BlockingQueue<Boolean> rules = new LinkedBlockingQueue<>();
         final BlockingQueue<String> dropped = new LinkedBlockingQueue<>();
         final BlockingQueue<RollbackPluginRequest> rollbacks = new LinkedBlockingQueue<>();
         final AtomicInteger bytes = new AtomicInteger();
-        /** The node does not take more until it is complete. */
+        /** If set, the node accepts no more data until this future completes. */
         volatile @Nullable CompletableFuture<Boolean> slow;
         volatile @Nullable Status refusal;
         volatile boolean refusesAtOnce;
@@ -133,7 +133,7 @@ class NodePluginsServiceTest {
         }
     }
 
-    /** An order on its way. */
+    /** The client's side of a pending plugin order. */
     private final class Given implements StreamObserver<PluginReport> {
 
         final CompletableFuture<PluginReport> answer = new CompletableFuture<>();

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A change that the leader takes from node to node. */
+/** Rollouts: the leader applies a plugin change to one node after another. */
 @Timeout(60)
 class RolloutsTest {
 
@@ -53,12 +53,12 @@ class RolloutsTest {
     private final NodePluginsService leading = new NodePluginsService(
             PluginRules::getDefaultInstance, desired.wishes(), Duration.ZERO, Duration.ofMillis(300));
     private final List<PluginOrders> nodes = new ArrayList<>();
-    /** What nodes were told, in order: the node and the size of the jar, or what is removed. */
+    /** The orders that nodes received, in order: the node, and the size of the jar or the plugin to remove. */
     private final BlockingQueue<String> told = new LinkedBlockingQueue<>();
-    /** What a node waits for before it answers. */
+    /** By node: the future that the node waits for before it answers. */
     private final Map<String, CompletableFuture<Boolean>> held = new ConcurrentHashMap<>();
     private final Map<String, String> refusals = new ConcurrentHashMap<>();
-    /** Digest of the jar that a rollback makes the active one, by node. */
+    /** By node: the digest of the jar that a rollback activates. */
     private final Map<String, String> former = new ConcurrentHashMap<>();
     private InProcessLeader leader;
 
@@ -82,7 +82,7 @@ class RolloutsTest {
         leader.close();
     }
 
-    /** What a node does with its plugins. */
+    /** A node's fake plugin service. */
     private final class Receivers extends PluginsGrpc.PluginsImplBase {
 
         private final String node;
@@ -134,7 +134,7 @@ class RolloutsTest {
             answer.onCompleted();
         }
 
-        /** Only the last node has a jar that the others look for. */
+        /** Only node c has the jar that the other nodes ask for. */
         @Override
         public void readPlugin(ReadPluginRequest request, StreamObserver<ReadPluginResponse> answer) {
             if (node.equals("c")) {
@@ -162,7 +162,7 @@ class RolloutsTest {
         }
     }
 
-    /** A rollout as its caller sees it. */
+    /** The client's side of a rollout call. */
     private final class Watched implements StreamObserver<RollOutProgress> {
 
         final BlockingQueue<String> progress = new LinkedBlockingQueue<>();

@@ -35,7 +35,7 @@ class SignatureCheckTest {
 
     private static final String PASSWORD = "changeit";
 
-    /** Keys are slow to make. */
+    /** The key folder is shared by all tests, because generating keys is slow. */
     @TempDir
     static Path keys;
 
@@ -58,7 +58,7 @@ class SignatureCheckTest {
         issue("young", "old");
     }
 
-    /** A key, certified by itself or by another. */
+    /** Generates a key with a certificate that is self-signed or signed by the issuer. */
     private static void issue(String name, String issuer, String... words) throws Exception {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-J-XX:TieredStopAtLevel=1",
@@ -159,7 +159,7 @@ class SignatureCheckTest {
         assertThat(objection()).isEqualTo("plugins must be signed in this cluster, and nothing in it is");
     }
 
-    /** Class loaders find such an entry under its name without the slash. */
+    /** Class loaders find a folder entry with content under its name without the slash. */
     @Test
     void aFolderWithContentIsNotPassedOver() throws Exception {
         sign("vendor");
@@ -168,7 +168,7 @@ class SignatureCheckTest {
         assertThat(objection()).contains("its entry vendor/Optional.class/ is not");
     }
 
-    /** Each is trusted, but neither ever saw the other's part. */
+    /** Both signers are trusted, but neither signed the other's entries. */
     @Test
     void twoWhoSignedAPartEachDidNotSignTheWhole() throws Exception {
         trust("vendor");

@@ -12,7 +12,7 @@ class SignaturePolicyTest {
     @TempDir
     Path stateDir;
 
-    /** Whoever may put a jar into the folder could take it away. */
+    /** Anyone who may write to the plugin folder could delete a signature policy that is stored there. */
     @Test
     void whatTheClusterSaidIsNotRememberedAmongThePlugins() throws Exception {
         Path memory = SignaturePolicy.memory(stateDir);

@@ -26,7 +26,7 @@ import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.junit.jupiter.api.Test;
 
-/** When Ratis ends and does not say why, the state machine does. */
+/** The state machine reports the cause of a failure, since Ratis stops without giving one. */
 class ReplicatedMachineTest {
 
     private final StoreMachine store = new StoreMachine();

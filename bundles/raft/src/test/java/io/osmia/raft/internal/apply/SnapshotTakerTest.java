@@ -53,7 +53,7 @@ class SnapshotTakerTest {
         return usable;
     }
 
-    /** Then only a change of the log key brings a snapshot. */
+    /** Turns off the snapshot interval, so that only a change of the log key triggers a snapshot. */
     @BeforeEach
     void withoutAnInterval() {
         RaftConfig never = RaftConfig.newBuilder().setSnapshotInterval(0).build();

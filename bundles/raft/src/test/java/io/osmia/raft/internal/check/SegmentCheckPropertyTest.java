@@ -37,7 +37,7 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 
-/** Any damage to a segment is found, and only a half-written last record is taken for one. */
+/** Any damage to a segment is found, and only a half-written last record counts as torn. */
 class SegmentCheckPropertyTest {
 
     private static Path directory;
@@ -53,14 +53,14 @@ class SegmentCheckPropertyTest {
         Files.delete(directory);
     }
 
-    /** Sizes of payloads and the seed of their bytes; the last one may span sectors and pages. */
+    /** A log, given by its payload sizes and the seed of their bytes; the last payload may span sectors and pages. */
     record Log(List<Integer> sizes, long seed, int zeros) {
 
         byte[] bytes() {
             return Arrays.copyOf(written(sizes.size()), written(sizes.size()).length + zeros);
         }
 
-        /** Header and the first records. */
+        /** The segment's header and its first records. */
         byte[] written(int records) {
             Random random = new Random(seed);
             ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -173,7 +173,7 @@ class SegmentCheckPropertyTest {
         assertThat(torn.isPresent()).isEqualTo(!nothingLeft);
     }
 
-    /** The first byte of its length is the last of one sector, and the next sector is the one that is missing. */
+    /** The first byte of the record's length is the last byte of a sector, and the next sector is missing. */
     @Example
     void aRecordWhoseLengthIsHalfWrittenIsTorn() throws IOException {
         Log log = IntStream.range(1, 1023)
@@ -186,7 +186,9 @@ class SegmentCheckPropertyTest {
         assertThat(check(bytes)).map(TornTail::offset).contains(1023L);
     }
 
-    /** As above, but the rest of the record is missing, too. */
+    /**
+     * The first byte of the record's length is the last byte of a sector, and the whole rest of the record is missing.
+     */
     @Example
     void ofWhichOnlyTheBeginningOfTheLengthIsWritten() throws IOException {
         Log log = IntStream.range(1, 1023)
@@ -210,10 +212,7 @@ class SegmentCheckPropertyTest {
         return sectors;
     }
 
-    /**
-     * A stray byte behind the end reads as the beginning of a length, whose rest would lie in a sector that was never
-     * written.
-     */
+    /** A stray byte after the last record looks like the start of a length that continues in an unwritten sector. */
     @Example
     void aByteBehindTheEndIsDamageAlsoWhereASectorEnds() throws IOException {
         Log log = IntStream.range(1, 1023)

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The lifecycle, while Ratis does what it should not. */
+/** {@link RatisLifecycle} when Ratis fails or misbehaves. */
 class RatisLifecycleTest {
 
     private static final int SECONDS = 60;
@@ -60,7 +60,7 @@ class RatisLifecycleTest {
         notifier.onLeadership(told::add);
     }
 
-    /** Waits for the next term that this manager leads in; from then on writes are taken. */
+    /** Waits for the next term in which this manager leads; from then on it accepts writes. */
     private long ledAfter(long before) {
         soon().until(() -> !told.isEmpty() && told.getLast().orElse(0) > before);
         return told.getLast().orElseThrow();
@@ -95,7 +95,7 @@ class RatisLifecycleTest {
                         Runnable::run);
     }
 
-    /** Ratis fails the next append in this way. */
+    /** Makes the next append of Ratis fail with this exception. */
     private static void failNextAppend(RuntimeException how) {
         AtomicBoolean failed = new AtomicBoolean();
         CodeInjectionForTesting.put(APPENDING, (local, remote, arguments) -> {
@@ -115,8 +115,8 @@ class RatisLifecycleTest {
     }
 
     /**
-     * The lifecycle waits for the writer, which the test holds up, while Ratis is elected twice. Then it hears of all that at
-     * once.
+     * The test blocks the writer, and so the lifecycle, while Ratis wins two elections. The lifecycle then gets the
+     * events of both terms at once.
      */
     @Test
     void whatIsToldLateOfAFormerTermDoesNotEndTheOneInForce() throws Exception {
@@ -153,7 +153,7 @@ class RatisLifecycleTest {
         }
     }
 
-    /** As when Ratis began to move its leadership, gave up, and forgot that it had begun. */
+    /** Simulates a leadership transfer that Ratis abandoned without clearing its state. */
     @Test
     void aLeaderThatRefusesWritesAndStaysIsElectedAnew() throws Exception {
         RatisLifecycle lifecycle = lifecycle();
@@ -212,7 +212,7 @@ class RatisLifecycleTest {
         soon().ignoreExceptions().until(this::opensAgain);
     }
 
-    /** Whether the log can be opened again: only when the former lifecycle has closed it. */
+    /** Whether the log can be opened again, which shows that the former lifecycle has closed it. */
     private boolean opensAgain() {
         RatisLifecycle again = lifecycle();
         again.start();

@@ -6,14 +6,14 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 
-/** What a change of the group says when it fails. */
+/** The error messages of failed changes of the raft group. */
 class GroupChangesTest {
 
     private static String said(Throwable cause) {
         return GroupChanges.failed("the port for other managers", cause).getMessage();
     }
 
-    /** Java's exceptions for these have no message. */
+    /** Java's TimeoutException and InterruptedException have no message. */
     @Test
     void whoWaitedInVainSaysForWhatAndHowItEnded() {
         assertThat(said(new TimeoutException()))

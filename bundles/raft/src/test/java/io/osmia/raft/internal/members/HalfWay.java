@@ -9,12 +9,15 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.protocol.RaftPeer;
 
-/** A change of the members that fails after one of two newcomers has got the log, since the other one does not exist. */
+/**
+ * A membership change that fails after one of two new members has got the log, since the other new member does not
+ * exist.
+ */
 public final class HalfWay {
 
     private HalfWay() {}
 
-    /** Returns the reason why it failed. */
+    /** Attempts the change, and returns its exception. */
     public static Throwable failure(RaftNode leader, Member self, Member newcomer, Member missing) throws Exception {
         Field field = RaftNode.class.getDeclaredField("log");
         field.setAccessible(true);

@@ -13,7 +13,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftConfiguration;
 import org.junit.jupiter.api.Test;
 
-/** Who has to answer before a leader may believe that it leads. */
+/** Which members must answer before a leader counts as confirmed. */
 class TermPollTest {
 
     private final Map<String, CompletableFuture<Long>> answers = new HashMap<>();

@@ -22,7 +22,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
-/** What is sealed can be opened with its key only. */
+/** Sealed data can be opened only with its key. */
 class SealerTest {
 
     private static final int CHUNK = Chunks.CLEAR_BYTES;

@@ -58,7 +58,7 @@ class ManagersServiceTest {
     private Server server;
     private ManagedChannel channel;
 
-    /** Notes what it is asked for. */
+    /** A raft group that records the requested changes. */
     private static final class Group implements Membership, MemberChanges {
 
         private final List<Member> members = new CopyOnWriteArrayList<>(List.of(LEADER));

@@ -30,7 +30,7 @@ class StateComparisonFailureTest {
     private final AtomicInteger concluded = new AtomicInteger();
     private final AtomicReference<Consumer<Compared>> listener = new AtomicReference<>(compared -> {});
 
-    /** Does what the test says, and nothing else. */
+    /** A proxy of the interface that implements only the given methods. */
     private static <T> T of(Class<T> type, Map<String, Function<Object[], Object>> methods) {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(),

@@ -28,7 +28,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What a manager does when its copy of the state and others' differ. */
+/** A manager's reaction when its copy of the state differs from the copies of other managers. */
 class StateComparisonTest {
 
     private static final StateCheck GOOD = check("good");
@@ -47,7 +47,7 @@ class StateComparisonTest {
                 .build();
     }
 
-    /** Notes what is said of it. */
+    /** A state copy that records the calls to it. */
     private final class Copy implements StateCopy {
 
         private Consumer<Compared> listener = compared -> {};

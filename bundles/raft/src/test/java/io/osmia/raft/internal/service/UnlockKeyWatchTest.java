@@ -26,7 +26,7 @@ class UnlockKeyWatchTest {
     private final AtomicInteger changes = new AtomicInteger();
     private final UnlockKeyWatch watch = watch();
 
-    /** Writes the mark for the log key, as the component does. */
+    /** A watch that writes the mark of a rotated log key, as the component does. */
     private UnlockKeyWatch watch() {
         return new UnlockKeyWatch("c", note -> {
             changes.incrementAndGet();

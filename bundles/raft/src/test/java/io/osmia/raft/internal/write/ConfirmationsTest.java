@@ -36,7 +36,7 @@ class ConfirmationsTest {
         assertThat(later).isEmpty();
     }
 
-    /** As when a member is busy for longer than a question lasts, while another one joins. */
+    /** Happens when a member is busy for longer than the time limit of a poll, while another member joins. */
     @Test
     void thatTooFewAnswerIsNoNo() {
         majority = () -> CompletableFuture.failedFuture(new IOException("too few members answer"));
@@ -70,7 +70,7 @@ class ConfirmationsTest {
         assertThat(confirmations(Duration.ZERO).leading(TERM)).isCompletedExceptionally();
     }
 
-    /** As in a cluster of one that is asked without a pause. */
+    /** Happens in a single-manager cluster under continuous reads. */
     @Test
     void howManyAskMeanwhileDoesNotMatter() {
         int many = 200_000;
@@ -85,7 +85,7 @@ class ConfirmationsTest {
         assertThat(meanwhile).hasSize(many).allMatch(asked -> asked.isDone() && !asked.isCompletedExceptionally());
     }
 
-    /** Whoever gets an answer may wait for the next one on the same thread. */
+    /** A caller that gets a confirmation may wait for the next confirmation on the same thread. */
     @Test
     void theNextQuestionIsOutBeforeAnAnswerIsGiven() {
         List<CompletableFuture<Long>> questions = new ArrayList<>();

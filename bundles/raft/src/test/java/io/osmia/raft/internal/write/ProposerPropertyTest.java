@@ -27,7 +27,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
-/** In whatever order things happen, an answer agrees with the committed state. */
+/** In any order of events, the result of a proposal agrees with the committed state. */
 class ProposerPropertyTest {
 
     private static final int NAMES = 12;
@@ -57,7 +57,7 @@ class ProposerPropertyTest {
         }
     }
 
-    /** What was asked, and the future answer. */
+    /** The id of a proposed object, and the future result of the proposal. */
     private record Asked(String id, CompletableFuture<String> answer) {}
 
     @Property(tries = 300)

@@ -55,7 +55,7 @@ class ProposerTest {
         return tx -> tx.create(Table.NODES, Node.newBuilder().setId(id).build()).getId();
     }
 
-    /** Waits for entries in the log: a thread of its own sends them. */
+    /** Waits until the log has this number of entries; the proposer sends them on a separate thread. */
     private void awaitEntries(int count) {
         long end = System.nanoTime() + 10_000_000_000L;
         while (log.size() < count && System.nanoTime() < end) {
@@ -110,7 +110,7 @@ class ProposerTest {
         assertThat(machine.committed().version()).isEqualTo(5);
     }
 
-    /** Rule 1.2.3 holds for several transactions in one entry as it does for each. */
+    /** The size limit of rule 1.2.3 applies to an entry with several transactions as it does to one transaction. */
     @Test
     void noEntryIsGreaterThanTheGreatestTransaction() {
         submit(creating("a"));
@@ -319,7 +319,7 @@ class ProposerTest {
         assertThatThrownBy(submit(creating("b"))::join).hasRootCauseMessage("the store is stopped");
     }
 
-    /** A leader that was cut off, or stopped for a while, does not know what its successor has committed. */
+    /** A leader that was cut off or paused does not know the commits of its successor. */
     @Test
     void whatChangesNothingIsAnsweredOnlyByWhoStillLeads() {
         majority = new CompletableFuture<>();
@@ -330,7 +330,7 @@ class ProposerTest {
         assertThat(refused).isNotDone();
         assertThat(seen).isNotDone();
         CompletableFuture<Long> first = majority;
-        // The majority knows of a successor.
+        // The majority reports a newer term.
         majority = CompletableFuture.completedFuture(TERM + 1);
         first.complete(TERM);
         assertThat(refused.exceptionNow()).hasMessage("there is none");

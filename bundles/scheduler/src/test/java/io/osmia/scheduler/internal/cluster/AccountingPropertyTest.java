@@ -18,10 +18,10 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** What is folded from changes equals a count from the beginning. */
+/** Accounts that are updated change by change equal accounts that are counted from scratch. */
 class AccountingPropertyTest {
 
-    /** A change: a node or a task comes in another form, or goes. */
+    /** One change: a node or task is added, updated or removed. */
     sealed interface Step {
         record PutNode(Node node) implements Step {}
 
@@ -60,7 +60,7 @@ class AccountingPropertyTest {
         Accounting counted = new Accounting();
         nodes.values().forEach(counted::put);
         tasks.values().forEach(counted::place);
-        // a node that is gone says nothing of what it offers
+        // the resources of a removed node are unknown, so they are not compared
         assertThat(known(folded)).isEqualTo(known(counted));
         assertThat(folded.accounts().keySet()).isEqualTo(counted.accounts().keySet());
     }

@@ -23,7 +23,7 @@ class PagesTest {
             "                             how other nodes reach it",
             "  --help, -h                 this text");
 
-    /** What bash does when Tab is pressed behind the words. */
+    /** A script that runs bash's completion, as if Tab were pressed after the words. */
     private static final String TAB = """
             . bash-completion/completions/osmia
             compopt() { :; }

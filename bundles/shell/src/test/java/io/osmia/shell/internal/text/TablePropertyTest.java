@@ -11,7 +11,7 @@ import net.jqwik.api.constraints.AlphaChars;
 import net.jqwik.api.constraints.Size;
 import net.jqwik.api.constraints.StringLength;
 
-/** Columns stay columns, whatever is in them. */
+/** Table columns stay aligned for any cell content. */
 class TablePropertyTest {
 
     @Property(tries = 200)
