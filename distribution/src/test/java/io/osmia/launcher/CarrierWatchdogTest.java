@@ -39,7 +39,7 @@ class CarrierWatchdogTest {
             Thread another = Thread.ofVirtual().start(() -> {});
 
             assertThat(another.join(Duration.ofSeconds(30))).as("another virtual thread got its turn").isTrue();
-            // The message follows after the change.
+            // The log message is written after the parallelism has changed.
             Awaitility.await("it says so").until(() -> !said.isEmpty());
             assertThat(said).first().asString().contains("carriers now instead of " + normal);
             free.set(true);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.TestFactory;
  */
 class LayersTest {
 
-    /** For each module the others that it may use. {@link #theTableHasNoCycle()} checks that there is no cycle. */
+    /** The modules that each module may use. {@link #theTableHasNoCycle()} checks that there is no cycle. */
     private static final Map<String, Set<String>> MAY_KNOW = Map.ofEntries(
             Map.entry("api", Set.of()),
             Map.entry("checks", Set.of("api")),
@@ -63,7 +63,7 @@ class LayersTest {
             // a stopped node and for its machine.
             Map.entry("launcher", Set.of("ca", "network", "raft", "roles", "text", "wire")),
             Map.entry("client", Set.of("text", "transport", "wire")),
-            // The front with the Docker Engine API.
+            // The module docker serves the Docker Engine API.
             Map.entry("docker", Set.of("client", "listener", "wire", "roles")),
             Map.entry("importer", Set.of("wire")),
             Map.entry("stack", Set.of("client", "text", "wire")),

@@ -96,7 +96,7 @@ public final class DockerApiBench {
         compare("GET /tasks, " + SERVICES * REPLICAS + " tasks", host -> read(host, "/tasks"), _ -> {});
     }
 
-    /** The first round of each is not counted. */
+    /** Times the work on both servers in turns. The first round on each server is not counted. */
     private void compare(String what, Work work, Work afterwards) throws Exception {
         Map<DockerHost, List<Double>> millis = Map.of(dockerd, new ArrayList<>(), osmia, new ArrayList<>());
         for (int round = 0; round <= ROUNDS; round++) {
@@ -113,7 +113,7 @@ public final class DockerApiBench {
         Figures.print(what + ", Osmia", Objects.requireNonNull(millis.get(osmia)), "ms");
     }
 
-    /** Clients that have begun to read the list and then wait show the memory that a list holds. */
+    /** Measures a list of many tasks. Clients that stop reading halfway show how much memory an open list holds. */
     private static void manyTasks(DockerHost osmia, Process node) throws Exception {
         int replicas = MANY_TASKS / SERVICES - REPLICAS;
         create(osmia, "more", replicas);
@@ -157,7 +157,7 @@ public final class DockerApiBench {
         }
     }
 
-    /** Waits until the scheduler has seen this number of tasks, and the query finds no others. */
+    /** Waits until the query finds exactly this number of tasks, and the scheduler has seen them all. */
     private static void awaitTasks(DockerHost host, String query, int count) {
         Awaitility.await().atMost(Duration.ofMinutes(10)).pollDelay(Duration.ZERO).pollInterval(Duration.ofSeconds(1))
                 .until(() -> {

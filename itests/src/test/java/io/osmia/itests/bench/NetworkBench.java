@@ -34,36 +34,42 @@ public final class NetworkBench {
     private static final int ROUNDS = Integer.getInteger("osmia.bench.rounds", 7);
     private static final int SERVICES = Integer.getInteger("osmia.bench.services", 1000);
 
-    /** Tasks of a node, each of which has tables of its own. */
+    /** Number of tasks on a node; each task has its own nftables tables. */
     private static final int TASKS = 10;
 
     private static final int REQUESTS = 100_000;
     private static final int IDLE_SECONDS = 130;
 
-    /** Reads all that a client sends, and answers with one byte. */
+    /** A Perl server that reads everything a client sends, and answers with one byte. */
     private static final String SINK =
             "my $s = IO::Socket::INET->new(LocalPort => $ARGV[0], Listen => 100, ReuseAddr => 1) or die; $| = 1;"
                     + " print qq(up\\n); while (my $c = $s->accept) { while (sysread($c, my $b, 1 << 18)) {} syswrite($c, 'x') }";
 
-    /** Sends for a second, and prints how many gigabits per second arrived. */
+    /** A Perl client that sends for a second, and prints the throughput in gigabits per second. */
     private static final String FLOOD =
             "use Time::HiRes 'time'; my $s = IO::Socket::INET->new(PeerAddr => $ARGV[0], Timeout => 5) or die $!;"
                     + " my $b = 'x' x (1 << 17); my $t = time; my $n = 0; while (time < $t + 1) { $n += syswrite($s, $b) }"
                     + " $s->shutdown(1); sysread($s, $b, 1) or die; print $n * 8e-9 / (time - $t)";
 
-    /** Greets each client with one byte. */
+    /** A Perl server that sends one byte to each client. */
     private static final String GREETER =
             "my $s = IO::Socket::INET->new(LocalPort => $ARGV[0], Listen => 1000, ReuseAddr => 1) or die; $| = 1;"
                     + " print qq(up\\n); while (my $c = $s->accept) { syswrite($c, 'x'); close $c }";
 
-    /** Connects from four processes at once, and prints the connections per second. They end by resets, which leave nothing behind. */
+    /**
+     * A Perl client that connects from four processes at once, and prints the connections per second. Connections end
+     * with a reset, so no socket stays in TIME_WAIT.
+     */
     private static final String KNOCK =
             "use Time::HiRes 'time'; my $t = time; for (1 .. 4) { next if fork; for (1 .. 1000) {"
                     + " my $s = IO::Socket::INET->new(PeerAddr => $ARGV[0], Timeout => 5) or die $!; sysread($s, my $b, 1) or die;"
                     + " setsockopt($s, SOL_SOCKET, SO_LINGER, pack('ii', 1, 0)); close $s } exit }"
                     + " while (wait > 0) { die if $? } print 4000 / (time - $t)";
 
-    /** Asks for each name that it is told until somebody answers there, and tells when that was. */
+    /**
+     * A Perl server that reads a name from each client, connects to that name until it succeeds, and answers with the
+     * time of the success.
+     */
     private static final String SEEKER =
             "use Time::HiRes 'time'; my $s = IO::Socket::INET->new(LocalPort => 80, Listen => 10, ReuseAddr => 1) or die;"
                     + " while (my $c = $s->accept) { my $n = <$c>; chomp $n;"
@@ -73,7 +79,7 @@ public final class NetworkBench {
     private static final String TELL =
             "my $s = IO::Socket::INET->new(PeerAddr => $ARGV[0]) or die $!; print $s qq($ARGV[1]\\n); print <$s>";
 
-    /** Waits until the rules of a task refuse connections to a virtual address. */
+    /** A shell script that waits until the rules of a task refuse connections to a virtual address. */
     private static final String REFUSED = "while :; do if nft get element ip osm_vip idle \"{ $0 }\"; then"
             + " date +%s.%N >&3; exit; fi; test $begun || echo begun >&3; begun=1; done 3>&1 >/dev/null 2>&1";
 
@@ -167,7 +173,7 @@ public final class NetworkBench {
             double reached = Double.parseDouble(read(asked));
             cluster.awaitRunning(name, 1);
             Task task = cluster.running(name).getFirst();
-            if (round > 0) { // the first one warms up
+            if (round > 0) { // the first round is a warm-up
                 seconds.add(reached - Timestamps.toMillis(task.getStatus().getTimestamp()) / 1e3);
             }
         }
@@ -223,7 +229,7 @@ public final class NetworkBench {
         for (Service service : changing) {
             cluster.awaitRunning(service.getSpec().getAnnotations().getName(), 1);
         }
-        // The rules of tasks are written in this order, so the last ones show the time for all.
+        // Rules are written in the order of the task ids, so the task with the highest id gets them last.
         Task last = cluster.running("watch").stream().max(Comparator.comparing(Task::getId)).orElseThrow();
         List<Double> seconds = new ArrayList<>();
         for (Service service : changing) {
@@ -257,7 +263,7 @@ public final class NetworkBench {
         return Double.parseDouble(said.readLine()) - begun;
     }
 
-    /** Long enough for two of the looks that a node has at its tables each minute. */
+    /** Measures an idle node for long enough to include two of the checks of its tables, which run once a minute. */
     private void idle() throws Exception {
         double manager = processorSeconds(cluster.on(1));
         double worker = processorSeconds(cluster.on(2));
@@ -269,7 +275,7 @@ public final class NetworkBench {
                 "% of a core");
     }
 
-    /** With the programs that it has run. */
+    /** Processor time of the node and of the programs that it has run, in seconds. */
     private static double processorSeconds(Node node) throws IOException {
         String stat = Files.readString(Path.of("/proc", node.process().pid() + "", "stat"));
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
@@ -296,7 +302,7 @@ public final class NetworkBench {
         return Subnet.withoutBits(service.getEndpoint().getVirtualIps(0).getAddr());
     }
 
-    /** What stands in front of a command to run it with the network of a task. */
+    /** The command prefix that runs a program in the network namespace of a task. */
     private List<String> inside(Task task) {
         List<String> command = new ArrayList<>(cluster.hosts().node(cluster.hostOf(task)));
         command.addAll(List.of("nsenter", "--net=/run/netns/osm-t-" + task.getId()));

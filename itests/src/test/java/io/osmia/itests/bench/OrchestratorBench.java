@@ -51,7 +51,7 @@ public final class OrchestratorBench {
         System.out.printf(Locale.ROOT, "%s: %.1f ms%n", what, milliseconds[milliseconds.length / 2]);
     }
 
-    /** The writing included. */
+    /** The time to create the tasks of a new service, including the writes to the store. */
     private static double creation(int tasks) {
         Simulation simulation = new Simulation(Instant.EPOCH);
         orchestrate(simulation);
@@ -116,7 +116,7 @@ public final class OrchestratorBench {
         simulation.store().update(TERM, tx -> tx.create(Table.SERVICES, service.build()));
     }
 
-    /** A cluster in which everything runs as it should. */
+    /** A simulated cluster in which all tasks of all services are running. */
     private static Simulation running(int services, int each) {
         Simulation simulation = new Simulation(Instant.EPOCH);
         List<Consumer<Tx>> nodes = IntStream.range(0, NODES).<Consumer<Tx>>mapToObj(i -> tx -> {

@@ -42,7 +42,7 @@ import org.osgi.framework.Version;
  * {@code ,complete} and {@code ,binpack}, and {@code replicated} the cases with the log of a single manager.
  */
 public final class SchedulerBench {
-    /** Fewer are enough to see whether a change made a difference. */
+    /** Rounds for each case. Fewer than the default are enough to see whether a change made a difference. */
     private static final int ROUNDS = Integer.getInteger("osmia.bench.rounds", 5);
     private static final int MANY = 100_000;
     private static final long TERM = 1;
@@ -55,8 +55,8 @@ public final class SchedulerBench {
     /**
      * Milliseconds until all tasks have a node.
      *
-     * @param scheduler the part of the scheduler
-     * @param all with the writes to the store in memory
+     * @param scheduler the time spent in the scheduler alone
+     * @param all the time including the writes to the store in memory
      */
     private record Times(double scheduler, double all) {}
 
@@ -80,7 +80,7 @@ public final class SchedulerBench {
         System.out.println("| nodes x tasks | scheduler | with the store in memory |\n| --- | --- | --- |");
         print(small + ", first run of the JVM", once(small));
         for (int round = 0; round < ROUNDS; round++) {
-            once(USUAL); // lets Java compile the code
+            once(USUAL); // warm-up for the JIT compiler
         }
         row(small);
         Map<Integer, Times> curve = new TreeMap<>();
@@ -130,7 +130,7 @@ public final class SchedulerBench {
         SchedulerTimer scheduler = new SchedulerTimer(new Scheduler(() -> PLUGINS, Attempts.DIRECT, simulation::now));
         simulation.add("scheduler", scheduler);
         load.addTasks(simulation.store(), TERM);
-        System.gc(); // the garbage so far is that of the benchmark
+        System.gc(); // the benchmark's own garbage must not be measured
         long begin = System.nanoTime();
         simulation.settle();
         Times times = new Times(scheduler.millis(), Figures.millisSince(begin));
@@ -156,7 +156,7 @@ public final class SchedulerBench {
         }
     }
 
-    /** As on a manager: a thread of its own, and each write is synced to disk. */
+    /** Measures one round as on a manager: the scheduler has its own thread, and each write is synced to disk. */
     private static double replicatedOnce(SchedulerLoad load) throws Exception {
         Path directory = Files.createTempDirectory(Path.of("."), "scheduler-bench");
         try (RaftNode raft = RaftNode.open(new RaftConfig(

@@ -8,7 +8,10 @@ import io.osmia.store.loop.Result;
 import java.time.Instant;
 import java.util.Set;
 
-/** Adds up the time that passes in the calls of a scheduler, garbage collection included. Its writes are not part of them. */
+/**
+ * Adds up the time that passes in the calls of a scheduler, garbage collection included. The time of its writes to the
+ * store is not counted.
+ */
 final class SchedulerTimer implements Reconciler {
     private final Reconciler scheduler;
     private double millis;

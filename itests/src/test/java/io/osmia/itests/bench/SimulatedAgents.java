@@ -101,7 +101,7 @@ final class SimulatedAgents implements AutoCloseable {
         }
     }
 
-    /** Uses the same TLS as a real node. */
+    /** Joins one agent, with the same TLS as a real node. */
     private void joinOne(byte[] root, OwnTrustManager trust, Channels anonymous, CountDownLatch sessions) {
         try {
             KeyPair keys = Pki.p256();

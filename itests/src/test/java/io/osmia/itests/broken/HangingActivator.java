@@ -4,7 +4,7 @@ import java.util.concurrent.CountDownLatch;
 import org.osgi.framework.BundleActivator;
 import org.osgi.framework.BundleContext;
 
-/** Hangs for ever. */
+/** A bundle activator whose start never returns. */
 public final class HangingActivator implements BundleActivator {
 
     @Override

@@ -15,8 +15,8 @@ import java.util.Set;
 public final class SpinningExecutor implements Executor {
 
     /**
-     * A bit longer than the 5 s that a node waits for it. It should not be much longer, because it takes a processor
-     * away from the other nodes.
+     * Duration of each call: a little longer than the 5 s that a node waits for an executor. A longer spin would take a
+     * processor away from the other nodes.
      */
     private static final long NANOS = 8_000_000_000L;
 

@@ -3,7 +3,7 @@ package io.osmia.itests.broken;
 import org.osgi.framework.BundleActivator;
 import org.osgi.framework.BundleContext;
 
-/** Throws an unexpected exception. */
+/** A bundle activator whose start throws an unexpected exception. */
 public final class ThrowingActivator implements BundleActivator {
 
     @Override

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What someone with a stolen disk of a manager can read. */
+/** Checks what the stolen disk of a manager reveals. */
 @ExtendWith(NodeLogs.class)
 class AutolockIT {
 

@@ -93,7 +93,7 @@ class ChaosIT {
         assertThat(verdict).isInstanceOf(Verdict.Fits.class);
     }
 
-    /** The managers run no tasks, because tasks of a frozen manager may be replaced. */
+    /** Starts three managers that run no tasks, because the tasks of a frozen manager may be replaced. */
     private static List<Node> threeManagers(Cluster cluster) throws Exception {
         Node first = cluster.found("m1", "--availability", "drain");
         Node second = cluster.joinManager("m2", "--availability", "drain");
@@ -102,7 +102,7 @@ class ChaosIT {
         return List.of(first, second, third);
     }
 
-    /** Half of the objects are new in each round, the others are from the previous round. */
+    /** The object names of a round: half are new, the others are from the previous round. */
     private static List<String> names(int round) {
         return IntStream.range(0, OBJECTS).mapToObj(i -> "c" + (round * OBJECTS / 2 + i)).toList();
     }
@@ -141,7 +141,7 @@ class ChaosIT {
         return "cut off, " + how;
     }
 
-    /** The length of the disturbance itself, so there is no condition to wait for. */
+    /** Sleeps for the length of a disturbance; there is no condition to wait for. */
     private static void pass(Duration time) {
         Awaitility.await("time to pass").pollDelay(time).atMost(time.plusSeconds(30)).until(() -> true);
     }

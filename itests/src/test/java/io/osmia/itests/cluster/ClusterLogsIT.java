@@ -60,7 +60,7 @@ class ClusterLogsIT {
         }
     }
 
-    /** Over the network, with the certificates of a manager. */
+    /** The command that reads the logs over the network, with the certificates of a manager. */
     private static String[] command(Cluster cluster, Node manager, String... flags) {
         List<String> words = new ArrayList<>(List.of(
                 "--host", cluster.apiAddress(manager),

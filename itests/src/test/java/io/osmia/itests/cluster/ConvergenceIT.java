@@ -46,7 +46,7 @@ class ConvergenceIT {
             String id = first.control().createService(CreateServiceRequest.newBuilder().setSpec(spec).build())
                     .getService().getId();
 
-            // The stub, not the client: the client would hide a missing stream by polling.
+            // Uses the gRPC stub, because the Java client would hide a missing stream by polling.
             Iterator<ServiceConvergence> stream = ConvergenceGrpc.newBlockingStub(first.channel())
                     .withDeadlineAfter(Cluster.BOUND)
                     .watchConvergence(WatchConvergenceRequest.newBuilder().setServiceId(id).build());

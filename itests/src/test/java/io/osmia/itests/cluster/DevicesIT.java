@@ -69,7 +69,7 @@ class DevicesIT {
         Files.writeString(conf.resolve("io.osmia.executor." + executor + ".cfg"), engine + "\nallow = " + allow + "\n");
     }
 
-    /** Podman reads descriptions of devices only from folders of the machine. */
+    /** Writes a CDI file on this machine, because Podman reads device descriptions only from the machine's folders. */
     private static AutoCloseable cdiFile() throws IOException {
         Path file = Files.createDirectories(Path.of("/var/run/cdi")).resolve("osmia-test.json");
         Files.writeString(file, """

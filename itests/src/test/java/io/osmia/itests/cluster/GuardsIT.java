@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What callers and their input cannot do to a real node. */
+/** Limits that protect a real node from its callers and their input. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class GuardsIT {
 
@@ -200,7 +200,7 @@ class GuardsIT {
         assertThatThrownBy(() -> node.control().createService(templates(1, 900, HUGE)))
                 .hasMessageContaining("add more than 16384 characters");
 
-        // The leader's trial has another host name, so only the agent sees the size.
+        // The leader tries the template with another host name, so only the agent sees the oversized result.
         String late = "{{if eq .Node.Hostname \"guarded\"}}" + HUGE + "{{end}}";
         String id = node.control().createService(templates(60, 100, late)).getService().getId();
         awaitErrors(id, 60, "add more than 16384 characters");

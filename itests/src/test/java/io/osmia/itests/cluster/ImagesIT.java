@@ -118,7 +118,7 @@ class ImagesIT {
         Files.writeString(dir.resolve("config.json"), "{\"auths\": {\"%s\": {\"auth\": \"%s\"}}}".formatted(
                 registry.address(),
                 Base64.getEncoder().encodeToString(("anna:" + PrivateRegistry.NEXT_PASSWORD).getBytes(UTF_8))));
-        // The real command line, because it has a class path of its own.
+        // Runs the installed command, because it has its own class path.
         Distribution.Result created = Distribution.run(
                 Map.of("DOCKER_CONFIG", dir.toString(), "REGISTRY_AUTH_FILE", "", "SWARM_SOCKET",
                         manager.socket().toString()),

@@ -188,7 +188,8 @@ class JoinIT {
     void aCopiedStateDirectoryIsNoticed() throws Exception {
         Node original = cluster.joinWorker("original");
         try (Node twin = cluster.add("twin")) {
-            // The twin has no address to join through. The original writes the list after the manager has shown it READY.
+            // The twin has no join address, so it needs the list of managers in state.json. The original may write that
+            // list only after it is READY.
             Path managers = original.stateDir().resolve("state.json");
             Awaitility.await().atMost(Node.SOON)
                     .until(() -> Files.exists(managers) && Files.readString(managers).contains("addr"));

@@ -28,7 +28,7 @@ class PeriodicJobIT {
     @TempDir(factory = OnDisk.class)
     Path dir;
 
-    /** The cluster keeps only the last runs and tasks, so the test collects them. */
+    /** The job runs seen so far. The test collects them, because the cluster keeps only the last runs and tasks. */
     private final Map<Instant, JobRun> seen = new TreeMap<>();
     private final Set<String> tasks = new TreeSet<>();
 

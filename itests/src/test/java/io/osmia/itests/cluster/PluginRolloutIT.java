@@ -103,7 +103,10 @@ class PluginRolloutIT {
         }
     }
 
-    /** If they do not in time, it says of every task how far it got and why, and what each node said that it runs. */
+    /**
+     * Waits until this number of tasks runs. A timeout reports the state and error of each task, and the plugins of
+     * each node.
+     */
     private static void awaitRunning(Cluster cluster, int count) {
         Awaitility.await(count + " tasks run")
                 .atMost(Node.SOON)
@@ -150,7 +153,7 @@ class PluginRolloutIT {
         cluster.awaitReady(third);
     }
 
-    /** On every node, asked for at a manager that does not lead. */
+    /** Runs {@code task exec} in the tasks of every node, through a manager that is not the leader. */
     private void programsBesideTasks() {
         for (Task task : second.running()) {
             Distribution.Result result = osmia(
@@ -244,7 +247,10 @@ class PluginRolloutIT {
         assertThat(osmia(first, "cluster", "update", how, label).err()).isEmpty();
     }
 
-    /** It catches up when it is back, and so does a node that joins later, although the leader was killed meanwhile. */
+    /**
+     * A node that misses a rollout gets the plugin when it returns, and so does a node that joins later, although the
+     * leader was killed meanwhile.
+     */
     private void aNodeThatIsAway(Cluster cluster) throws Exception {
         String jar = dir.resolve("process-1.2.0.jar").toString();
         third.kill();
@@ -255,7 +261,7 @@ class PluginRolloutIT {
         first.kill(); // the leader
         third.launch();
         first.start();
-        fourth.launch(); // it joins at the first one
+        fourth.launch(); // joins through the first node
         awaitEverywhere("process", "1.2.0");
         assertThat(type("inspect", "--node", "node-3", "process").out()).contains("1.2.0");
         awaitEverywhere("acme", "1.1.0");
@@ -270,7 +276,7 @@ class PluginRolloutIT {
                         "node-1", version, "node-2", version, "node-3", version, "node-4", version)));
     }
 
-    /** The leader ends what the command began. */
+    /** The leader completes a rollout whose command was killed. */
     private void aCommandThatIsKilled() throws Exception {
         Path next = version(acme, "acme", "1.2.0");
         Process command = new ProcessBuilder(
@@ -280,7 +286,7 @@ class PluginRolloutIT {
                 .start();
         try (BufferedReader out = command.inputReader(StandardCharsets.UTF_8)) {
             assertThat(out.readLine()).startsWith("node-1: executor acme 1.2.0 is active in place of 1.1.0");
-            third.freeze(); // so that it cannot be over before the command is dead
+            third.freeze(); // keeps the rollout from ending before the command is killed
             command.destroyForcibly();
             assertThat(command.waitFor()).as("exit code").isNotZero();
         } finally {
@@ -372,7 +378,7 @@ class PluginRolloutIT {
         }
     }
 
-    /** The commands in this section of the page. */
+    /** The commands in the manual's section on cluster-wide changes. */
     private static List<String> told() throws IOException {
         String page = Files.readString(Distribution.HOME.resolve("doc/plugins.md"));
         int begin = page.indexOf("## Over the cluster");

@@ -79,7 +79,7 @@ class RolesIT {
         }
     }
 
-    /** The certificate from the time as a manager would be valid for two more months. */
+    /** A demoted manager is refused, although its manager certificate is valid for two more months. */
     private static void assertFormerManagerIsRefused(Cluster cluster, Node asked, String certificate, String key)
             throws Exception {
         try (TlsChannels channels = new TlsChannels()) {

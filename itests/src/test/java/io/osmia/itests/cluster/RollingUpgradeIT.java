@@ -71,10 +71,10 @@ class RollingUpgradeIT {
         }
     }
 
-    /** Returns the managers. */
+    /** Starts the cluster with the released build; returns the managers. */
     private List<Node> startReleased(Cluster cluster) throws Exception {
         Node first = cluster.add("m1").of(released).start();
-        // No node is DOWN during a slow restart.
+        // A long heartbeat period, so that no node becomes DOWN during a slow restart.
         assertThat(first.cli("cluster", "update", "--heartbeat-period", "40s").code()).isZero();
         Node second = cluster.newcomer("m2", cluster.tokens().getManager()).of(released).start(cluster::awaitManager);
         Node third = cluster.newcomer("m3", cluster.tokens().getManager()).of(released).start(cluster::awaitManager);
@@ -95,7 +95,10 @@ class RollingUpgradeIT {
         Awaitility.await("writes go on").atMost(Node.SOON).until(() -> writes.acknowledged() > before + 20);
     }
 
-    /** The released build would accept this label, and ignore it. */
+    /**
+     * Creates a service with a label that needs a new feature. The released build would accept the label, and ignore
+     * it.
+     */
     private static Distribution.Result useFeature(Node manager) throws Exception {
         return manager.cli("service", "create", "--name", "listed", "--image", "osmia/host", "--command", "true",
                 "--replicas", "0", "--label", DockerSocket.LABEL + "=viewer",

@@ -123,7 +123,7 @@ class SoakIT {
         say("engine " + kind + " is back");
     }
 
-    /** A pause without a condition to wait for. */
+    /** Sleeps; there is no condition to wait for. */
     private static void pass(int millis) {
         Awaitility.await("time to pass").pollDelay(Duration.ofMillis(millis)).atMost(Duration.ofMinutes(1))
                 .until(() -> true);

@@ -91,7 +91,10 @@ class SwapStrategyIT {
                 .matches("(?s).*compared +spread +binpack +1 +0.*"));
     }
 
-    /** Declarative Services registers it, and the node has to find it for the checks although it hides it from others. */
+    /**
+     * A vendor's strategy is registered by Declarative Services. The node has to find that service for the checks while
+     * it hides the service from other bundles.
+     */
     private void checksAVendorsStrategy(Node node) throws Exception {
         Path jar = Files.write(dir.resolve("binpack.jar"),
                 PluginJars.withVersion(PluginJars.shipped("osmia-strategy-binpack.jar"), "2.0.0"));

@@ -13,7 +13,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node that is stopped normally. */
+/** The take-over of tasks after a node was stopped normally. */
 class TakeOverIT {
 
     @TempDir(factory = OnDisk.class)

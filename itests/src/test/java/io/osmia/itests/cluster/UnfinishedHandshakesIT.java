@@ -32,7 +32,10 @@ class UnfinishedHandshakesIT {
     /** Number of connections for each port. */
     private static final int UNFINISHED = Integer.getInteger("osmia.unfinished", 1_000);
 
-    /** Much longer than the timeout for handshakes, but shorter than gRPC's own timeout of two minutes. */
+    /**
+     * Time in which unfinished connections have to be closed: much longer than the handshake timeout, but shorter than
+     * gRPC's own timeout of two minutes.
+     */
     private static final Duration GIVEN_UP = Duration.ofSeconds(60);
 
     /** Tolerance for the manager's descriptors, because the number of idle ones varies. */

@@ -41,7 +41,7 @@ final class FrameworkNode implements AutoCloseable {
     FrameworkNode(Path stateDir) throws IOException, BundleException {
         try {
             this.state = opened(StateDirectory.open(stateDir));
-            // Disabled, because searching for a missing engine takes half a second each time.
+            // The container executors are disabled, because each search for a missing engine takes half a second.
             Path conf = Files.createDirectories(state.path().resolve("conf"));
             Files.writeString(conf.resolve("io.osmia.executor.docker.cfg"), "enabled = false\n");
             Files.writeString(conf.resolve("io.osmia.executor.podman.cfg"), "enabled = false\n");

@@ -79,7 +79,7 @@ public enum FuzzTarget {
         @Override
         void read(byte[] input) throws Exception {
             Files.write(FOLDER.resolve("fuzz.cfg"), input);
-            // The class is private to its bundle.
+            // Uses reflection, because ConfFiles is private to its bundle.
             Method read = Class.forName("io.osmia.node.internal.ConfFiles")
                     .getDeclaredMethod("read", Path.class, Path.class);
             read.setAccessible(true);
@@ -140,7 +140,7 @@ public enum FuzzTarget {
         }
     };
 
-    /** One for each syntax of values. Not those that make the command read a file or ask a registry. */
+    /** One flag for each syntax of values, except flags that make the command read a file or ask a registry. */
     private static final List<String> FUZZED_FLAGS = List.of(
             "publish", "mount", "volume", "bind", "tmpfs", "secret", "config", "network", "ulimit", "env", "label",
             "memory-limit", "cpu-limit", "generic-resources", "restart-delay", "update-max-failure-ratio", "replicas",

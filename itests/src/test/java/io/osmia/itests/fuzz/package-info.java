@@ -1,4 +1,4 @@
-/** Fuzzing of the parsers that are ours. */
+/** Fuzzing of Osmia's own parsers. */
 @NullMarked
 package io.osmia.itests.fuzz;
 

@@ -177,8 +177,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     /**
-     * What happens to a connection to this node: as set for this node, else as set for the node that has opened the
-     * connection.
+     * The fate of a connection to this node: the fate set for this node, or else the fate set for the connecting node.
      */
     private Fate fate(String to, Socket from) {
         if (cut.isEmpty()) {

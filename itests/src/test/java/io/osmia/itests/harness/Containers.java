@@ -16,7 +16,7 @@ public final class Containers {
 
     private Containers() {}
 
-    /** A container with its process; equal only if both are the same. */
+    /** A container with its process. Two values are equal only if container and process are both the same. */
     public record Running(String id, Identity process) {}
 
     /** The running container of each task. */

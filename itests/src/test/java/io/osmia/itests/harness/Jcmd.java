@@ -15,7 +15,7 @@ public final class Jcmd {
     public static long loaders(Process node, String className) throws IOException, InterruptedException {
         run(node, "GC.run");
         return run(node, "VM.classloaders", "show-classes").lines()
-                // Loaders are drawn as a tree: a line before that of the last one begins with its branches.
+                // jcmd draws the loaders as a tree, so a line may begin with the characters of its branches.
                 .filter(line -> line.replaceFirst("^[ |+-]*(Classes:)?", "").strip().equals(className))
                 .count();
     }

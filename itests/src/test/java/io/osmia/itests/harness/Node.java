@@ -132,13 +132,16 @@ public final class Node implements AutoCloseable {
         return this;
     }
 
-    /** Sets a command that starts the node as its own last words, in the same process. */
+    /**
+     * Sets a wrapper command for later starts. The wrapper gets the node's command as its last arguments, and has to
+     * exec it.
+     */
     public Node by(List<String> command) {
         before = List.copyOf(command);
         return this;
     }
 
-    /** Sets the installation for later starts, by its command. */
+    /** Sets the {@code osmia} launcher for later starts, which selects the installation. */
     public Node of(Path command) {
         launcher = command.toString();
         return this;
@@ -306,7 +309,7 @@ public final class Node implements AutoCloseable {
         return Distribution.inThisJvm("", socket(), words);
     }
 
-    /** The same with the installed command, in a process of its own. */
+    /** Runs a command for this node with the installed launcher, in a separate process. */
     public Distribution.Result installedCli(String... words) throws IOException, InterruptedException {
         List<String> all = new ArrayList<>(List.of("--socket", socket().toString()));
         all.addAll(List.of(words));

@@ -20,11 +20,11 @@ public final class Proxy implements Closeable {
     /** What happens to existing and new connections. */
     public enum Fate {
         PASS,
-        /** They are closed at once. */
+        /** Connections are closed at once. */
         CLOSE,
         /**
-         * They stay open without passing data, as when a cable is unplugged. Held data is passed on when the fate
-         * changes to PASS.
+         * Connections stay open without passing data, as when a cable is unplugged. Held data is passed on when the
+         * fate changes to PASS.
          */
         HOLD
     }

@@ -102,7 +102,7 @@ class ProxyTest {
         return new String(socket.getInputStream().readNBytes(text.length()), US_ASCII);
     }
 
-    /** A reset also counts as end. */
+    /** Expects the end of the connection; a reset also counts. */
     private static void assertEnded(Socket socket) {
         try {
             assertThat(socket.getInputStream().read()).isEqualTo(-1);

@@ -69,7 +69,7 @@ public final class TlsChannels implements AutoCloseable {
                 .collect(Collectors.joining("\n", "", "\n"));
     }
 
-    /** Writes the node's key without those headers. */
+    /** Writes {@link #keyPem} into a file in this folder. */
     public static Path keyFile(Node node, Path folder) throws IOException {
         return Files.writeString(folder.resolve(node.stateDir().getFileName() + ".key"), keyPem(node));
     }

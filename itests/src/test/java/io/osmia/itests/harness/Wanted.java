@@ -18,7 +18,10 @@ public final class Wanted {
 
     private static final boolean REQUIRED = Boolean.getBoolean("osmia.requireEngines");
 
-    /** The reasons printed so far. They are printed here, because the test runner only counts skipped tests. */
+    /**
+     * The reasons for skipped tests that were printed so far. This class prints them, because the test runner only
+     * counts skipped tests.
+     */
     private static final Set<String> SAID = ConcurrentHashMap.newKeySet();
 
     private Wanted() {}
@@ -39,7 +42,7 @@ public final class Wanted {
         return "root".equals(System.getProperty("user.name"));
     }
 
-    /** Requires anything else; the text says what is missing and what to do. */
+    /** Requires a condition that is neither a command nor root; the text says what is missing and what to do. */
     public static void that(boolean present, String text) {
         if (!present && REQUIRED) {
             Assertions.fail(text);

@@ -170,7 +170,7 @@ final class Search {
             }
         }
 
-        /** Call this in the reverse order of {@link #leave}. */
+        /** Inserts the mark into the list again. Call it in the reverse order of {@link #leave}. */
         void comeBack() {
             if (end != null) {
                 end.relink();

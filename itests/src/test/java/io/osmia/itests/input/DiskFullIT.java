@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A disk that becomes full, and has free space again later. */
 class DiskFullIT {
 
-    /** Enough for the framework's cache, the reserved space, and a little more. */
+    /** Size of the test disk: enough for the framework's cache, the reserved space, and a little more. */
     private static final long DISK_BYTES = 160L << 20;
 
     /**

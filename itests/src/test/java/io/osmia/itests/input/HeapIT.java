@@ -18,7 +18,7 @@ class HeapIT {
 
     private static final String LIMITS_OF_THE_SMALLEST = "-Dosmia.limits.heap=536870912";
 
-    /** Shows the launcher a machine with $2 MiB of memory, and a control group with $3. */
+    /** A script that shows the launcher a machine with $2 MiB of memory, and a control group with $3. */
     private static final String SIZED =
             """
             launcher=$1 scratch=$4

@@ -43,7 +43,7 @@ class InputIT {
 
     private static final int FIVE_MIB = 5 << 20;
 
-    /** Larger than the default maximum frame size of HTTP/2. */
+    /** A frame length above the default maximum of HTTP/2. */
     private static final int TOO_LONG_A_FRAME = 1 << 20;
 
     @TempDir(factory = OnDisk.class)

@@ -42,7 +42,7 @@ final class Line implements AutoCloseable {
         return new Line(socket, socket.getInputStream(), socket.getOutputStream());
     }
 
-    /** With TLS, but without a client certificate. */
+    /** Connects with TLS, but without a client certificate. */
     static Line remoteTls(InetSocketAddress address) throws IOException, GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(null, InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);

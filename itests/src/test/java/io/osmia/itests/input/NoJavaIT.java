@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A machine without Java 25, simulated by a mount namespace that hides all installed ones. */
 class NoJavaIT {
 
-    /** Hides each Java 25 that the launcher would find, then runs the launcher. */
+    /** A script that hides each Java 25 that the launcher would find, then runs the launcher. */
     private static final String HIDING =
             """
             launcher=$1

@@ -37,7 +37,10 @@ class PackageIT {
         Files.createFile(root.resolve("var/lib/dpkg/status"));
     }
 
-    /** The scripts of the package run outside the folder, and are told so; Java comes from the machine. */
+    /**
+     * Runs dpkg on the folder. The package's scripts run without chroot, and dependencies are ignored because Java
+     * comes from the machine.
+     */
     private String dpkg(String... words) throws Exception {
         List<String> command = new ArrayList<>(
                 List.of("dpkg", "--root=" + root, "--force-script-chrootless", "--force-depends", "--force-confold"));

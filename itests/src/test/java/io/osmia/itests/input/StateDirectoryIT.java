@@ -107,7 +107,7 @@ class StateDirectoryIT {
     void oneThatIsInUseIsRefusedAndItsNodeGoesOn() throws Exception {
         try (Node node = new Node(copy("used"))) {
             node.start();
-            // The running node is frozen, so that only changes by the refused one are visible.
+            // The running node is frozen, so that any change in the directory comes from the refused node.
             node.freeze();
             String refusal = refusal(node.stateDir());
             node.thaw();
@@ -129,7 +129,7 @@ class StateDirectoryIT {
         assertThat(refusal(state, ordinary())).contains(path + ": is not writable by user ");
     }
 
-    /** Removes root's right to write everywhere. */
+    /** The command prefix that removes root's right to write everywhere. */
     private static List<String> ordinary() {
         return Wanted.isRoot()
                 ? List.of(Wanted.command("setpriv", "util-linux").toString(), "--bounding-set=-dac_override")

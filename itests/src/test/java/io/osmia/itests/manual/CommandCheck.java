@@ -50,7 +50,7 @@ final class CommandCheck {
                 .flatMap(call -> inCall(List.of(call.group(1).strip().split(" +"))));
     }
 
-    /** The same for code in a sentence, which may also be a flag alone, or a command without {@code osmia}. */
+    /** The unknown words in inline code, which may also be a flag alone, or a command without {@code osmia}. */
     Stream<String> inSpan(String span) {
         String[] words = span.split("[ =]", -1);
         if (words[0].matches("--[a-z-]+")) {

@@ -27,14 +27,17 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A web application with its database, in containers on three machines, as the manual has it. */
+/** A web application with its database, in containers on three machines, as the manual describes it. */
 @ExtendWith(NodeLogs.class)
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class ApplicationIT {
 
     private static final int REPLICAS = 3;
 
-    /** Writes what is asked after the question mark to the database, and answers with what the database has then. */
+    /**
+     * A CGI script that writes its query string to the database, and answers with the value that the database then
+     * holds.
+     */
     private static final String NOTE = """
             #!/bin/sh
             test -z "$QUERY_STRING" || redis-cli -h db set note "$QUERY_STRING" > /dev/null
@@ -128,7 +131,7 @@ class ApplicationIT {
                 () -> !cluster.osmia("network", "inspect", "open").contains("client"));
     }
 
-    /** Runs a program in the container that no node has started. */
+    /** Runs a program in the client container, which is not a task. */
     private static String inClient(String... words) throws Exception {
         long pid = JsonParser.parseString(engine.get("/v1.40/containers/client/json")).getAsJsonObject()
                 .getAsJsonObject("State").get("Pid").getAsLong();

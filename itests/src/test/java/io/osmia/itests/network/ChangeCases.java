@@ -20,7 +20,7 @@ abstract class ChangeCases {
         this.hosts = cluster.hosts();
     }
 
-    /** Sends packets from one socket, and prints the name of each new server that answers. */
+    /** A Perl client that sends packets from one socket, and prints the name of each new server that answers. */
     private static final String KEEPS_SOCKET =
             "$| = 1; alarm 240; my $s = IO::Socket::INET->new(PeerAddr => $ARGV[0], Proto => 'udp');"
                     + " $s->blocking(0); while (1) { $s->send('ping'); select(undef, undef, undef, 0.05); $s->recv(my $b, 500);"
@@ -29,7 +29,7 @@ abstract class ChangeCases {
     @Test
     void clientsThatKeepTheirSocketFollowTheService() throws Exception {
         cluster.osmia("network", "create", "logs");
-        // These two ask before the service exists, so their flows begin without a rule.
+        // These two clients send before the service exists, so their flows begin without a rule.
         List<Process> clients = new ArrayList<>(List.of(
                 Perl.start(hosts.node(hosts.client()), KEEPS_SOCKET, "10.0.5.1:5140"),
                 Perl.start(hosts.node(3), KEEPS_SOCKET, "127.0.0.1:5140")));

@@ -25,7 +25,7 @@ abstract class ContainerCases {
         this.hosts = cluster.hosts();
     }
 
-    /** Answers each connection to the port with the task's host name. */
+    /** Creates a container service that answers each connection to the port with the task's host name. */
     private void container(String name, int port, String... flags) throws Exception {
         cluster.osmia(Stream.of(
                 List.of("service", "create", "--name", name, "--image", docker.image(), "--stop-signal", "SIGKILL"),

@@ -180,7 +180,7 @@ public final class HostCluster implements AutoCloseable {
         return running(name).getFirst();
     }
 
-    /** The words that run a command with the network and the files of a task. */
+    /** The command prefix that runs a program with the network and the files of a task. */
     static List<String> inside(Task task) {
         return List.of("nsenter", "--mount", "--net", "--target",
                 Integer.toString(task.getStatus().getContainer().getPid()));

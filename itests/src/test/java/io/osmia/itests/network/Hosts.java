@@ -9,14 +9,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Machines on one wire: network namespaces with a bridge between them. What nodes do there stays there, and goes with them. The last
- * machine runs no node: it is a client from outside of the cluster, and the router and name server of the LAN 10.0.0.0/16.
+ * Test machines: network namespaces that a bridge connects. Changes that nodes make stay in the namespaces, and are
+ * removed with them. The last machine runs no node: it is a client outside the cluster, and the router and name server
+ * of the LAN 10.0.0.0/16.
  */
 public final class Hosts implements AutoCloseable {
 
     private static final String ROUTER = "10.0.0.2";
 
-    /** Keeps the machine's own names of namespaces and its resolv.conf, until this process ends at the latest. */
+    /**
+     * A script that gives a test machine its own /run/netns and resolv.conf, and holds these mounts until this process
+     * ends at the latest.
+     */
     private static final String FILES = "mount -t tmpfs tmpfs /run/netns && printf 'nameserver " + ROUTER
             + "\\nsearch lan.test\\n' > /run/netns/.resolv && mount --bind /run/netns/.resolv /etc/resolv.conf"
             + " && echo 0 > /proc/sys/net/ipv4/ip_forward && echo up && exec cat";
@@ -35,7 +39,7 @@ public final class Hosts implements AutoCloseable {
     private final int count;
     private final List<Process> keepers = new ArrayList<>();
 
-    /** @param count how many, with the client */
+    /** @param count number of machines, including the client */
     Hosts(int count) throws IOException, InterruptedException {
         Wanted.root("network namespaces are made");
         for (String program : List.of("nft nftables", "ip iproute2", "nsenter util-linux", "runc runc",
@@ -112,24 +116,26 @@ public final class Hosts implements AutoCloseable {
         return count;
     }
 
-    /** What stands in front of a command to run a node on the machine. */
+    /** The command prefix that runs a node on the machine. */
     public List<String> node(int host) {
         return List.of("nsenter", "--mount", "--net", "--target", Long.toString(keepers.get(host - 1).pid()));
     }
 
-    /** Takes the machine off the wire: for the others it is gone. */
+    /** Disconnects the machine from the bridge, so that the other machines cannot reach it. */
     void unplug(int host) throws IOException, InterruptedException {
         ip("-n", prefix + "0", "link", "set", "p" + host, "down");
     }
 
-    /** Runs a program of Perl, which every Debian has, on the machine. */
+    /** Runs a Perl program on the machine; every Debian has Perl. */
     public Distribution.Result perl(int host, String program, String... words)
             throws IOException, InterruptedException {
         return Distribution.run(Map.of(), Perl.command(node(host), program, words));
     }
 
-    /** Looks at every packet on the wire, and prints {@code seen} for each that contains the marker, and {@code end} for
-     * the packet of {@link #send} to port 9. */
+    /**
+     * Starts a process that reads every packet between the machines, and prints {@code seen} for each that contains the
+     * marker, and {@code end} for the packet of {@link #send} to port 9.
+     */
     Process spy(String marker) throws IOException {
         Process spy = new ProcessBuilder(
                 "nsenter", "--net=/run/netns/" + prefix + "0", "perl", "-e",
@@ -169,7 +175,7 @@ public final class Hosts implements AutoCloseable {
     public void close() throws IOException, InterruptedException {
         keepers.forEach(Process::destroyForcibly);
         for (int host = 0; host <= count; host++) {
-            // The program behind an encrypted tunnel outlives its node, and keeps the name of its device.
+            // The process of an encrypted tunnel outlives its node, and would keep the name of its device in use.
             String left = Distribution.run(Map.of(), List.of("ip", "netns", "pids", prefix + host)).out();
             left.lines().flatMap(pid -> ProcessHandle.of(Long.parseLong(pid)).stream())
                     .forEach(ProcessHandle::destroyForcibly);

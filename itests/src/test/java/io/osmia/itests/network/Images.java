@@ -17,7 +17,7 @@ import java.util.Map;
 /** Images that a test builds from programs of this machine, since it cannot pull any. */
 public final class Images {
 
-    /** Each program with the libraries that it needs, at the same places. */
+    /** A script that copies programs and the libraries that they need into an image's root, at their original paths. */
     private static final String COPY = "to=$0; for name; do program=$(command -v $name) &&"
             + " cp -L --parents $program $(ldd $program | grep -o '/[^ ]*') $to || exit 1; done";
 
@@ -39,7 +39,7 @@ public final class Images {
         return root;
     }
 
-    /** Copies the files in a container and keeps the outcome, as {@code docker build} does. */
+    /** Copies the files into a container and commits it as an image, as {@code docker build} does. */
     public void build(String image, Path root, String... command) throws IOException {
         String id = JsonParser.parseString(engine.post("/v1.40/containers/create", new Gson().toJson(Map.of(
                 "Image", engine.image(),

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 /** Clients outside the cluster that connect to published ports at full speed, and a service for them. */
 public final class Load implements AutoCloseable {
 
-    /** Prints a line for each failure, and each second one with the number of answers since the last. */
+    /** A Perl client that prints a line for each failure, and once a second the number of answers in that second. */
     private static final String CLIENT = "$SIG{TERM} = sub { $end = 1 }; $| = 1; $t = time; while (!$end) {"
             + " my $s = IO::Socket::INET->new(PeerAddr => $ARGV[$i++ % @ARGV], Timeout => 10); my $a = $s && <$s>;"
             + " if ($a) { $ok++ } elsif (!$end) { print qq(failed: $!\\n) }"
@@ -50,7 +50,7 @@ public final class Load implements AutoCloseable {
     }
 
     public Result end() {
-        clients.forEach(client -> client.toHandle().destroy()); // leaves its output open
+        clients.forEach(client -> client.toHandle().destroy()); // unlike Process.destroy, keeps the output open
         clients.forEach(client -> client.inputReader().lines().forEach(lines::add));
         return new Result(
                 lines.stream().filter(line -> line.matches("\\d+")).mapToLong(Long::parseLong).sum(),
@@ -75,7 +75,7 @@ public final class Load implements AutoCloseable {
         cluster.awaitRunning(name, 2);
     }
 
-    /** Replaces both tasks of such a service. */
+    /** Replaces both tasks of a service that {@link #service} has created. */
     public static void update(HostCluster cluster, String name) throws IOException, InterruptedException {
         Set<String> before = ids(cluster, name);
         cluster.osmia("service", "update", name, "--force");

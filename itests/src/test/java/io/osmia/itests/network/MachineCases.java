@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What networks do to the machines, and what {@code node doctor} says of them. */
+/** The changes that networks make to the machines, and the findings of {@code node doctor} about them. */
 abstract class MachineCases {
 
     private final HostCluster cluster;

@@ -86,7 +86,10 @@ abstract class NameCases {
         });
     }
 
-    /** Connects to an address until somebody answers there, and tells how each attempt ends once the name is known. */
+    /**
+     * A Perl client that connects to an address until it succeeds, and prints the result of each attempt once the name
+     * resolves.
+     */
     private static final String SEEK =
             "use Time::HiRes 'time'; my $s = IO::Socket::INET->new(LocalPort => 80, Listen => 10, ReuseAddr => 1) or die;"
                     + " while (my $c = $s->accept) { my $n = <$c>; chomp $n; $c->autoflush; while (1) { my $t = time;"

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Networks on three machines as people have them: a LAN in 10.x, a firewall that denies by default, dnsmasq, and a container engine
- * with its own rules. The first has Docker, the second Docker with iptables-legacy, the third Podman.
+ * Networks on three machines with a typical setup: a LAN in 10.x, a firewall that denies by default, dnsmasq, and a
+ * container engine with its own rules. The first has Docker, the second Docker with iptables-legacy, the third Podman.
  */
 @ExtendWith(NodeLogs.class)
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
@@ -25,7 +25,7 @@ class NetworkIT {
 
     static final int MACHINES = 3;
 
-    /** More than fit into one packet of DNS. */
+    /** More addresses than fit into one DNS packet. */
     static final int MANY = 120;
 
     @TempDir(factory = OnDisk.class)

@@ -7,15 +7,21 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Timeout;
 
-/** Servers and clients for tests, in a language that every Debian has. A place is a list of words that run a command there. */
+/**
+ * Servers and clients for tests, in Perl, which every Debian has. A "place" is the command prefix that runs a program
+ * on a machine or in a task.
+ */
 final class Perl {
 
-    /** Tells each client of port 80 its host name and the client's address. Port 81 does the same, and is never published. */
+    /**
+     * A server that sends each client of port 80 its own host name and the client's address. Port 81 does the same, and
+     * is never published.
+     */
     static final String GREETER =
             "use Sys::Hostname; my $s = IO::Socket::INET->new(LocalPort => fork ? 80 : 81, Listen => 500,"
                     + " ReuseAddr => 1) or die; while (my $c = $s->accept) { print $c hostname, ' ', $c->peerhost; close $c }";
 
-    /** Answers each packet at port 53 with its host name and the packet. */
+    /** A server that answers each packet at port 53 with its host name and the packet. */
     static final String ECHO =
             "use Sys::Hostname; my $s = IO::Socket::INET->new(LocalPort => 53, Proto => 'udp') or die;"
                     + " while ($s->recv(my $b, 500)) { $s->send(hostname . qq( $b)) }";
@@ -41,7 +47,7 @@ final class Perl {
                 server);
     }
 
-    /** Those of the servers that accept a connection within two seconds. */
+    /** The servers that accept a connection within two seconds. */
     static List<String> reachable(List<String> place, String... servers) throws IOException, InterruptedException {
         return run(place,
                 "for (@ARGV) { next if fork; print qq($_\\n) if IO::Socket::INET->new(PeerAddr => $_, Timeout => 2); exit }"

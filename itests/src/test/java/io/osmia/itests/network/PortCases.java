@@ -21,7 +21,7 @@ abstract class PortCases {
         this.hosts = cluster.hosts();
     }
 
-    /** Says who answers, from where the question came, and what the service {@code db} says. */
+    /** A server that answers with its host name, the client's address, and the answer of the service {@code db}. */
     private static final String WEB =
             "use Sys::Hostname; my $s = IO::Socket::INET->new(LocalPort => 80, Listen => 100, ReuseAddr => 1) or die;"
                     + " while (my $c = $s->accept) { my $d = IO::Socket::INET->new(PeerAddr => 'db:6379', Timeout => 5);"

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What tasks and observers must not reach. */
+/** Tasks cannot reach other networks, and observers cannot read encrypted traffic. */
 abstract class SeparationCases {
 
     private final HostCluster cluster;
@@ -33,7 +33,7 @@ abstract class SeparationCases {
         assertThat(Perl.reachable(left, ingress + ":80", ingress + ":81", address(right) + ":80")).isEmpty();
         assertThat(Perl.resolve(left, "right")).isEmpty();
 
-        // As from a task of an earlier version, which has no rule against it.
+        // Connecting from the gateway's namespace imitates a task of an earlier version, which has no rule against it.
         List<String> gateway = new ArrayList<>(hosts.node(2));
         gateway.addAll(List.of("nsenter", "--net=/run/netns/osm-gw"));
         assertThat(Perl.reachable(gateway, ingress + ":80", ingress + ":81")).containsExactly(ingress + ":80");
@@ -60,7 +60,7 @@ abstract class SeparationCases {
         assertThat(seenOnTheWire("veiled", "--opt", "encrypted")).isFalse();
     }
 
-    /** Whether an answer that goes from one machine to another can be read between them. */
+    /** Whether an answer from one machine to another is readable on the bridge between them. */
     private boolean seenOnTheWire(String name, String... flags) throws Exception {
         cluster.osmia(Stream.concat(Stream.of("network", "create", name), Stream.of(flags)).toArray(String[]::new));
         String marker = "marker-" + name;

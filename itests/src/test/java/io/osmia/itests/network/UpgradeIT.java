@@ -36,7 +36,7 @@ class UpgradeIT {
             Hosts hosts = cluster.hosts();
             hosts.sh(1, "iptables -P FORWARD DROP");
             cluster.of(Path.of(System.getProperty("osmia.released"))).start(JoinTokens::getWorker);
-            cluster.osmia("cluster", "update", "--heartbeat-period", "40s"); // no node is DOWN during a slow restart
+            cluster.osmia("cluster", "update", "--heartbeat-period", "40s"); // keeps nodes from becoming DOWN during a slow restart
             cluster.osmia("network", "create", "--subnet", "10.7.0.0/24", "plain");
             cluster.osmia("network", "create", "--subnet", "10.8.0.0/24", "--opt", "encrypted", "veiled");
             cluster.osmia("network", "create", "--subnet", "10.9.0.0/16", "--ingress", "ingress");
@@ -47,7 +47,7 @@ class UpgradeIT {
             List<Integer> pids = pids(cluster);
             allReachEachOther(cluster);
             List<Process> connections = List.of(connect(cluster, "plain"), connect(cluster, "veiled"));
-            // A worker before its manager, and one after it.
+            // One worker is upgraded before the manager, and the other worker after it.
             for (int host : List.of(2, 1, 3)) {
                 cluster.on(host).of(Path.of(Distribution.launcher()));
                 cluster.whileStopped(host, () -> {});

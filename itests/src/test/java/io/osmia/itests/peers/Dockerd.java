@@ -64,9 +64,9 @@ public final class Dockerd implements AutoCloseable {
     }
 
     /**
-     * The same for a test whose services publish ports, for which a daemon makes network devices.
+     * Starts a manager for a test whose services publish ports, for which a daemon makes network devices.
      *
-     * @param before a command that starts the daemon as its own last words, in the same process
+     * @param before a wrapper command that gets the daemon's command as its last arguments, and has to exec it
      */
     public static Dockerd start(Path dir, List<String> before) throws Exception {
         Dockerd dockerd = run(dir, Stream.concat(before.stream(), command(dir, NO_NETWORK).stream()).toList());

@@ -79,7 +79,7 @@ record DynamicClient(ServiceDescriptor control, ManagedChannel channel) implemen
         }
     }
 
-    /** The files that an installation of protoc has. */
+    /** Provides protobuf's well-known {@code .proto} files, which an installation of protoc would include. */
     private static Path wellKnown(Path include) throws IOException {
         Path folder = Files.createDirectories(include.resolve("google/protobuf"));
         for (String name : List.of("any", "descriptor", "duration", "timestamp", "wrappers")) {

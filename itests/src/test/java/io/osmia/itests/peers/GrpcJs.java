@@ -26,7 +26,7 @@ final class GrpcJs {
         this.node = node;
     }
 
-    /** Installs the packages of the lock file, unless an earlier run has; a machine may be without their registry. */
+    /** Installs the packages of the lock file, unless an earlier run has; the npm registry may be unreachable. */
     static GrpcJs install() throws IOException, InterruptedException {
         Path node = Wanted.command("node", "nodejs");
         Path npm = Wanted.command("npm", "npm");

@@ -77,7 +77,7 @@ class GrpcJsIT {
         assertThat(node.cli("service", "rm", "seen").code()).isZero();
     }
 
-    /** With TLS this is also the server name. */
+    /** The percent-encoded socket path as authority; with TLS it is also the server name. */
     private String escapedSocket() {
         return URLEncoder.encode(node.socket().toString(), StandardCharsets.UTF_8);
     }

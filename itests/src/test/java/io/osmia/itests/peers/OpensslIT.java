@@ -17,7 +17,7 @@ class OpensslIT {
 
     private static final String SHORT = "%2Fvar%2Frun%2Fosmia.sock";
 
-    /** Longer than any label of a host name may be. */
+    /** A server name that is longer than any label of a host name may be. */
     private static final String LONG = "%2Fsomewhere%2Fdeep".repeat(5) + "%2Fosmia.sock";
 
     @TempDir(factory = OnDisk.class)

@@ -40,7 +40,10 @@ final class Peer {
     private static final Pattern NAMED = Pattern.compile("\\$([a-z0-9]+)(\\.version)?");
     private static final Pattern ID = Pattern.compile("\\b[0-9a-z]{25}\\b");
 
-    /** What comes from a machine, a certificate authority or a random number. */
+    /**
+     * Fields whose values come from the machine, the certificate authority or a random number, and so differ between
+     * servers.
+     */
     private static final Set<String> OF_ITS_OWN = Set.of(
             "Node.description", "Node.certificate", "Node.attachments", "NodeStatus.addr", "ManagerStatus.raft_id",
             "ManagerStatus.addr", "RootCA.ca_cert", "RootCA.ca_cert_hash", "JoinTokens.worker", "JoinTokens.manager",
@@ -54,7 +57,7 @@ final class Peer {
         calls = new RawCalls(channel);
     }
 
-    /** The first number in the version of the engine that it runs in, which it knows soon after its start. */
+    /** The major version of the server's Docker Engine, which the server reports soon after its start. */
     int engineVersion() {
         String version = await("the version of the engine").until(this::engine, text -> text.contains("."));
         return Integer.parseInt(version.substring(0, version.indexOf('.')));

@@ -22,7 +22,7 @@ record Question(
         List<String> head, String name, String call, String request, String until, int since,
         List<String> answers, List<String> why) {
 
-    /** What separates two paragraphs. */
+    /** The pattern that separates two paragraphs. */
     static final String BETWEEN = "\n\n+";
 
     private static final String INDENT = "    ";
@@ -105,7 +105,7 @@ record Question(
         return new Question(head, name, call, request, until, since, newAnswers, newWhy);
     }
 
-    /** The same question if the file has this answer of Osmia, else one with it; SwarmKit was not asked. */
+    /** For a run without SwarmKit: this question if the file has Osmia's answer, otherwise a copy with that answer. */
     Question answeredBy(List<String> osmia) {
         boolean known = answers.contains(INDENT + "both: " + osmia.getFirst())
                 || answers.contains(INDENT + "osmia: " + osmia.getFirst());
@@ -114,7 +114,7 @@ record Question(
                 : with(List.of(INDENT + "osmia: " + osmia.getFirst()), why);
     }
 
-    /** Whether the answers are the same, or a reason is given. */
+    /** Whether both servers give the same answer, or the file has a reason for the difference. */
     boolean isDefended() {
         return why.stream().noneMatch(line -> line.strip().equals("why:"));
     }

@@ -11,10 +11,10 @@ final class Settings {
     private Settings() {}
 
     /**
-     * Host processes run isolated, since others get no secrets.
+     * Makes the node isolate host processes, since plain processes get no secrets.
      *
      * @param docker socket of the Docker Engine for its containers; where nothing listens, there is none
-     * @param podman the same for Podman
+     * @param podman socket of Podman, likewise
      */
     static Node isolated(Node node, Path docker, Path podman) throws IOException {
         Path conf = Files.createDirectories(node.stateDir().resolve("conf"));

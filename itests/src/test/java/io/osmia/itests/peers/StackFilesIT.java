@@ -113,7 +113,7 @@ class StackFilesIT {
         assertThat(specs()).isEqualTo(before);
     }
 
-    /** The files as one, with a version. */
+    /** Merges the stack files into one file with the key {@code version}. */
     private static Path merged(String files) throws IOException {
         return Files.writeString(dir.resolve("merged.yml"),
                 "version: '3.9'\n" + manager.succeed("stack config " + files).out());

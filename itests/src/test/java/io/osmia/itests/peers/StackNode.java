@@ -59,7 +59,7 @@ final class StackNode implements AutoCloseable {
         return result;
     }
 
-    /** By name. */
+    /** All services by name. */
     Map<String, Service> services() {
         return node.control().listServices(ListServicesRequest.getDefaultInstance()).getServicesList().stream()
                 .collect(Collectors.toMap(service -> service.getSpec().getAnnotations().getName(), service -> service));

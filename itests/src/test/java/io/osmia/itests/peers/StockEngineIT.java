@@ -227,7 +227,7 @@ class StockEngineIT {
         return Stream.of(flags, more).flatMap(Stream::of).toArray(String[]::new);
     }
 
-    /** Creates a service that runs a program of the shell. */
+    /** Creates a service that runs a shell script. */
     private static void service(String name, String program, String... flags) throws Exception {
         List<String> words = new ArrayList<>(List.of("service", "create", "--name", name, "--stop-signal", "KILL"));
         if (!List.of(flags).contains("--image")) {

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 
-/** Looks for a text where others than a task could read it: on disk, in command lines and in environments. */
+/** Looks for a text in places that are readable outside a task: on disk, in command lines and in environments. */
 final class Traces {
 
     private static final int GROUP = 3;
@@ -20,7 +20,7 @@ final class Traces {
     private final List<Path> found = new ArrayList<>();
 
     private Traces(String text) {
-        String whole = text.substring(0, text.length() - text.length() % GROUP); // the rest depends on what follows
+        String whole = text.substring(0, text.length() - text.length() % GROUP); // Only whole groups of three bytes are encoded: the base64 of the rest depends on the bytes that follow.
         this.forms = List.of(text, Base64.getEncoder().encodeToString(whole.getBytes(StandardCharsets.UTF_8)));
     }
 
@@ -38,7 +38,7 @@ final class Traces {
         return traces.found;
     }
 
-    /** Leaves out what is mounted below the folder, such as the memory in which tasks see their secrets. */
+    /** Searches a folder without the mounts below it, such as the tmpfs in which tasks see their secrets. */
     private void search(Path folder) throws IOException {
         Object disk = Files.getAttribute(folder, "unix:dev");
         Files.walkFileTree(folder, new SimpleFileVisitor<>() {
@@ -72,7 +72,7 @@ final class Traces {
                 found.add(file);
             }
         } catch (IOException gone) {
-            // It was renamed or deleted, its process has ended, or it is the mount point of a namespace.
+            // The file was renamed or deleted, belongs to an ended process, or is the mount point of a namespace.
         }
     }
 }

@@ -47,7 +47,7 @@ class AnswersTest {
                 .containsExactly("NOT_FOUND: service x not found");
     }
 
-    /** A loop may run on for a moment after leadership is lost, and so may a call. */
+    /** A loop or a call may continue for a moment after the leadership is lost. */
     @Test
     void aFormerLeaderWritesNothing() {
         try (TestCluster cluster = new TestCluster()) {

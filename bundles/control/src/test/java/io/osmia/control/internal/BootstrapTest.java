@@ -83,7 +83,7 @@ class BootstrapTest {
                 cluster.store);
     }
 
-    /** Knows how to register one service, and nothing else. */
+    /** A fake bundle context that supports only {@code registerService}. */
     private BundleContext context() {
         return (BundleContext) Proxy.newProxyInstance(
                 BundleContext.class.getClassLoader(), new Class<?>[] {BundleContext.class},

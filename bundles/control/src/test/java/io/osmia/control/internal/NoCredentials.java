@@ -10,7 +10,7 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** Of a node that shows no certificate to anybody. */
+/** The credentials of a node that never presents a certificate. */
 final class NoCredentials implements Credentials {
 
     private static UnsupportedOperationException nobodyAsks() {

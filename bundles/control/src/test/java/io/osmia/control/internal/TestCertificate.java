@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Timestamp;
 import java.time.Instant;
 
-/** A certificate that somebody made once, without its key. */
+/** A fixed certificate for tests, without its key. */
 public final class TestCertificate {
 
     public static final ByteString PEM = ByteString.copyFromUtf8("""
@@ -20,7 +20,7 @@ public final class TestCertificate {
             -----END CERTIFICATE-----
             """);
 
-    /** When it ends. */
+    /** The end of the certificate's validity. */
     public static final Timestamp EXPIRY = Timestamp.newBuilder()
             .setSeconds(Instant.parse("2126-10-28T09:01:47Z").getEpochSecond())
             .build();

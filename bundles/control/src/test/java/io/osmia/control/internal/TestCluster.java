@@ -39,14 +39,14 @@ import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
-/** The Control service of a leader, spoken to through gRPC within the process. */
+/** The Control service of a leader, called through in-process gRPC. */
 public final class TestCluster implements AutoCloseable {
 
     public static final String ID = "cluster00000000000000000a";
     public static final String SELF = "node000000000000000000000";
     static final long TERM = 7;
 
-    /** May be moved by tests. */
+    /** The current time; tests may change it. */
     public Instant now = Instant.parse("2026-03-01T12:00:00Z");
 
     public final LocalStore store = new LocalStore(() -> now);
@@ -78,7 +78,7 @@ public final class TestCluster implements AutoCloseable {
         api = ControlGrpc.newBlockingStub(channel);
     }
 
-    /** Both halves of the service in one, as the listeners put them together. */
+    /** Both halves of the Control service, combined as the listeners combine them. */
     private ServerServiceDefinition service() {
         ServerServiceDefinition.Builder whole = ServerServiceDefinition.builder(ControlGrpc.getServiceDescriptor());
         reads().bindService().getMethods().forEach(whole::addMethod);
@@ -90,12 +90,12 @@ public final class TestCluster implements AutoCloseable {
         return new ControlReads(new Manager(), new Members(), new Placements(), store);
     }
 
-    /** Those who answer managers of SwarmKit's kind. */
+    /** The handler of calls from SwarmKit nodes that ask to be managers. */
     public StockNodes stockNodes() {
         return new StockNodes(access(), new Members(), ID);
     }
 
-    /** Those who answer nodes that connect containers. */
+    /** The handler of calls from nodes that attach containers to networks. */
     public AttachmentCalls attachments() {
         return new AttachmentCalls(access());
     }
@@ -119,12 +119,12 @@ public final class TestCluster implements AutoCloseable {
                 () -> String.format("%025d", ids.incrementAndGet()));
     }
 
-    /** Puts an object into the store, past the API. */
+    /** Puts an object into the store, bypassing the API. */
     public <T extends Message> T put(Table<T> table, T object) {
         return store.update(TERM, tx -> tx.create(table, object));
     }
 
-    /** Replaces an object in the store, past the API. */
+    /** Replaces an object in the store, bypassing the API. */
     public <T extends Message> T replace(Table<T> table, T object) {
         return store.update(TERM, tx -> tx.update(table, object));
     }
@@ -142,7 +142,7 @@ public final class TestCluster implements AutoCloseable {
         return String.valueOf(refusal.getMessage());
     }
 
-    /** A spec without anything that is not mandatory. */
+    /** A service spec with only the mandatory fields. */
     public static ServiceSpec.Builder spec(String name) {
         ServiceSpec.Builder spec = ServiceSpec.newBuilder();
         spec.getAnnotationsBuilder().setName(name);
@@ -158,7 +158,7 @@ public final class TestCluster implements AutoCloseable {
         store.close();
     }
 
-    /** The only driver of secrets. */
+    /** The only secret driver of the test cluster. */
     private static final class Vault implements SecretDrivers {
         @Override
         public void check(String driver) throws DriverException {
@@ -173,7 +173,9 @@ public final class TestCluster implements AutoCloseable {
         }
     }
 
-    /** Nodes meet every constraint but one that speaks of {@code nowhere}; none can ever speak of {@code nonsense}. */
+    /**
+     * Nodes meet every constraint that does not contain {@code nowhere}; a constraint with {@code nonsense} is invalid.
+     */
     private static final class Placements implements PlacementRules {
         @Override
         public Match check(Placement placement, Node node) {

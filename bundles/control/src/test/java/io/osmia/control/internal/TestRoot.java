@@ -3,7 +3,7 @@ package io.osmia.control.internal;
 import io.osmia.roles.RootKeyMaterial;
 import java.nio.charset.StandardCharsets;
 
-/** Texts in place of certificates and keys. */
+/** Root key material with plain texts in place of certificates and keys. */
 record TestRoot(String key, byte... unlockKey) implements RootKeyMaterial {
 
     @Override

@@ -28,7 +28,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tuple;
 
-/** Whatever happens, in whatever order: in the end each service has what it asks for. */
+/** After any events in any order, each service ends up with the tasks that its spec asks for. */
 class ConvergencePropertyTest {
 
     private static final List<String> NODES = List.of("a", "b", "c");
@@ -42,7 +42,7 @@ class ConvergencePropertyTest {
 
         record Deploy(int service, int image, int replicas) implements Happening {}
 
-        /** A change that is none of the image. */
+        /** A change of a service that keeps its image. */
         record Change(int service, int kind, int replicas) implements Happening {}
 
         record Remove(int service) implements Happening {}
@@ -212,7 +212,7 @@ class ConvergencePropertyTest {
         }
     }
 
-    /** The trouble ends: nodes work, images too; what was paused is submitted again. */
+    /** Ends all faults: nodes and images work again, and paused updates are submitted again. */
     private static void rest(Scene scene) {
         NODES.forEach(scene::node);
         scene.sim.advance(Duration.ofMinutes(2));
@@ -223,7 +223,10 @@ class ConvergencePropertyTest {
         scene.sim.advance(Duration.ofMinutes(15));
     }
 
-    /** Stop first: a slot never has two tasks that are meant to run, nor two that do; none is left without one. */
+    /**
+     * Checks the invariants of stop-first updates: a slot never has two tasks that are meant to run or two running
+     * tasks, and never has no task.
+     */
     private static void verifyAtAnyTime(Scene scene) {
         View view = scene.sim.store().view();
         for (Service service : view.find(Table.SERVICES, By.ALL)) {

@@ -8,7 +8,7 @@ import io.osmia.wire.swarmkit.Task;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** Fails when a state of a task ever goes back, or when what never changes does (rules 2.2, 2.8). */
+/** Fails when a task's state goes back, or an immutable field of a task changes (rules 2.2, 2.8). */
 final class GrowthCheck implements Reactor {
 
     @Override

@@ -79,7 +79,7 @@ class LoopsTest {
         assertThat(store.view().find(Table.TASKS, By.service(service))).hasSize(count);
     }
 
-    /** Constraints hold everywhere. */
+    /** Placement rules under which every node meets every constraint. */
     private static final class AnyNode implements PlacementRules {
 
         @Override

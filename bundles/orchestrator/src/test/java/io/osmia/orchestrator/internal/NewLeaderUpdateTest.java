@@ -11,7 +11,7 @@ import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
 import org.junit.jupiter.api.Test;
 
-/** An update whose leader is replaced: the next one knows what the store has, and no more. */
+/** An update whose leader is replaced: the next leader knows only the state in the store. */
 class NewLeaderUpdateTest extends UpdatesUnderLeaders {
 
     @Test

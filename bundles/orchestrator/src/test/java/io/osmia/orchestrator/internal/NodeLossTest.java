@@ -70,7 +70,7 @@ class NodeLossTest {
         assertThat(nodesOf(web)).containsExactly("b", "b");
     }
 
-    /** A service whose only task does not stop, on a node that has been DOWN for longer than anything waits. */
+    /** A service whose only task does not stop, on a node that has been DOWN for longer than every timeout. */
     private String pinnedToALostNode() {
         scene.drain("b");
         String db = scene.service("db", 1, Scene.image("stubborn"));
@@ -172,7 +172,7 @@ class NodeLossTest {
         assertThat(nodesOf(agent)).containsExactly("b");
     }
 
-    /** Another manager takes the same state up. */
+    /** A scene in which another manager leads, with the same state. */
     private Scene nextLeader() {
         Scene next = new Scene();
         next.write(tx -> {

@@ -240,7 +240,7 @@ class ReplicatedOrchestratorTest {
         assertThat(orchestrator.deadline()).isBeforeOrEqualTo(scene.sim.now());
         tick(orchestrator, 2);
         assertThat(scene.live("service-greedy")).hasSize(2 * Plan.AT_ONCE + 1);
-        // a last look: something may have happened to its tasks meanwhile
+        // one more pass, since the service's tasks may have changed meanwhile
         tick(orchestrator, 1);
         assertThat(orchestrator.deadline()).isNull();
     }
@@ -260,7 +260,7 @@ class ReplicatedOrchestratorTest {
         assertThat(scene.live(greedy)).hasSize(2 * Plan.AT_ONCE);
         tick(orchestrator, 1);
         assertThat(scene.live(greedy)).hasSize(Plan.AT_ONCE + 1);
-        // what was removed and never ran goes too
+        // removed tasks that never ran are deleted too
         tick(orchestrator, 3);
         assertThat(scene.tasks(greedy)).hasSize(Plan.AT_ONCE + 1);
         assertThat(orchestrator.deadline()).isNull();

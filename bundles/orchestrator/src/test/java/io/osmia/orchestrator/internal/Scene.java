@@ -33,7 +33,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
-/** A store on a virtual clock with orchestrators on it, and short words for what tests do to it. */
+/** A store on a virtual clock with orchestrators on it, and short methods for the steps of tests. */
 final class Scene {
 
     static final Instant START = Instant.parse("2026-03-01T12:00:00Z");
@@ -65,14 +65,17 @@ final class Scene {
         return this;
     }
 
-    /** From now on somebody assigns tasks and runs them. */
+    /** From now on {@link Workers} assigns tasks and runs them. */
     Scene workers() {
         sim.add("workers", new Workers(sim.store()));
         sim.settle();
         return this;
     }
 
-    /** A constraint is {@code key==value} of a node label; {@code unknown} is one that nobody evaluates now. */
+    /**
+     * A constraint is {@code key==value} of a node label; {@code unknown} stands for a constraint without an available
+     * evaluator.
+     */
     static Match match(Placement placement, Node node) {
         for (String constraint : placement.getConstraintsList()) {
             if (constraint.equals("unknown")) {
@@ -87,7 +90,7 @@ final class Scene {
         return Match.YES;
     }
 
-    // what is asked for
+    // specs and services
 
     static TaskSpec.Builder taskSpec(String image) {
         return TaskSpec.newBuilder().setContainer(ContainerSpec.newBuilder().setImage(image));
@@ -170,7 +173,7 @@ final class Scene {
         return id;
     }
 
-    /** As the control API does it (rule 1.4.18). */
+    /** Updates the service as the Control API does (rule 1.4.18). */
     @SafeVarargs
     final void update(String id, UnaryOperator<ServiceSpec.Builder>... changes) {
         write(tx -> {
@@ -186,7 +189,7 @@ final class Scene {
         });
     }
 
-    /** As the control API does it (rule 1.4.18). */
+    /** Rolls the service back as the Control API does (rule 1.4.18). */
     void rollBack(String id) {
         write(tx -> {
             Service service = tx.get(Table.SERVICES, id);
@@ -291,7 +294,7 @@ final class Scene {
         });
     }
 
-    /** A manager rejects it, and its node may still run it. */
+    /** Rejects the task as a manager does; its node may still run it. */
     void reject(String taskId) {
         write(tx -> tx.update(
                 Table.TASKS,
@@ -307,7 +310,7 @@ final class Scene {
         write(tx -> tx.delete(Table.TASKS, id));
     }
 
-    /** One transaction, and what the loops make of it. */
+    /** Commits one transaction, and lets the loops react to it. */
     void write(Consumer<Tx> body) {
         sim.store().update(1, tx -> {
             body.accept(tx);
@@ -316,7 +319,7 @@ final class Scene {
         sim.settle();
     }
 
-    // what came of it
+    // results
 
     Service get(String serviceId) {
         return sim.store().view().get(Table.SERVICES, serviceId);
@@ -334,12 +337,12 @@ final class Scene {
         return sim.store().view().find(Table.TASKS, By.service(serviceId));
     }
 
-    /** Those meant to run. */
+    /** The tasks of the service that are meant to run. */
     List<Task> live(String serviceId) {
         return tasks(serviceId).stream().filter(TaskStates::runnable).toList();
     }
 
-    /** The images of those that run. */
+    /** The images of the service's running tasks. */
     List<String> running(String serviceId) {
         return tasks(serviceId).stream()
                 .filter(t -> t.getStatus().getState() == TaskState.RUNNING)

@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** All orchestrators of a leader, that can be replaced by those of another one. */
+/** All orchestrators of a leader; a test can replace them by those of a new leader. */
 final class Switch implements Reactor {
 
     private final Scene scene;

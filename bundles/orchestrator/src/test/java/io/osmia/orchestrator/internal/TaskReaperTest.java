@@ -126,7 +126,7 @@ class TaskReaperTest {
         assertThat(scene.tasks(job)).extracting(Task::getId).contains(lost.getId());
     }
 
-    /** The task that ended is the only sign that nothing is left to do. */
+    /** The ended task is the only record that its slot needs no restart, so the reaper must keep it. */
     @Test
     void whatHasEndedForGoodIsNotForgotten() {
         historyLimit(0);

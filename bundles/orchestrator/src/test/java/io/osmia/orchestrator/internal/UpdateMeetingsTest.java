@@ -19,7 +19,7 @@ import java.time.Duration;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** An update, and what else happens to its service, its nodes and its leader meanwhile. */
+/** An update that coincides with other changes of its service, its nodes or its leader. */
 class UpdateMeetingsTest extends UpdatesUnderLeaders {
 
     private static UnaryOperator<ServiceSpec.Builder> slowly() {
@@ -35,7 +35,7 @@ class UpdateMeetingsTest extends UpdatesUnderLeaders {
         NODES.forEach(node -> scene.label(node, "any", "thing"));
     }
 
-    /** Three replicas, one of them of a version that fails. */
+    /** Creates a service with a paused update: one of its three replicas has a version that fails. */
     private String paused() {
         String web = scene.service("web", 3);
         scene.update(web, image("fail"));

@@ -270,7 +270,7 @@ class UpdateTest {
         return status(web);
     }
 
-    /** As the control API does it; the former spec gets the rollback config too. */
+    /** Rolls back as the Control API does; the former spec gets the rollback config too. */
     private void manualRollback(String web, FailureAction action) {
         scene.write(tx -> {
             Service service = tx.get(Table.SERVICES, web);

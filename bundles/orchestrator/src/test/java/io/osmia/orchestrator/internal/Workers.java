@@ -17,9 +17,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands in for allocator, scheduler and agents: assigns tasks to ready nodes and takes each at once to what it is desired
- * to be. The image {@code fail} fails when it is started, {@code flaky} the first time, {@code slow} takes until somebody says
- * that it runs, {@code stubborn} does not stop.
+ * Stands in for allocator, scheduler and agents: assigns tasks to ready nodes and moves each task to its desired state
+ * at once. The image {@code fail} fails when it is started, {@code flaky} the first time, {@code slow} keeps starting
+ * until the test reports it as running, {@code stubborn} does not stop.
  */
 final class Workers implements Reactor {
 

@@ -32,7 +32,7 @@ class MountedFilesTest {
     private Path folder;
     private MountedFiles files;
 
-    /** In memory, as it has to be. */
+    /** Creates the folder in /dev/shm, because the files have to be in memory. */
     @BeforeEach
     void make() throws IOException {
         folder = Files.createTempDirectory(Path.of("/dev/shm"), "osmia");
@@ -81,7 +81,7 @@ class MountedFilesTest {
         files.remove("t1");
     }
 
-    /** After a restart of the node, the content may not be there again for a while. */
+    /** After a restart of the node, the content is unavailable until a manager has sent it again. */
     @Test
     void theContentOfAnExistingFileIsNotReadAgain() throws Exception {
         AtomicInteger reads = new AtomicInteger();
@@ -109,7 +109,7 @@ class MountedFilesTest {
         assertThat(Files.getAttribute(file, "unix:gid")).isEqualTo(34);
     }
 
-    /** In a mount namespace of its own, so that nothing is mounted on this machine. */
+    /** Runs in its own mount namespace, so that nothing is mounted on this machine. */
     @Test
     void aFolderOnADiskGetsATmpfsOnce(@TempDir Path disk) throws Exception {
         Assumptions.assumeTrue(ROOT, "only root can mount");

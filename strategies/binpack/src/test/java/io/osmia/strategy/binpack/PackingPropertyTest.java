@@ -13,14 +13,14 @@ import java.util.Set;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
-/** The scheduler only looks closely at the best nodes for a group. That must not cost many more nodes. */
+/** The scheduler examines only the best nodes for a group. That must not use many more nodes than a full search. */
 class PackingPropertyTest {
 
     private static final long CPU = 1_000_000_000;
     private static final long GIB = 1L << 30;
     private static final int NODES = 200;
 
-    /** A node of the reference. */
+    /** A node in the reference algorithm. */
     private static final class Bin {
 
         private final long cpus;
@@ -43,7 +43,7 @@ class PackingPropertyTest {
             return reservation.nanoCpus() <= freeCpus && reservation.memoryBytes() <= freeMemory;
         }
 
-        /** What would be left, as shares of the node. */
+        /** The resources that would be left after the reservation, as shares of the node's capacity. */
         double leftover(ResourceAmounts reservation) {
             return (double) (freeCpus - reservation.nanoCpus()) / cpus
                     + (double) (freeMemory - reservation.memoryBytes()) / memory;

@@ -55,7 +55,7 @@ class RandomStrategyTest extends StrategyTck {
         assertThat(preferred).hasSizeGreaterThan(1);
     }
 
-    /** The preferred node after failures on the one that was preferred at first. */
+    /** The preferred node after this number of failures on the node that was preferred at first. */
     private static String preferredAfter(int failures) {
         String first = cluster().place(group("web")).firstKey();
         return cluster().candidates("web").stream()

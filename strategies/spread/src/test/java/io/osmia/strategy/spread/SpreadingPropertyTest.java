@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
-/** The scheduler sorts the nodes once for a group. That must not make a difference. */
+/** The scheduler sorts the nodes once for a group. The result must equal that of a new search for each task. */
 class SpreadingPropertyTest {
 
     private static final long GIB = 1L << 30;

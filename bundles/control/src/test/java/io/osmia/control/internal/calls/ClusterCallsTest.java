@@ -165,7 +165,7 @@ class ClusterCallsTest {
         assertThat(refusalOf(() -> update(spec.build()))).isEqualTo("UNKNOWN: update out of sequence");
     }
 
-    /** What a client read and sends back has no keys in it. */
+    /** The spec that a client reads has no keys in it, and an update with that spec must be accepted. */
     @Test
     void anUnchangedSpecIsAccepted() {
         assertThat(update(get(ID).getSpec()).getSpec()).isEqualTo(get(ID).getSpec());

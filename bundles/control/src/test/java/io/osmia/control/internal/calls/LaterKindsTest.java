@@ -47,7 +47,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Kinds of objects that few clients use: what is refused, and how they are listed. */
+/** Refusals and lists for the kinds of objects that few clients use. */
 class LaterKindsTest {
 
     private final TestCluster cluster = new TestCluster();

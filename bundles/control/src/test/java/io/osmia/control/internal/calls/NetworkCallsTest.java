@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Networks, and what services may ask of them and of published ports. */
+/** The calls for networks, and the checks of a service's networks and published ports. */
 class NetworkCallsTest {
 
     private static final String PREDEFINED = "com.docker.swarm.predefined";
@@ -342,7 +342,7 @@ class NetworkCallsTest {
         assertThat(cluster.store.view().count(Table.SERVICES)).isEqualTo(4);
     }
 
-    /** The allocator chose the port for a service that left it open. */
+    /** A port is also taken when the allocator chose it for a service that named none. */
     @Test
     void aGivenPortCountsToo() {
         Service open = create(publishing("open", 0, PublishMode.INGRESS));

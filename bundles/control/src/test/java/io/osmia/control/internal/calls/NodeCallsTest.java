@@ -158,7 +158,7 @@ class NodeCallsTest {
         assertThat(cluster.get(Table.NODES, "w").getSpec().getDesiredRole()).isEqualTo(NodeRole.MANAGER);
     }
 
-    /** As a container engine in swarm mode describes itself. */
+    /** A node with the description that a container engine in swarm mode sends. */
     private static Node.Builder engine(String id, String hostname) {
         Node.Builder node = node(id, hostname);
         node.getDescriptionBuilder()
@@ -376,7 +376,7 @@ class NodeCallsTest {
         return cluster.api.updateNode(request(node, spec)).getNode();
     }
 
-    /** Past the API, which cannot do that yet. */
+    /** Sets the node's desired role to manager directly in the store, bypassing the API. */
     private Node asManager(Node node) {
         Node.Builder manager = node.toBuilder();
         manager.getSpecBuilder().setDesiredRole(NodeRole.MANAGER);

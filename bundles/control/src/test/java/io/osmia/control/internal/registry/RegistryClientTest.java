@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Rule 1.7.9, with Debian's registry, and with scripted servers for what that one never does. */
+/** Rule 1.7.9, with Debian's registry, and with scripted servers for responses that this registry never gives. */
 @Timeout(120)
 class RegistryClientTest {
 

@@ -13,7 +13,10 @@ import java.security.Signature;
 import java.time.Instant;
 import java.util.Base64;
 
-/** Issues tokens for a {@link PrivateRegistry}. Everybody may pull the repository {@code public}, its user all others too. */
+/**
+ * Issues tokens for a {@link PrivateRegistry}. Everybody may pull the repository {@code public}, the registry's user
+ * may pull all repositories.
+ */
 final class TokenServer implements AutoCloseable {
 
     static final String IDENTITY_TOKEN = "refresh+token";

@@ -34,7 +34,7 @@ class AnnotationRulesTest {
                 .contains(Refusal.invalid("name must be valid as a DNS name component"));
     }
 
-    /** A name made to be tried in every way must not keep a thread busy. */
+    /** A name that is crafted to cause backtracking must not keep a thread busy. */
     @Test
     void aLongNameIsJudgedQuickly() {
         assertThat(check("a".repeat(100_000) + "!")).isPresent();

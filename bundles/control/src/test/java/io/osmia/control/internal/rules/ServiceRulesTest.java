@@ -28,7 +28,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Rule 1.4, without the store: what is changed in a good spec, and how it is refused then; empty where it still passes. */
+/**
+ * Rule 1.4, without the store. Each case has a change to a valid spec and the expected refusal, which is empty if the
+ * spec stays valid.
+ */
 class ServiceRulesTest {
 
     private static final String PASSES = "";

@@ -72,7 +72,7 @@ class UnsupportedFieldsTest {
                 .isEmpty();
     }
 
-    /** An executor that cannot do it rejects the task and says so; the API lets it through. */
+    /** The API accepts fields that only some executors support; an executor without support rejects the task. */
     @Test
     void whatOnlyAnExecutorMayBeUnableToDoPasses() {
         assertThat(check(container(container -> container
@@ -85,7 +85,7 @@ class UnsupportedFieldsTest {
                 .isEmpty();
     }
 
-    /** SwarmKit's clients send messages that say nothing. */
+    /** SwarmKit's clients send empty sub-messages. */
     @Test
     void anEmptyMessageIsNotSet() {
         assertThat(check(spec -> {

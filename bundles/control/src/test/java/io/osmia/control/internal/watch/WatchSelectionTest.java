@@ -83,7 +83,7 @@ class WatchSelectionTest {
             tx.update(Table.TASKS, tx.get(Table.TASKS, "t2"));
             tx.delete(Table.TASKS, "t2");
         });
-        // After a commit without wanted changes comes one that has some.
+        // A commit without selected changes is followed by a commit with some.
         store.commit(tx -> tx.create(Table.VOLUMES, Volume.newBuilder().setId("end").build()));
         List<String> got = new ArrayList<>();
         while (!got.contains("end")) {

@@ -28,7 +28,7 @@ import java.util.function.Consumer;
 /** A store without replication, and managers that serve watches of it through gRPC within the process. */
 final class WatchedStore implements AutoCloseable {
 
-    /** Of a history that drops nothing. */
+    /** A capacity so large that the history drops nothing. */
     static final long LARGE = 1 << 20;
 
     private final LocalStore store = new LocalStore(() -> Instant.EPOCH);
@@ -64,7 +64,7 @@ final class WatchedStore implements AutoCloseable {
             return WatchGrpc.newBlockingStub(channel).withDeadlineAfter(30, TimeUnit.SECONDS).watch(request);
         }
 
-        /** A watch that is established. */
+        /** Starts a watch, and returns once it is established. */
         Iterator<WatchMessage> watch(WatchRequest request) {
             Iterator<WatchMessage> messages = call(request);
             assertThat(messages.next()).isEqualTo(WatchMessage.getDefaultInstance());

@@ -17,7 +17,7 @@ final class Group implements Membership, MemberChanges {
 
     final List<Member> members = new CopyOnWriteArrayList<>();
     final List<String> calls = new ArrayList<>();
-    /** How often the list was read. */
+    /** How often the list of members was read. */
     int looks;
 
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();

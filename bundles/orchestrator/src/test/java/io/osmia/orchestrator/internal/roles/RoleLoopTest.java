@@ -13,7 +13,7 @@ import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The component as Declarative Services makes it. */
+/** The component of the role manager, constructed as Declarative Services does. */
 @Timeout(30)
 class RoleLoopTest {
 

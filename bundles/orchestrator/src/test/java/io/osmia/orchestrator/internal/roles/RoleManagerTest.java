@@ -66,7 +66,7 @@ class RoleManagerTest {
         return store.view().get(Table.NODES, id).getRole();
     }
 
-    /** The request is carried out, as the group would. */
+    /** Carries out the request as the raft group would. */
     private void done(MemberRequest request) {
         group.members.removeIf(member -> member.raftId() == request.raftId());
         manager.answered(request, Optional.empty());

@@ -211,7 +211,7 @@ class DockerExecutorIT {
         controller.remove();
     }
 
-    /** Whether the task runs now; a failure that may pass is none. */
+    /** Starts the task; false after a temporary failure. */
     private static boolean startsAtOnce(TaskController controller) throws Exception {
         try {
             controller.start();
@@ -351,7 +351,7 @@ class DockerExecutorIT {
         Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> executor.describe().available());
         assertThat(executor.recover(handle(stays))).isEqualTo(new Recovery.Running());
         assertThat(controller(stays).status()).isEqualTo(before);
-        // Ended only now, since a container that ends while the engine is away may have no exit code.
+        // The task is ended only now, since a container that ends while the engine is away may have no exit code.
         executor.signal(handle(ends), "USR1");
         assertThat(exit.get(60, TimeUnit.SECONDS).code()).hasValue(9);
         controller(stays).remove();
@@ -446,7 +446,7 @@ class DockerExecutorIT {
             session.resize(100, 30);
         }
         ExecRequest brief = new ExecRequest(List.of("echo", "done"), List.of(), "", "", true, false, 80, 25);
-        for (int i = 0; i < 10; i++) { // it may have ended before its terminal gets a size
+        for (int i = 0; i < 10; i++) { // the program may end before its terminal gets a size
             try (var session = executor.exec(handle(task), brief)) {
                 assertThat(new String(session.stdout().readAllBytes(), StandardCharsets.UTF_8)).isEqualTo("done\r\n");
                 assertThat(session.await()).isZero();

@@ -58,7 +58,7 @@ class DockerFilesIT {
             assertThat(memory).isEmptyDirectory();
             second.detach();
         } finally {
-            memory.toFile().delete(); // a failure leaves files there, and is what is to be seen
+            memory.toFile().delete(); // unchecked, so as not to hide a failure that left files there
         }
     }
 

@@ -85,7 +85,7 @@ class DockerNetworkIT {
         return ((OwnNamespace) controller(task)).namespaceHolder();
     }
 
-    /** Starts the task as a node does, which adds the interface in between. */
+    /** Starts the task as a node does, with the network interface added between preparation and start. */
     private void start(ExecutorTask task, String address) throws Exception {
         try (NetworkNamespace namespace = NetworkNamespace.of(holder(task), address)) {
             assertThat(namespace.path()).exists();

@@ -142,7 +142,7 @@ class EngineFaultsTest {
         switch (bounded) {
             case "work" -> hurry(AMPLE, BOUND);
             case "call" -> hurry(BOUND, AMPLE);
-            default -> hurry(Duration.ofSeconds(1), AMPLE); // some calls before it have to be answered
+            default -> hurry(Duration.ofSeconds(1), AMPLE); // earlier calls have to be answered in time
         }
         String state = verb.equals("start") ? "created" : verb.equals("remove") ? "exited" : "running";
         engine.answer("POST /v1.41/images/create", "{}");

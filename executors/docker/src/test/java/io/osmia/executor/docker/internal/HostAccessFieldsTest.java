@@ -6,7 +6,7 @@ import io.osmia.api.executor.HostAccess;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The requests for which the machines of the tests have no device or no engine. */
+/** Requests for host access that cannot run in tests, because the test machines lack the device or the engine. */
 class HostAccessFieldsTest {
 
     @Test

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Secrets and configs, with an engine that is not real. */
+/** Secrets and configs, with a scripted engine. */
 @Timeout(value = 30, unit = TimeUnit.SECONDS)
 class TaskFilesTest {
 
@@ -116,7 +116,7 @@ class TaskFilesTest {
         assertThat(memory).isEmptyDirectory();
     }
 
-    /** What is in memory is gone after a restart of the machine, but a container that was not started yet is not. */
+    /** A restart of the machine deletes the files in memory, but keeps a container that was not started yet. */
     @Test
     void aFileThatIsGoneIsWrittenBeforeTheStart() throws Exception {
         engine.answer(LOOK, CREATED);

@@ -7,7 +7,7 @@ import io.osmia.api.executor.HostAccess;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The request for which the machines of the tests have no device. */
+/** A request for host access that cannot run in tests, because the test machines lack the device. */
 class HostAccessFieldsTest {
 
     @Test

@@ -31,7 +31,7 @@ class PodmanNetworkIT {
         Wanted.root();
         Wanted.command("ip", "iproute2");
         Path resolvConf = Files.writeString(folder.resolve("r"), "nameserver 10.77.0.1\noptions ndots:0\n");
-        // The namespace comes first: an engine with mounts of its own does not see later ones.
+        // The namespace is created first: an engine in its own mount namespace does not see later mounts.
         try (NetworkNamespace namespace = NetworkNamespace.make("10.77.0.2/24");
                 PrivatePodman podman = PrivatePodman.start()) {
             PodmanExecutor executor = new PodmanExecutor(podman.socket(), "bridge", "1.0.0");

@@ -70,7 +70,7 @@ class PodmanTckIT extends ExecutorTck {
         return Duration.ofSeconds(90);
     }
 
-    /** The test takes a minute with a hundred: {@code -Dosmia.tck.many=100}. */
+    /** Number of concurrent tasks. With a hundred the test takes a minute: {@code -Dosmia.tck.many=100}. */
     @Override
     protected int many() {
         return Integer.getInteger("osmia.tck.many", 10);

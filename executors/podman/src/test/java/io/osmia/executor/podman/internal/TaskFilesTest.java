@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Secrets and configs, with a Podman that is not real. */
+/** Secrets and configs, with a scripted Podman. */
 @Timeout(60)
 class TaskFilesTest {
 
@@ -102,7 +102,7 @@ class TaskFilesTest {
         assertThat(memory).isEmptyDirectory();
     }
 
-    /** What is in memory is gone after a restart of the machine, but a container that was not started yet is not. */
+    /** A restart of the machine deletes the files in memory, but keeps a container that was not started yet. */
     @Test
     void aFileThatIsGoneIsWrittenBeforeTheStart() throws Exception {
         podman.answer(look, in("created"));

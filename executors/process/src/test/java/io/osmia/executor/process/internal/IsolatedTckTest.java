@@ -46,7 +46,7 @@ class IsolatedTckTest extends ExecutorTck {
         return reasons;
     }
 
-    /** The test takes half a minute with a hundred: {@code -Dosmia.tck.many=100}. */
+    /** Number of concurrent tasks. With a hundred the test takes half a minute: {@code -Dosmia.tck.many=100}. */
     @Override
     protected int many() {
         return Integer.getInteger("osmia.tck.many", 20);

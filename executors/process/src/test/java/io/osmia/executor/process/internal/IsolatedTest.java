@@ -46,7 +46,7 @@ class IsolatedTest {
     @TempDir
     Path root;
 
-    /** In memory, for secrets. */
+    /** A folder in memory, for secrets. */
     private Path memory;
     private ProcessExecutor executor;
     private final List<TaskController> controllers = new ArrayList<>();
@@ -105,7 +105,7 @@ class IsolatedTest {
         assertThat(memory).isEmptyDirectory();
     }
 
-    /** As after a restart of the node, before it has reached a manager. */
+    /** The file without its content, as after a restart of the node before it has reached a manager. */
     private static TaskFile unreadable(TaskFile file) {
         return new TaskFile(file.target(), () -> {
             throw ExecutorException.temporary("not here yet");

@@ -46,7 +46,10 @@ class ProcessTckTest extends ExecutorTck {
         return reasons;
     }
 
-    /** The test takes minutes with a thousand on a busy machine: {@code -Dosmia.tck.many=1000}. */
+    /**
+     * Number of concurrent tasks. With a thousand the test takes minutes on a busy machine:
+     * {@code -Dosmia.tck.many=1000}.
+     */
     @Override
     protected int many() {
         return Integer.getInteger("osmia.tck.many", 100);
