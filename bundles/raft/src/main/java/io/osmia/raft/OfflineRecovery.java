@@ -12,11 +12,11 @@ public final class OfflineRecovery {
     private OfflineRecovery() {}
 
     /**
-     * Looks at a state directory and changes nothing in {@code raft/}.
+     * Reads the raft state of a state directory, and changes nothing in {@code raft/}.
      *
      * @param keys the log keys; null when the state is not sealed
-     * @throws StateException when a node holds the directory, it has no raft state, is damaged, or sealed with a key that is
-     *     not given
+     * @throws StateException when a node holds the directory, it has no raft state, is damaged, or sealed with a key
+     *     that is not given
      */
     public static OfflineState inspect(Path stateDir, @Nullable LogKeys keys) {
         try (StateDirectory held = hold(stateDir)) {

@@ -60,7 +60,7 @@ public record RaftConfig(
      */
     public record Addresses(String api, String listenRaft, String advertiseRaft) {
 
-        /** For a member that never has others, and so no raft port. */
+        /** The addresses of a sole member, which has no raft port. */
         public static Addresses alone(String api) {
             return new Addresses(api, "127.0.0.1:0", "");
         }
@@ -92,7 +92,7 @@ public record RaftConfig(
                 LogTimings.NOBODY);
     }
 
-    /** For a member without others, and without sealing. */
+    /** A configuration for a sole member, without sealing. */
     public RaftConfig(
             Path stateDir, RaftIdentity identity, String api, boolean found, Clock clock, RaftLimits limits) {
         this(

@@ -125,8 +125,9 @@ public final class RaftNode
     }
 
     /**
-     * Whether the newest configuration that this member knows has it with its present addresses. Until then a new member has
-     * to ask the leader to add it (Managers.Join), and a member whose addresses have changed has to do the same.
+     * Whether the newest configuration that this member knows lists this member with its present addresses. Until then
+     * a new member has to ask the leader to add it (Managers.Join), and a member whose addresses have changed has to do
+     * the same.
      */
     public boolean joined() {
         return log.alone() || members.announced();

@@ -49,7 +49,7 @@ public final class StateDirectory implements AutoCloseable {
         boolean fresh = format.check().isEmpty();
         StateDirectory held = new StateDirectory(directory, lock(directory.resolve(LOCK)));
         try {
-            // Only with the lock held: the files of a running node come and go.
+            // The content is checked only under the lock, because a running node creates and deletes files.
             new AccessCheck(directory).checkContent();
             closeToOthers(directory);
             if (fresh) {
@@ -122,7 +122,7 @@ public final class StateDirectory implements AutoCloseable {
         return pid.isEmpty() ? "" : " (pid " + pid + ")";
     }
 
-    /** The JDK's file exceptions often carry the path alone. */
+    /** The cause of the exception in words, since the JDK's file exceptions often carry only the path. */
     private static String reason(IOException e) {
         if (e instanceof AccessDeniedException) {
             return "permission denied; run the node as root, or give it a --state-dir of your own";
@@ -153,7 +153,7 @@ public final class StateDirectory implements AutoCloseable {
         }
     }
 
-    /** Absolute and normalized. */
+    /** The path of the directory, absolute and normalized. */
     public Path path() {
         return path;
     }

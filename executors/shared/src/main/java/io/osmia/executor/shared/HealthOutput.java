@@ -3,7 +3,7 @@ package io.osmia.executor.shared;
 /** The output of a failed health check in the error of its task. */
 public final class HealthOutput {
 
-    /** The error is stored with the task on all managers. */
+    /** Most characters of the output that are kept, since the error is stored with the task on all managers. */
     private static final int LONGEST = 200;
 
     private HealthOutput() {}

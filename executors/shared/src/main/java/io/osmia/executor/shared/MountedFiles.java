@@ -104,7 +104,7 @@ public record MountedFiles(Path folder) {
         return IN_MEMORY.contains(Files.getFileStore(folder).type());
     }
 
-    /** Usually {@code /run} is in memory already. */
+    /** Mounts a tmpfs at the folder. Rarely needed, because {@code /run} is usually in memory. */
     private void mount(ExecutorTask task) throws ExecutorException, IOException, InterruptedException {
         Process mount = new ProcessBuilder(mounting(folder)).redirectErrorStream(true).start();
         int code = mount.waitFor();

@@ -38,8 +38,8 @@ record AttachedContainer(long pid, String names, List<String> former) {
     }
 
     /**
-     * Stores this state and replaces the container's name servers with the network's. Its own cannot stay, since it
-     * would take their answer first.
+     * Stores this state and replaces the container's name servers with the network's. The former name servers cannot
+     * stay, since the container would use their answers first.
      */
     void begin(TaskNetwork network) throws IOException {
         StringBuilder text = new StringBuilder().append(pid).append('\n').append(names).append('\n');

@@ -54,7 +54,7 @@ public final class AttachmentExecutor implements Executor {
                 List.of());
     }
 
-    /** The handle has the paths of the network, with which {@link #recover} finds the container. */
+    /** Creates the handle. It has the paths of the network, with which {@link #recover} finds the container. */
     @Override
     public TaskHandle handle(ExecutorTask task, String specDigest) {
         String data = task.network().namespace() + "\n" + task.network().resolvConf();

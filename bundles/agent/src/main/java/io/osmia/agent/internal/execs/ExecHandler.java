@@ -44,7 +44,7 @@ final class ExecHandler implements ClientResponseObserver<ExecOutput, ExecInput>
     private final Worker worker;
     private final ExecutorRegistry executors;
     private final Semaphore ready = new Semaphore(0);
-    /** The client's messages. Holds at most two, since the next one is only requested when one is taken. */
+    /** The client's messages. Holds at most two, since the next message is only requested when one is taken. */
     private final BlockingQueue<ExecInput> input = new LinkedBlockingQueue<>();
     private @Nullable ClientCallStreamObserver<ExecOutput> call; // set before the call begins
     private volatile boolean over;
@@ -161,7 +161,7 @@ final class ExecHandler implements ClientResponseObserver<ExecOutput, ExecInput>
         try (OutputStream stdin = running.stdin()) {
             boolean reads = true;
             for (ExecInput next = input.take(); !next.getEnd() && !over; next = input.take()) {
-                reads = reads && feed(running, stdin, next); // also if the program no longer reads, so that the client is not blocked
+                reads = reads && feed(running, stdin, next); // requested even if the program no longer reads, so that the client is not blocked
                 call().request(1);
             }
         } catch (IOException e) {

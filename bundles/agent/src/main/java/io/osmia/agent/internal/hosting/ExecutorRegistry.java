@@ -77,7 +77,7 @@ public final class ExecutorRegistry {
     private final NodeNetworks networks = new NodeNetworks();
     private volatile TaskVolumes volumes = TaskVolumes.NONE;
     private volatile TaskSockets sockets = TaskSockets.NONE;
-    // Newest first, so that the newest executor gets new tasks.
+    // The installed executors, newest first, so that the newest executor gets new tasks.
     private final List<InstalledExecutor> executors = new CopyOnWriteArrayList<>();
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
     private final Set<OutputReading> readings = ConcurrentHashMap.newKeySet();
@@ -313,7 +313,8 @@ public final class ExecutorRegistry {
     }
 
     /**
-     * Why an executor of this kind must not be called now. One that hangs and has no description counts for every kind.
+     * Why an executor of this kind must not be called now. An executor that hangs and has no description counts for
+     * every kind.
      */
     private Optional<String> trouble(String kind) {
         return executors.stream()
@@ -333,9 +334,9 @@ public final class ExecutorRegistry {
     }
 
     /**
-     * The executor for a new task: the one that claims the image or the generic kind; otherwise, for a container, the
-     * one that runs this node's containers. When several qualify, the first by kind is taken, so that the choice is
-     * stable: while that executor is being exchanged, or its engine is away, the task waits for it.
+     * The executor for a new task: the executor that claims its image or generic kind; otherwise, for a container, this
+     * node's container executor. When several qualify, the first by kind is taken, so that the choice is stable: while
+     * that executor is being exchanged, or its engine is away, the task waits for it.
      */
     public Optional<Offer> forTask(Task task) {
         return choice(task).flatMap(chosen -> first(
@@ -389,7 +390,7 @@ public final class ExecutorRegistry {
         return sockets;
     }
 
-    /** Call it before the first task comes. */
+    /** Sets the Docker sockets of this node's tasks. Call it before the first task arrives. */
     public void use(TaskSockets those) {
         sockets = those;
     }
@@ -410,7 +411,10 @@ public final class ExecutorRegistry {
                 networks.objection().isEmpty() && executor.honours().contains("networks"));
     }
 
-    /** Executors that are available, or were and may be again. Available ones come first; of equal ones, the newest. */
+    /**
+     * Executors that are available, or were available and may return. Available executors come first, then newer before
+     * older.
+     */
     private List<ExecutorDescription> candidates() {
         List<ExecutorDescription> candidates = new ArrayList<>();
         executors.forEach(executor -> executor.describe().ifPresent(candidates::add));

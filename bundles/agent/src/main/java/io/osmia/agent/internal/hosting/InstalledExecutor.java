@@ -29,7 +29,7 @@ public final class InstalledExecutor {
     /** Time in which an interrupted call has to return, as the SPI demands. */
     private static final Duration RETURN = Duration.ofSeconds(1);
 
-    /** How long other tasks wait for the first one that uses the executor. */
+    /** How long other tasks wait for the first task that uses the executor. */
     private static final Duration HEAD_START = Duration.ofMillis(500);
 
     /** Maximum age of a cached description. */
@@ -54,9 +54,7 @@ public final class InstalledExecutor {
         this(executor, bundle, HEAD_START);
     }
 
-    /**
-     * @param headStart how long other tasks wait at most for the first one that uses the executor
-     */
+    /** @param headStart how long other tasks wait at most for the first task that uses the executor */
     InstalledExecutor(Executor executor, long bundle, Duration headStart) {
         this.executor = executor;
         this.bundle = bundle;
@@ -148,7 +146,7 @@ public final class InstalledExecutor {
         return within(what, bound, verb);
     }
 
-    /** {@link #ask}, even if an earlier call is stuck. */
+    /** Calls the executor like {@link #ask}, even if an earlier call is stuck. */
     <T> @Nullable T within(String what, Duration bound, ExecutorCall.Verb<T> verb)
             throws ExecutorException, InterruptedException {
         ExecutorCall<T> call = call(what, verb, () -> {});

@@ -70,7 +70,7 @@ public final class NodeNetworks {
         return networks == null ? "they have not started" : networks.objection();
     }
 
-    /** As {@link TaskNetworks#labels}. */
+    /** The labels of {@link TaskNetworks#labels}, for the node's description. */
     public Map<String, String> labels() {
         TaskNetworks networks = present;
         return networks == null ? Map.of() : networks.labels();

@@ -6,7 +6,7 @@ import io.osmia.wire.swarmkit.TaskStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the journal knows of a task.
+ * The journal's record of a task.
  *
  * @param task the task as the manager sent it last, without its status
  * @param assigned whether the manager wants the task on this node; false while it is being removed

@@ -47,7 +47,8 @@ final class SubscriptionStream extends StandingCall.Call<ListenSubscriptionsRequ
                 publisher.close();
             }
         } else {
-            // SwarmKit's leader repeats a subscription when another task joins it; the publisher finds it by itself.
+            // SwarmKit's leader sends a subscription again when it covers a new task. The repetition is ignored,
+            // because the running publisher finds new tasks itself.
             publishing.computeIfAbsent(subscription.getId(), id -> publishers.apply(subscription));
         }
     }

@@ -92,7 +92,8 @@ public final class Agent implements AutoCloseable {
     }
 
     /**
-     * Something changed that the node's description contains, such as the certificate (rule 6.11.9). Does not block.
+     * Reports that a part of the node's description may have changed, such as the certificate (rule 6.11.9). Does not
+     * block.
      */
     public void descriptionMayDiffer() {
         sessions.descriptionMayDiffer();

@@ -38,7 +38,7 @@ final class ConnectionListeners {
     }
 
     void remove(ManagerLink listener) {
-        // Queued, so that it runs after an addition that is still in progress.
+        // The removal is queued, so that it runs after an addition that is still in progress.
         listeners.later(() -> {
             Link known = present;
             if (listeners.remove(listener) && known != null) {

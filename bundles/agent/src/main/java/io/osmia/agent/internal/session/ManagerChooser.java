@@ -38,7 +38,7 @@ final class ManagerChooser {
         own = selfAddress == null ? null : new Remote(nodeId, selfAddress);
     }
 
-    /** Whether the address is still usable; that of this node's own manager is not once it has stopped. */
+    /** Whether the manager's address is still usable: false for this node's own manager once it has stopped. */
     boolean serves(Remote remote) {
         return !remote.nodeId().equals(nodeId) || remote.equals(own);
     }
@@ -70,8 +70,8 @@ final class ManagerChooser {
     }
 
     /**
-     * A session has ended. Whatever the reason, another manager may work better, so this one loses weight. A manager
-     * that was removed from the list is not added again.
+     * Lowers the weight of a manager whose session has ended: whatever the reason, another manager may work better. A
+     * manager that was removed from the list is not added again.
      */
     void ended(Remote remote) {
         failed = remote;

@@ -39,7 +39,7 @@ public final class NodeDescriber {
     private final Credentials credentials;
     private final ExecutorRegistry executors;
 
-    /** @param resources what tasks may use, without the processors */
+    /** @param resources the resources that tasks may use, without the processors */
     public NodeDescriber(
             String hostname, String version, Resources resources, Credentials credentials, ExecutorRegistry executors) {
         this.hostname = hostname;

@@ -94,7 +94,7 @@ final class Session {
         this.registered = registered;
     }
 
-    /** Thread-safe. */
+    /** Queues an event for the session's thread. Thread-safe. */
     void post(SessionEvent event) {
         inbox.add(event);
     }

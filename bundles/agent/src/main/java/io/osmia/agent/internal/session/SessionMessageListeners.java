@@ -30,7 +30,7 @@ final class SessionMessageListeners {
     }
 
     void remove(SessionNews listener) {
-        // Queued, so that it runs after an addition that is still in progress.
+        // The removal is queued, so that it runs after an addition that is still in progress.
         listeners.later(() -> listeners.remove(listener));
     }
 

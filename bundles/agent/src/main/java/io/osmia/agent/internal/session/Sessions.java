@@ -206,7 +206,7 @@ final class Sessions implements ExecutorRegistry.Listener, AutoCloseable {
         failures = 0;
     }
 
-    /** Names a manager for the log. The one of {@code --join-addr} has no known id yet. */
+    /** Names a manager for the log. The manager of {@code --join-addr} has no known id yet. */
     private static String named(Remote remote) {
         return remote.nodeId().isEmpty() ? "the manager" : "manager " + remote.nodeId();
     }

@@ -31,8 +31,8 @@ record SocketFile(Path stateDir, String taskId) {
     }
 
     /**
-     * Binds a new socket. A former one gets another name and stays: the kernel refuses to mount over a deleted file. Only one
-     * thread of the node may call this at a time.
+     * Binds a new socket. A former socket gets another name and stays: the kernel refuses to mount over a deleted file.
+     * Only one thread of the node may call this at a time.
      *
      * @param model the file whose owner, group and mode the socket gets; without one, every user may connect
      */
@@ -66,7 +66,7 @@ record SocketFile(Path stateDir, String taskId) {
             Files.setAttribute(socket, "unix:gid", Files.getAttribute(model, "unix:gid"));
             Files.setAttribute(socket, "unix:uid", Files.getAttribute(model, "unix:uid"));
         } catch (FileSystemException notRoot) {
-            // The socket stays with the node's user, who may use the engine's socket too.
+            // The node's user stays the owner of the socket; that user may use the engine's socket too.
         }
     }
 

@@ -37,7 +37,10 @@ final class StaleMounts {
         }
     }
 
-    /** The link is unreadable if the process has ended, or belongs to another user while this one is not root. */
+    /**
+     * Identifies a mount namespace by its link. The link is unreadable if the process has ended, or belongs to another
+     * user and the node is not root.
+     */
     private static Path identity(Path namespace) {
         try {
             return Files.readSymbolicLink(namespace);

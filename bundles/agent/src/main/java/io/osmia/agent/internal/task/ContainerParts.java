@@ -15,9 +15,7 @@ import java.util.Locale;
 /** Converts the parts of a ContainerSpec to the types that executors see. */
 final class ContainerParts {
 
-    /**
-     * No rule limits a duration, but one that does not fit into 64 bits of nanoseconds could not be used for waiting.
-     */
+    /** Upper limit for durations. The protocol has none, but a wait has to fit into 64 bits of nanoseconds. */
     private static final Duration LONGEST = Duration.ofDays(3650);
 
     private ContainerParts() {}

@@ -45,7 +45,7 @@ final class ExecutorLease {
         return Optional.ofNullable(controller);
     }
 
-    /** Has to be called before the executor is used. */
+    /** Records the executor as in use; call it before the first call of the executor. */
     void begin(InstalledExecutor used) {
         installed = used;
         executorThread = new ExecutorThread("executor-" + taskId);

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** Handle and controller of a task, as made by its executor. */
 record HandleAndController(TaskHandle handle, TaskController controller) {
 
-    /** Users know the process executor by its image name, so messages use that. */
+    /** The name of the process executor in messages: users know that executor by its image name. */
     private static final String PROCESS = "process";
     private static final String PROCESS_IMAGE = "osmia/host";
 

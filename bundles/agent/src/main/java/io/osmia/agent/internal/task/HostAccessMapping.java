@@ -14,7 +14,10 @@ final class HostAccessMapping {
 
     private HostAccessMapping() {}
 
-    /** The scheduler has checked the same, but the settings of the node may have changed since, and they decide. */
+    /**
+     * Why the executor refuses the task's host access. The scheduler has checked it too, but the node's settings may
+     * have changed since.
+     */
     static Optional<String> refusal(Task task, Set<String> honours) {
         try {
             return HostAccessLabels.of(task.getSpec())

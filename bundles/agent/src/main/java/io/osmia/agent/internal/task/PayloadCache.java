@@ -156,7 +156,7 @@ final class PayloadCache {
      * The files that the task's spec refers to. Their contents need not be here yet.
      *
      * @param template the task's spec before its templates are expanded
-     * @param container the same after that
+     * @param container the task's spec after its templates are expanded
      * @throws ExecutorException when a reference is malformed, or two files have the same target
      */
     List<TaskFile> files(TaskData data, ContainerSpec template, ContainerSpec container) throws ExecutorException {

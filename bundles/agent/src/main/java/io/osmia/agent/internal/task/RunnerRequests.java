@@ -49,11 +49,11 @@ final class RunnerRequests {
 
     /** Which running calls of the executor a change interrupts. */
     enum Force {
-        /** None. */
+        /** Interrupts no call. */
         NONE,
-        /** Prepare, start and wait, but not calls that stop or remove a workload. */
+        /** Interrupts prepare, start and wait, but not calls that stop or remove a workload. */
         PROGRESS,
-        /** All. */
+        /** Interrupts every call. */
         ALL
     }
 

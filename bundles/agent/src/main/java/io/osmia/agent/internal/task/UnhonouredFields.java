@@ -25,7 +25,7 @@ import java.util.Set;
  */
 final class UnhonouredFields {
 
-    /** Not checked, because the image has already determined the executor. */
+    /** The field that is not checked, because the image has already determined the executor. */
     private static final String IMAGE = "image";
 
     /** Means no limit for swap space, and the engine's default for swappiness. */
@@ -95,7 +95,7 @@ final class UnhonouredFields {
         return message.getAllFields().values().stream().anyMatch(UnhonouredFields::asksForSomething);
     }
 
-    /** The executor has to support limits; reservations concern the scheduler only. */
+    /** The first resource setting that the executor does not support. Reservations concern the scheduler only. */
     private static Optional<String> resources(ResourceRequirements resources, Set<String> honours) {
         return firstOf(resources.getLimits(), "resources.", honours)
                 .or(() -> firstOf(

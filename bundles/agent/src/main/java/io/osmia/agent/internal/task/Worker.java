@@ -451,7 +451,8 @@ public final class Worker implements ExecutorRegistry.Listener, AutoCloseable {
         executors.forget(this);
         runners.values().forEach(TaskRunner::close);
         synchronized (assigning) {
-            // Their runners were never started, and close waits for every runner to end. A started one ends at once.
+            // The runners of held tasks were never started, but close waits for every runner to end. Started now, they
+            // end at once.
             held.forEach(TaskRunner::start);
             held.clear();
         }

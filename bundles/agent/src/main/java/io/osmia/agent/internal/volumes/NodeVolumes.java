@@ -388,8 +388,8 @@ public final class NodeVolumes implements TaskVolumes, AutoCloseable {
     }
 
     /**
-     * Asks all drivers to describe this node. One that does not answer keeps its former description, since it may be
-     * restarting.
+     * Asks all drivers to describe this node. A driver that does not answer keeps its former description, since it may
+     * be restarting.
      */
     private List<NodeCSIInfo> askDrivers() {
         List<NodeCSIInfo> former = describe();

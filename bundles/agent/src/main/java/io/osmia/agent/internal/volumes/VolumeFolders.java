@@ -63,7 +63,7 @@ final class VolumeFolders {
 
     /**
      * Publishes the volume, and returns when it is mounted. A driver may confirm a mount that it has lost, or fail on
-     * the remains of one, so such a mount is unpublished first.
+     * the remains of a mount, so such a mount is unpublished first.
      *
      * @param inUse whether workloads run with the volume; it then stays staged, unless that mount is broken anyway
      */
@@ -97,7 +97,7 @@ final class VolumeFolders {
             String staging = "";
             if (stages(driver)) {
                 staging = paths.inDriver(staged(volume.getId()));
-                // A broken mount that the driver has left there is for the driver to replace.
+                // A broken staged mount is left to the driver, which has to replace it.
                 if (!MountTable.isBroken(staged(volume.getId()))) {
                     Files.createDirectories(staged(volume.getId()));
                 }

@@ -29,8 +29,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Installs plugin bundles in the framework. A new bundle is installed and resolved before the former one is removed.
  * Strategies and evaluators start before the former version stops, so there is no gap. An executor starts afterwards,
- * because two must not hold the same workloads: the worker receivers them over, and returns to the former executor if the
- * new one does not find them.
+ * because two must not hold the same workloads: the worker hands the workloads over, and returns to the former executor
+ * if the new one does not find them.
  */
 public final class BundleInstaller {
 
@@ -213,7 +213,7 @@ public final class BundleInstaller {
         return refusal;
     }
 
-    /** Waits for the hand-over. A quick failure is final; one that took over half of the time limit is retried. */
+    /** Waits for the hand-over. A quick failure is final; a failure that took over half of the time limit is retried. */
     private static Optional<Failure> takenOver(ExecutorExchange.Exchange exchange, Bundle candidate) {
         long begun = System.nanoTime();
         return exchange.takenOver(candidate.getBundleId(), TAKE_OVER)

@@ -130,7 +130,7 @@ public final class FolderChanges {
         }
     }
 
-    /** Goes back to the version before. */
+    /** Restores the previous version of the plugin. */
     public Change rollback(String name, boolean dryRun) throws ChangeRefused, IOException {
         plugins.lock();
         try {

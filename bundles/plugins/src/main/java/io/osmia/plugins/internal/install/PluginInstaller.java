@@ -37,7 +37,10 @@ public final class PluginInstaller {
 
     private static final Logger LOG = LoggerFactory.getLogger(PluginInstaller.class);
 
-    /** This version of the SPI did not demand a repeatable order, and plugins for it have to keep working. */
+    /**
+     * The SPI version whose plugins skip the checks: it did not demand a repeatable order, and its plugins have to keep
+     * working.
+     */
     private static final Version UNCHECKED_SPI = new Version(1, 0, 0);
 
     private final FoundJars found;

@@ -37,7 +37,7 @@ public record RollbackCopies(Path folder) {
         }
     }
 
-    /** Whether the jar is the active one of its name, or the one before. */
+    /** Whether the jar is the active or the previous jar of its bundle name. */
     boolean has(PluginJar jar) {
         try {
             return isCopy(current(jar.symbolicName()), jar) || isCopy(former(jar.symbolicName()), jar);
@@ -65,7 +65,8 @@ public record RollbackCopies(Path folder) {
     /** Deletes the previous copy, because a rollback now leads to the shipped jar. */
     void forgetFormer(String symbolicName) {
         try {
-            // With a current copy, the shipped jar has only stood in while the node's own one could not start.
+            // If a current copy exists, the shipped jar has only replaced the node's own jar while that could not
+            // start, so the previous copy stays.
             if (!Files.exists(current(symbolicName))) {
                 Files.deleteIfExists(former(symbolicName));
             }

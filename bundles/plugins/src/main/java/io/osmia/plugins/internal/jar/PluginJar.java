@@ -34,7 +34,7 @@ public record PluginJar(
     /** Prefix of the location of every plugin bundle. */
     public static final String PREFIX = "plugin:";
 
-    /** Whether it has the same content, in whatever file. */
+    /** Whether the other jar has the same content, in whatever file. */
     public boolean sameAs(@Nullable PluginJar other) {
         return other != null && other.digest().equals(digest);
     }

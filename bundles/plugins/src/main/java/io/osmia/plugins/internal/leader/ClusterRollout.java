@@ -89,14 +89,14 @@ final class ClusterRollout {
     }
 
     /**
-     * Digests of the jars that a rollback has made active, with an empty one for a node that did not say it; none for other
-     * changes. Absent when it was stopped or changes nothing.
+     * Digests of the jars that a rollback has made active, with an empty digest for a node that did not report it; none
+     * for other changes. Absent when the rollout was stopped or changes nothing.
      */
     synchronized Optional<Set<String>> result() {
         return stopped.isEmpty() && !isDryRun() ? Optional.of(Set.copyOf(jars)) : Optional.empty();
     }
 
-    /** Changes the nodes, and returns when none is in progress any more. */
+    /** Changes the nodes, and returns when no node is in progress any more. */
     void run() throws InterruptedException {
         List<Thread> threads = new ArrayList<>();
         for (int number =
@@ -159,8 +159,8 @@ final class ClusterRollout {
     }
 
     /**
-     * Digest of the jar that the node has now; empty when it does not say it. The report of a rollback only has the version,
-     * which a vendor may have built twice.
+     * Digest of the jar that the node has now; empty when the node does not report it. The report of a rollback only
+     * has the version, which a vendor may have built twice.
      */
     private String active(String node) throws InterruptedException {
         PluginOrder list = PluginOrder.newBuilder().setList(ListPluginsRequest.getDefaultInstance()).build();

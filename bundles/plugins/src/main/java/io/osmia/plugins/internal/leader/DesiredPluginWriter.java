@@ -51,12 +51,16 @@ record DesiredPluginWriter(long term, DesiredPlugins stored, Supplier<String> id
                         : rolledBack(entry, digests)));
     }
 
-    /** The entry after a rollback. Undoing a rollback, a removal or a stopped rollout leads to the entry's own jar. */
+    /**
+     * The desired plugin after a rollback that has activated the jars with these digests. If all nodes have the stored
+     * jar again, as after undoing a rollback, a removal or a stopped rollout, that jar is desired. Otherwise the stored
+     * former jar is desired if a node has it; if none has, the cluster stops managing the plugin.
+     */
     private static DesiredPlugin.Builder rolledBack(DesiredPlugin entry, Set<String> digests) {
         if (digests.equals(Set.of(entry.getDigest()))) {
             return entry.toBuilder().setWish(Wish.INSTALLED);
         }
-        // A node that joined later has no former jar; it then fetches the jar of the others.
+        // A node that joined later has no former jar; it then fetches the jar that the other nodes have.
         return entry.hasFormer() && digests.contains(entry.getFormer().getDigest())
                 ? entry.getFormer().toBuilder().setFormer(entry.toBuilder().clearFormer())
                 : entry.toBuilder().setWish(Wish.NONE).clearFormer();

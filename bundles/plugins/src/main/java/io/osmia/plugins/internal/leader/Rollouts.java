@@ -234,7 +234,7 @@ final class Rollouts implements AutoCloseable {
                 PluginJar installed = JarReader.read(jar, false);
                 return jars.has(installed.digest()) ? wishes.installed(installed) : Optional.empty();
             } catch (NotAPlugin e) {
-                return Optional.empty(); // every node has refused it
+                return Optional.empty(); // every node has refused the jar
             }
         }
     }

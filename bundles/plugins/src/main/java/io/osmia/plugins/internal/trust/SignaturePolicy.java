@@ -22,7 +22,10 @@ public record SignaturePolicy(boolean always, Supplier<Optional<PluginPolicy>> c
 
     private static final Logger LOG = LoggerFactory.getLogger(SignaturePolicy.class);
 
-    /** The file lies outside of the plugin folder, so that write access to that folder is not enough to delete it. */
+    /**
+     * The file that records the cluster's setting. It lies outside of the plugin folder, so that write access to that
+     * folder is not enough to delete it.
+     */
     public static Path memory(Path stateDir) {
         return stateDir.resolve("worker/plugins-signed");
     }

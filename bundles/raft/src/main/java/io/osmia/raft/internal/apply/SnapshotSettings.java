@@ -33,7 +33,7 @@ record SnapshotSettings(long interval, long keptEntries, long oldSnapshots) {
                 bounded(spec.getKeepOldSnapshots()));
     }
 
-    /** The numbers of the protocol are unsigned: a negative one is greater than any that Java can express. */
+    /** Converts an unsigned number of the protocol: a negative value stands for a number above {@code Long.MAX_VALUE}. */
     private static long bounded(long number) {
         return number < 0 ? Long.MAX_VALUE : number;
     }

@@ -166,7 +166,7 @@ public final class SnapshotTaker {
         } catch (IOException | RuntimeException e) {
             LOG.warn("raft: no snapshot at entry {}, the log grows on: {}", at.getIndex(), e.toString());
             synchronized (this) {
-                // Tried again after a tenth of the usual number of entries.
+                // The snapshot is tried again after a tenth of the usual number of entries.
                 sealedWith = UNKNOWN;
                 notBefore = at.getIndex() + Math.max(1, Math.min(pace.interval(), WORTH_IT) / 10);
             }

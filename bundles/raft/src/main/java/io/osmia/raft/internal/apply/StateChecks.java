@@ -90,7 +90,8 @@ public final class StateChecks {
         synchronized (this) {
             StateCheck own = remembered[(int) (expected.getVersion() % REMEMBERED)];
             if (own == null || own.getVersion() != expected.getVersion()) {
-                // That version came with a snapshot, or is older than what is remembered.
+                // The digest of that version is unknown: the version came with a snapshot, or is older than the kept
+                // digests.
                 return;
             }
             if (compared.size() == KEPT) {

@@ -24,7 +24,7 @@ public final class LogCheck {
 
     /**
      * @param group the group's folder; may be missing
-     * @param sealed whether this node has log keys, so that sealed records are no surprise
+     * @param sealed whether this node has log keys, so that sealed records are expected
      */
     public LogCheck(Path group, boolean sealed) {
         this.sealed = sealed;

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SegmentBytes {
 
-    /** No entry is longer: Ratis is configured to refuse more. */
+    /** Largest size of an entry; Ratis is configured to refuse larger entries. */
     static final int MAX_ENTRY_BYTES = 4 << 20;
 
     static final int CHECKSUM_BYTES = 4;
@@ -75,12 +75,15 @@ public final class SegmentBytes {
         return matched < HEADER.length && lastData < matched;
     }
 
-    /** Whether nothing but zeros, or nothing at all, follows. */
+    /** Whether the segment has only zeros, or no bytes at all, from this offset on. */
     public boolean endsAt(int offset) {
         return lastData < offset;
     }
 
-    /** Where the record ends by its length; -1 when that makes no sense. May lie behind the end of the file. */
+    /**
+     * The end of the record according to its length field; -1 when the length is invalid. May lie behind the end of the
+     * file.
+     */
     public int claimedEnd(int offset) {
         int length = 0;
         for (int i = 0; i < 4 && offset + i < bytes.length; i++) {

@@ -38,12 +38,12 @@ final class SegmentCheck {
         }
     }
 
-    /** Index behind its last entry, after {@link #run}. */
+    /** The index after the segment's last entry; valid after {@link #run}. */
     long next() {
         return next;
     }
 
-    /** Term of its last entry, after {@link #run}. */
+    /** The term of the segment's last entry; valid after {@link #run}. */
     long term() {
         return term;
     }

@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.util.MD5FileUtil;
 
-/** Checks the newest snapshot: it is the one that a start begins with. */
+/** Checks the newest snapshot, from which a start loads the store. */
 final class SnapshotCheck {
 
     private final GroupFiles group;

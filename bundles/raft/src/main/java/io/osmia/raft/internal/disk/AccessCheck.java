@@ -26,7 +26,7 @@ public final class AccessCheck {
         this.stateDir = stateDir;
     }
 
-    /** @throws StateException naming the first that may not be read or written */
+    /** @throws StateException naming the first file that may not be read or written */
     public void checkContent() {
         FOLDERS.stream().map(stateDir::resolve).filter(Files::exists).forEach(AccessCheck::folder);
         TREES.stream().map(stateDir::resolve).filter(Files::exists).forEach(AccessCheck::tree);

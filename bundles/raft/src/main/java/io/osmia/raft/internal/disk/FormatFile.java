@@ -22,7 +22,7 @@ public final class FormatFile {
     }
 
     /**
-     * The number, or empty when there is no file.
+     * The format number, or empty when there is no file.
      *
      * @throws StateException when it is newer than this version understands
      */

@@ -37,7 +37,7 @@ public final class FreeSpace {
                 new ReserveFile(directory.resolve("reserve"), reserved));
     }
 
-    /** Without a reserve for removals. */
+    /** Creates a tracker without a reserve for removals. */
     public FreeSpace(LongSupplier usable, LongSupplier nanos, long reserved) {
         this(usable, nanos, reserved, new ReserveFile(Path.of("none"), 0));
     }
@@ -49,7 +49,7 @@ public final class FreeSpace {
         this.reserve = reserve;
     }
 
-    /** Whether so little is left that all writes are refused except removals. */
+    /** Whether so little space is left that all writes are refused except removals. */
     public synchronized boolean low() {
         long now = nanos.getAsLong();
         if (low || writtenSince >= EVERY_BYTES || now - checkedAt >= EVERY_NANOS) {
@@ -76,7 +76,8 @@ public final class FreeSpace {
     }
 
     /**
-     * Whether there is enough for removals while space is low. They may use the reserve, which is deleted when they need it.
+     * Whether there is enough room for removals while space is low. They may use the reserve, which is deleted when
+     * they need it.
      */
     public synchronized boolean roomForRemovals() {
         long least = reserved / 4;

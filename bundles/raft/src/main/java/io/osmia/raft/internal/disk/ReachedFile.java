@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ReachedFile {
 
-    /** No such entry is known. */
+    /** Stands for the index when no applied entry is known to be on disk. */
     public static final long NOTHING = -1;
 
     private static final Logger LOG = LoggerFactory.getLogger(ReachedFile.class);

@@ -78,7 +78,7 @@ public final class ManagedLog {
         leadership.await(seconds);
     }
 
-    /** See {@link OwnLeadership#readIndex}. */
+    /** The index for a linearizable read; see {@link OwnLeadership#readIndex}. */
     CompletableFuture<Long> readIndex() {
         return leadership.readIndex();
     }

@@ -30,7 +30,7 @@ final class OwnLeadership {
 
     private static final Logger LOG = LoggerFactory.getLogger(OwnLeadership.class);
 
-    /** The election of a sole member takes milliseconds on an idle machine. */
+    /** Time limit for the election of a sole member, which takes milliseconds on an idle machine. */
     private static final Duration ELECTION = Duration.ofSeconds(10);
 
     private static final Duration ELECTION_POLL = Duration.ofMillis(5);

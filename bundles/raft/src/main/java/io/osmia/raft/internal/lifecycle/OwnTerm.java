@@ -14,7 +14,7 @@ final class OwnTerm {
     /* Guarded by this. */
     private long newest = NONE;
 
-    /** 0 when this manager does not lead. */
+    /** The term in which this manager leads; 0 when it does not lead. */
     long term() {
         return term;
     }

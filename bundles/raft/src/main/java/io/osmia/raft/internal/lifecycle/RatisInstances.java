@@ -21,7 +21,7 @@ final class RatisInstances {
     private final RaftConfig config;
     private final AtomicInteger newest = new AtomicInteger();
 
-    /** Null while there is none; written under the lock. */
+    /** The running instance; null while there is none. Written under the lock. */
     private volatile @Nullable RatisServer current;
 
     /* Guarded by this. */

@@ -93,7 +93,8 @@ public final class RatisLifecycle {
             if (forced) {
                 dropOthers();
             } else if (port.use() == RaftPort.Use.NONE && instances.members().size() > 1) {
-                // The newest configuration in the log names other members; the one that the last run had applied did not.
+                // The newest configuration in the log names other members, unlike the configuration that the last run
+                // had applied.
                 leaveFor(RaftPort.Use.WITH_OTHERS);
                 open();
             }

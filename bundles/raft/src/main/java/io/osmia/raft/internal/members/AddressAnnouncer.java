@@ -35,7 +35,7 @@ public final class AddressAnnouncer implements AutoCloseable {
         thread.scheduleWithFixedDelay(this::look, every.toMillis(), every.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** Checks at once whether it is due. */
+    /** Checks at once whether the addresses have to be announced. */
     public void now() {
         thread.execute(this::look);
     }
@@ -51,7 +51,7 @@ public final class AddressAnnouncer implements AutoCloseable {
         }
     }
 
-    /** Begins no further attempt; one that is under way goes on. */
+    /** Begins no further announcement; an announcement in progress continues. */
     @Override
     public void close() {
         thread.shutdown();

@@ -184,7 +184,10 @@ public final class GroupChanges implements MemberChanges {
                         Reason.UNKNOWN_MEMBER, "membership: member not found in cluster list"));
     }
 
-    /** A manager without others has no raft port yet. If it loses its leadership while it opens one, it is elected again. */
+    /**
+     * Opens the raft port, which a sole manager does not have yet. If the manager loses its leadership meanwhile, it is
+     * elected again.
+     */
     private void connect() {
         RatisServer now = server();
         if (!now.alone()) {

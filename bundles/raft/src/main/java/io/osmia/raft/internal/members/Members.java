@@ -15,7 +15,7 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.jspecify.annotations.Nullable;
 
-/** The members as this one sees them. */
+/** The members of the raft group as this manager sees them. */
 public final class Members {
 
     /** A member that was not heard of for longer counts as unreachable (rule 8.5.4); heartbeats come every 150 ms. */
@@ -29,7 +29,7 @@ public final class Members {
         this.self = self;
     }
 
-    /** All members, in the order of their raft ids. This one is missing as long as the others have not added it. */
+    /** All members, in the order of their raft ids. This manager is missing until the others have added it. */
     public List<Member> list() {
         RatisServer server = log.server();
         if (server == null || server.alone()) {

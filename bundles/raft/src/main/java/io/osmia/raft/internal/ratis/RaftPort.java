@@ -36,7 +36,7 @@ public final class RaftPort {
     private Use use = Use.NONE;
     private int port;
 
-    /** Empty while there is none. */
+    /** The advertised address of the raft port; empty while there is no port. */
     private volatile String address = "";
 
     public RaftPort(RaftConfig config) {

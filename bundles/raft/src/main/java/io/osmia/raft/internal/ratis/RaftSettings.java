@@ -17,7 +17,7 @@ import org.apache.ratis.util.TimeDuration;
 /** The settings of Ratis. Its defaults are made for other workloads than a manager's. */
 final class RaftSettings {
 
-    /** Files small enough that purging, which takes whole segments, follows the snapshots closely. */
+    /** Size of a log segment: small enough that purging, which takes whole segments, follows the snapshots closely. */
     private static final SizeInBytes SEGMENT = SizeInBytes.valueOf(4L << 20);
 
     /**
@@ -26,10 +26,10 @@ final class RaftSettings {
      */
     private static final SizeInBytes PREALLOCATED = SizeInBytes.valueOf(1L << 20);
 
-    /** Room for the largest transaction (rule 1.2.3: 1.5 MiB) and its framing. */
+    /** Size limit of an entry: the largest transaction (rule 1.2.3: 1.5 MiB) and its framing. */
     private static final int GREATEST_ENTRY = 2 << 20;
 
-    /** Room for an entry or a chunk of a snapshot, and its framing. */
+    /** Size limit of a message: an entry or a chunk of a snapshot, and its framing. */
     private static final SizeInBytes GREATEST_MESSAGE = SizeInBytes.valueOf(4L << 20);
 
     /**
@@ -47,12 +47,12 @@ final class RaftSettings {
 
     private RaftSettings() {}
 
-    /** For a cluster of one: no transport, and nobody to wait for before an election. */
+    /** The settings for a cluster of one: no transport, and nobody to wait for before an election. */
     static RaftProperties alone(Path raftDir) {
         RaftProperties p = common(raftDir);
         RaftConfigKeys.Rpc.setType(p, new NoTransport());
         firstElectionAtOnce(p);
-        // There is nobody to wait for, but closing takes as long as this timeout.
+        // A sole member waits for no leader, but closing Ratis takes as long as this timeout.
         RaftServerConfigKeys.Rpc.setTimeoutMin(p, millis(50));
         RaftServerConfigKeys.Rpc.setTimeoutMax(p, millis(100));
         // When the process was suspended for longer than this, Ratis steps down so that others may lead; here there are none.
@@ -61,7 +61,7 @@ final class RaftSettings {
     }
 
     /**
-     * For a member of a group of several, or one that is about to add a second member.
+     * The settings for a member of a group of several, or for a member that is about to add a second member.
      *
      * @param sole whether it is the only member as yet, and so has nobody to wait for before its first election
      */

@@ -13,7 +13,7 @@ import org.apache.ratis.server.RaftServer;
  * another version of Ratis renames one or changes its type.
  */
 enum RatisField {
-    // To end the log's writer thread without waiting for its next poll: see LogWriter.
+    // Needed to end the log's writer thread without waiting for its next poll: see LogWriter.
     LOG_WORKER("server.raftlog.segmented.SegmentedRaftLog", "fileLogWorker", Object.class),
     WORKER_THREAD("server.raftlog.segmented.SegmentedRaftLogWorker", "workerThreadExecutor", ExecutorService.class),
     WORKER_RUNNING("server.raftlog.segmented.SegmentedRaftLogWorker", "running", boolean.class),
@@ -21,7 +21,7 @@ enum RatisField {
     QUEUE_LOCK("util.DataBlockingQueue", "lock", Lock.class),
     QUEUE_NOT_EMPTY("util.DataBlockingQueue", "notEmpty", Condition.class),
 
-    // To replace the connection to a member whose address has changed: see PeerAddresses.
+    // Needed to replace the connection to a member whose address has changed: see PeerAddresses.
     CONNECTIONS("util.PeerProxyMap", "peers", Map.class),
     CONNECTION_PEER("util.PeerProxyMap$PeerAndProxy", "peer", RaftPeer.class);
 

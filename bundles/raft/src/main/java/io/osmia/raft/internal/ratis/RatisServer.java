@@ -56,7 +56,7 @@ public final class RatisServer {
     private final BiConsumer<PendingEntry, Throwable> failed;
     private final ClientId writer = ClientId.randomId();
     private final AtomicLong calls = new AtomicLong();
-    /** Null when there are no other members, and no port. */
+    /** The connections to the other members; null for a sole member, which has no port. */
     private final @Nullable Peers peers;
     private final RatisGroup members;
     private final PeerAddresses addresses;
@@ -276,7 +276,7 @@ public final class RatisServer {
         return peers == null;
     }
 
-    /** The port that is bound; 0 when it is alone. */
+    /** The bound raft port; 0 for a sole member. */
     public int port() {
         return alone() ? 0 : server.getServerRpc().getInetSocketAddress().getPort();
     }
@@ -303,7 +303,7 @@ public final class RatisServer {
         }
     }
 
-    /** Whether it is completely closed, and no longer uses the folder. */
+    /** Whether this instance is completely closed, and no longer uses the folder. */
     public boolean closed() {
         return closed;
     }

@@ -34,7 +34,7 @@ public final class RestoredGroup {
         this.identity = identity;
     }
 
-    /** Writes the files. The last one says which member they belong to; without it no node starts from them. */
+    /** Writes the files. The identity file comes last; without it no node starts from them. */
     public void write(Backup backup) {
         Path raft = RaftFolder.of(stateDir);
         GroupFiles group =

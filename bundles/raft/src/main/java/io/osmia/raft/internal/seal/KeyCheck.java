@@ -36,7 +36,7 @@ public final class KeyCheck {
 
     /**
      * @param alone whether there is no other manager that could give it a missing key later
-     * @throws StateException which key is missing, or is another than the one that was used
+     * @throws StateException which key is missing, or differs from the key that sealed the files
      */
     public void run(boolean alone) {
         LogKeys keys = config.logKeys();

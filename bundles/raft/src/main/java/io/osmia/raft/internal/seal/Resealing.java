@@ -106,7 +106,7 @@ public final class Resealing {
     }
 
     /**
-     * Replaces a snapshot by the sealed one, its checksum first. After a crash between the two they do not match;
+     * Replaces a snapshot by its sealed copy, its checksum first. After a crash between the two they do not match;
      * {@link #finish} completes this before they are compared.
      */
     private static void replace(Path sealed) {

@@ -26,7 +26,7 @@ public final class SealedWith {
         this.group = group;
     }
 
-    /** The versions of these keys, with 0 among them when something is in clear text. */
+    /** The versions of the log keys that the files use; includes 0 when a record or snapshot is in clear text. */
     public Set<Integer> versions() throws IOException {
         Set<Integer> versions = new TreeSet<>();
         addSnapshots(versions);

@@ -77,7 +77,7 @@ public final class ManagersService implements BindableService {
         return membership.members().stream().map(ManagersService::wire).toList();
     }
 
-    /** A node that is being demoted or was removed may still hold a manager's certificate. */
+    /** Refuses a node that is being demoted or was removed, since it may still hold a manager's certificate. */
     private void requireManager(String nodeId) {
         @Nullable Node node = store.view().get(Table.NODES, nodeId);
         if (node == null) {

@@ -18,7 +18,7 @@ final class Newcomer {
     @FunctionalInterface
     interface Check {
 
-        /** @throws io.grpc.StatusRuntimeException with the text of rule 8.4.3 when not */
+        /** @throws io.grpc.StatusRuntimeException with the text of rule 8.4.3 when the manager is unreachable */
         void require(String address);
     }
 

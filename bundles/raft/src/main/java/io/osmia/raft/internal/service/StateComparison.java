@@ -69,7 +69,7 @@ public final class StateComparison {
     }
 
     private void note(Compared compared) {
-        // One comparison in the queue is enough: a copy that differs once differs in all later ones.
+        // One comparison in the queue is enough: a copy that differs once differs in all later comparisons.
         if ((compared.leads() || !compared.equal()) && waiting.isEmpty()) {
             waiting.add(compared);
         }

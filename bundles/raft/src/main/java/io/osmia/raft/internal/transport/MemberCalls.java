@@ -28,8 +28,8 @@ final class MemberCalls {
     static final String SERVICE = "osmia.raft.v1.Leader";
 
     /**
-     * The newest term that a member knows, whoever leads in it. The request names the member by its raft id, since another
-     * one may be at its address by now; an empty one is for whoever is there.
+     * The newest term that a member knows, whoever leads in it. The request names the member by its raft id, since
+     * another one may be at its address by now; an empty id addresses any member there.
      */
     static final MethodDescriptor<StringValue, UInt64Value> TERM =
             method("GetTerm", StringValue.getDefaultInstance());

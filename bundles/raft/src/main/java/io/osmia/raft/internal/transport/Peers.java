@@ -30,7 +30,10 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
  */
 public final class Peers implements AutoCloseable {
 
-    /** For the TCP connection alone. Without a limit, TCP would send a lost packet anew only after ever longer pauses. */
+    /**
+     * Time limit for making the TCP connection. Without a limit, TCP would resend a lost packet after ever longer
+     * pauses.
+     */
     private static final int CONNECT_MILLIS = 3_000;
 
     private final long patienceMillis;

@@ -109,7 +109,7 @@ final class EntryQueue {
         return !filling.isEmpty();
     }
 
-    /** The entries that are older than this, in order. */
+    /** The entries that are older than the given age, in order. */
     synchronized List<PendingEntry> olderThan(long nanos) {
         return Stream.concat(inFlight.stream(), filling.stream())
                 .filter(entry -> entry.olderThan(nanos))

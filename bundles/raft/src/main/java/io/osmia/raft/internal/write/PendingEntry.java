@@ -75,7 +75,7 @@ public final class PendingEntry {
         return entry;
     }
 
-    /** Whether it was packed, and so may be in the log. */
+    /** Whether the entry was packed, and so may be in the log. */
     synchronized boolean left() {
         return packed != null;
     }

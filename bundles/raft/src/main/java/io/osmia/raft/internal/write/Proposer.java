@@ -59,14 +59,17 @@ public final class Proposer {
     private final AtomicInteger sendings = new AtomicInteger();
 
     /**
-     * The newest term in which an entry failed. Later entries of that term rest on the one that failed, and must not get into
-     * the log without it.
+     * The newest term in which an entry failed. Later entries of that term were validated against the failed entry, and
+     * must not get into the log without it.
      */
     private final AtomicLong broken = new AtomicLong(NOBODY);
 
     /* Guarded by writer. */
     private long leading = NOBODY;
-    /** The term that writers name: the one in which the leadership began. {@link #continueIn} makes the two differ. */
+    /**
+     * The term in which the leadership began, which writers name. After {@link #continueIn} it differs from the raft
+     * term.
+     */
     private long began = NOBODY;
     private Reason refusal = Reason.LOST_LEADERSHIP;
 
@@ -233,7 +236,9 @@ public final class Proposer {
         return line.awaitEmpty(TimeUnit.MILLISECONDS.toNanos(waitMillis));
     }
 
-    /** During a pause, after {@link #drain}: the same leadership writes its next entries in this raft term. */
+    /**
+     * Makes the same leadership write its next entries in this raft term. Call it during a pause, after {@link #drain}.
+     */
     public void continueIn(long term) {
         leading = term;
     }
@@ -298,7 +303,7 @@ public final class Proposer {
             executor.execute(() -> future.complete(result));
         }
 
-        /** Runs this when the entry is committed, or else fails the answer. */
+        /** A waiter that runs the action when the entry is committed, or else fails the answer. */
         Consumer<@Nullable StoreException> or(Runnable give) {
             return failure -> {
                 if (failure == null) {

@@ -92,8 +92,8 @@ final class Containers {
     }
 
     /**
-     * The containers of the node's tasks: name, task id and digest. A task of which only the pause container is left counts
-     * too, so that this one is removed.
+     * The containers of the node's tasks: name, task id and digest. A task of which only the pause container is left
+     * counts too, so that the pause container is removed.
      */
     List<Listed> list(String nodeId) throws EngineException, InterruptedException {
         String filters = Query.filters(
@@ -128,9 +128,9 @@ final class Containers {
     }
 
     /**
-     * Call this only for a container that was never started, because the engine would restart an ended one. It sends
-     * only one request: after {@link EngineException.Kind#UNREACHABLE} the caller has to check the container's state
-     * before trying again.
+     * Starts the container. Call this only for a container that was never started, because the engine would restart an
+     * ended one. It sends only one request: after {@link EngineException.Kind#UNREACHABLE} the caller has to check the
+     * container's state before trying again.
      */
     void start(String name) throws EngineException, InterruptedException {
         heavily(() -> engine.postOnce(path(name, "/start"), engine.settings().work(), "start container " + name));

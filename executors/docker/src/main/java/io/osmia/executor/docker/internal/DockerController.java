@@ -353,7 +353,7 @@ final class DockerController implements TaskController, OwnNamespace {
     public void remove() throws ExecutorException, InterruptedException {
         shutdown();
         remove(name, container -> container.isOf(id));
-        // Looked for in any case, because the agent may know nothing but the id of a task that it removes.
+        // The pause container is always looked for, because the agent may know only the id of a task that it removes.
         releaseNamespace();
         host.files().remove(id);
         host.tracker().forget(name);

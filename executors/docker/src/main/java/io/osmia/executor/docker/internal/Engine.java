@@ -158,7 +158,7 @@ final class Engine implements AutoCloseable {
         }
     }
 
-    /** Only for requests that can be repeated safely. */
+    /** Sends a request, and repeats it after a broken connection. Only for requests that can be repeated safely. */
     private Answer send(
             Request.Method method, String path, @Nullable JsonNode body, Duration bound, String what)
             throws EngineException, InterruptedException {

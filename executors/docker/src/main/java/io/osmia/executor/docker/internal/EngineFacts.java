@@ -44,7 +44,7 @@ record EngineFacts(String version, Map<String, String> labels, List<EnginePlugin
     }
 
     /**
-     * The same with the enabled plugins of {@code docker plugin install}, which {@code /info} leaves out.
+     * These facts with the enabled plugins of {@code docker plugin install}, which {@code /info} leaves out.
      *
      * @param installed response of {@code /plugins}
      */

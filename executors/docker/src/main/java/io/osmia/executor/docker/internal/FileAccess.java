@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * What the containers of an engine need to read the files that the node writes for them (rule 6.15.15).
  *
  * @param rootUid user of the machine that is root in containers; not 0 with {@code userns-remap}
- * @param rootGid the same for groups
+ * @param rootGid group of the machine that is root's group in containers
  * @param seLinux whether SELinux confines containers
  */
 record FileAccess(int rootUid, int rootGid, boolean seLinux) {

@@ -124,7 +124,10 @@ final class PauseContainer {
         host.engine().upload(PauseImage.IMPORT, archive, "import image " + PauseImage.NAME);
     }
 
-    /** The engine only accepts names of the host and of other hosts here; the task's container shares them. */
+    /**
+     * The request that creates the pause container. It has the host name and the extra hosts, which the engine accepts
+     * only here; the task's container shares them.
+     */
     private static ObjectNode request(ExecutorTask task, String specDigest) {
         ObjectNode body = Engine.JSON.createObjectNode().put("Image", PauseImage.NAME);
         ContainerRequest.strings(body, "Entrypoint", List.of(PauseImage.PROGRAM));

@@ -29,11 +29,11 @@ record Settings(
 
     /** When images are pulled. */
     enum PullPolicy {
-        /** Before each container is created, unless the reference has a digest and the image exists locally. */
+        /** Pulls before each container is created, unless the reference has a digest and the image exists locally. */
         ALWAYS,
-        /** When the image does not exist locally. */
+        /** Pulls only when the image does not exist locally. */
         MISSING,
-        /** Never. */
+        /** Never pulls. */
         NEVER
     }
 

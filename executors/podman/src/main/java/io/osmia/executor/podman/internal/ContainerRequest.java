@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 /** The request that creates a task's container. It is computed from the task alone, and refuses what can never work. */
 final class ContainerRequest {
 
-    /** Podman's own rule; it also makes the name safe in a URL. */
+    /** Podman's rule for container names; it also makes a name safe in a URL. */
     private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9_.-]{0,254}");
 
     private static final Pattern TASK_ID = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9_.-]{0,127}");

@@ -186,12 +186,12 @@ record ContainerState(
         return new TaskExit(OptionalInt.of(exitCode & 0xff), outOfMemory ? TaskExit.OUT_OF_MEMORY : error, at);
     }
 
-    /** A copy that was killed because of its memory limit. */
+    /** A copy of this state, marked as killed because of the memory limit. */
     ContainerState noticingOutOfMemory() {
         return ended(exitCode, true, finishedAt);
     }
 
-    /** A copy that has ended in an unknown way. */
+    /** A copy of this state, marked as ended in an unknown way. */
     ContainerState noticingItsEnd(Instant at) {
         return ended(-1, outOfMemory, at);
     }

@@ -70,7 +70,8 @@ final class Containers {
         }
         ContainerState state = unseenEnds.corrected(name, found.get());
         if (state.mayBeOutOfMemory() && !wasKilled(name, state)) {
-            // Podman 4.3 does not notice this, because it looks for conmon's notification in the wrong folder.
+            // Podman 4.3 does not notice a kill for lack of memory, because it looks for conmon's notification in the
+            // wrong folder.
             state = state.noticingOutOfMemory();
         }
         known.put(name, state);
@@ -78,7 +79,8 @@ final class Containers {
     }
 
     /**
-     * If a process ends while Podman reads its details, the whole request fails. A repeated request then sees the end.
+     * Inspects the container. If a process ends while Podman reads its details, the whole request fails. A repeated
+     * request then sees the end.
      */
     private Answer look(String name) throws ExecutorException, InterruptedException {
         Answer answer = api.get(PodmanApi.at("containers", name, "json"), BOUND);

@@ -159,14 +159,14 @@ final class EngineWatch implements AutoCloseable {
         return new Engine(true, "", version, engine.plugins(), false);
     }
 
-    /** Runs in the background, because Podman needs a second or two for it. */
+    /** Asks Podman for its plugins in the background, because the answer takes a second or two. */
     private void askForPlugins() throws UnavailableException, InterruptedException {
         Answer info = api.get(PodmanApi.at("info"), INFO_BOUND);
         List<EnginePlugin> plugins = plugins(Json.object(info.object(), "plugins"));
         changeEngine(now -> new Engine(now.available(), now.message(), now.version(), plugins, now.events()));
     }
 
-    /** Synchronized, because both threads change the state. */
+    /** Changes the known state of Podman. Synchronized, because both threads do so. */
     private synchronized void changeEngine(UnaryOperator<Engine> change) {
         engine = change.apply(engine);
     }

@@ -46,7 +46,7 @@ final class Images {
         this.silence = silence;
     }
 
-    /** The pull of one image; concurrent callers wait for the one that pulls. */
+    /** The pull of one image; concurrent callers wait for the caller that pulls. */
     private static final class Attempt {
         private final ReentrantLock lock = new ReentrantLock();
         // guarded by lock

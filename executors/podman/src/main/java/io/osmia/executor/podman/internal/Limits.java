@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 /** The resource limits of a task in Podman's format (rule 6.15.9). Reservations concern the scheduler only. */
 final class Limits {
 
-    /** Docker has the same minimum, because starting a container needs that much. */
+    /** Smallest memory limit, as in Docker: starting a container needs that much. */
     static final long LEAST_MEMORY = 6L << 20;
 
     private static final long LEAST_NANO_CPUS = 10_000_000;

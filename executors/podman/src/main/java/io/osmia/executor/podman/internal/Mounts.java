@@ -43,7 +43,8 @@ final class Mounts {
             }
         }
         if (!task.network().isNone()) {
-            // Podman then leaves out its own file. With the option z, SELinux lets containers read this one.
+            // With this mount Podman writes no resolv.conf of its own. With the option z, SELinux lets containers read
+            // the file.
             plain.add(mount(
                     "bind", task.network().resolvConf(), NetworkRules.RESOLV_CONF, READ_ONLY_FILE));
         }

@@ -211,8 +211,8 @@ final class PodmanApi implements AutoCloseable {
     }
 
     private Stream stream(Call call) throws UnavailableException, InterruptedException {
-        // Needed because OkHttp's own list of running calls does not contain a call whose response headers have
-        // arrived.
+        // Streams are tracked here, because OkHttp's own list of running calls does not contain a call whose response
+        // headers have arrived.
         streams.add(call);
         try {
             if (closed) {

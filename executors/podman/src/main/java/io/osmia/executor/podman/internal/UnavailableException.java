@@ -21,7 +21,7 @@ final class UnavailableException extends ExecutorException {
         this.why = why;
     }
 
-    /** The message. */
+    /** The message of this exception. */
     String why() {
         return why;
     }

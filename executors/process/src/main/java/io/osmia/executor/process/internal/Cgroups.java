@@ -64,7 +64,7 @@ final class Cgroups {
     }
 
     /**
-     * Like the method without a unit.
+     * Determines what this machine, user and systemd unit allow, and creates the parent groups.
      *
      * @param machine where the hierarchies are mounted
      * @param unit the systemd service that this node runs as
@@ -289,7 +289,7 @@ final class Cgroups {
         }
     }
 
-    /** A killed process keeps its group busy for some milliseconds. */
+    /** Tries to delete the group. A killed process keeps its group busy for some milliseconds. */
     private static boolean deleted(Path group, boolean last) throws IOException {
         try {
             delete(group);
@@ -302,7 +302,7 @@ final class Cgroups {
         }
     }
 
-    /** A task that runs as root may have created subgroups. */
+    /** Deletes the group with its subgroups, which a task that runs as root may have created. */
     private static void delete(Path group) throws IOException {
         if (!Files.exists(group)) {
             return;
@@ -318,7 +318,10 @@ final class Cgroups {
         return usable.stream().map(controller -> group(controller, taskId)).filter(Files::isDirectory).toList();
     }
 
-    /** Tasks that were started before the node became a systemd service still have their groups at the root. */
+    /**
+     * The folder of a task's group. Tasks that were started before the node became a systemd service still have their
+     * groups at the root.
+     */
     private Path group(String controller, String taskId) {
         Path group = root.resolve(controller).resolve("osmia").resolve(taskId);
         if (root.equals(machine) || Files.exists(group)) {

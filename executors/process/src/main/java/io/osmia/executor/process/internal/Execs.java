@@ -36,10 +36,10 @@ final class Execs implements AutoCloseable {
 
     private static final int OUTPUT_POLL_MILLIS = 20;
 
-    /** In bytes. */
+    /** How much of a program's output is kept, in bytes. */
     private static final int KEPT_OUTPUT = 1024;
 
-    /** Enters the control groups and the directory, then executes the program. */
+    /** A script that enters the control groups and the directory, then executes the program. */
     private static final String ENTER = """
             n=$1
             shift

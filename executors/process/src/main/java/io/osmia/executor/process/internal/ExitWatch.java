@@ -75,8 +75,8 @@ final class ExitWatch implements AutoCloseable {
     }
 
     /**
-     * Call this after adding the future to the map: either {@link #close} finds it there, or this method sees that it
-     * is closed.
+     * Cancels the future if this watch is closed. Call this after adding the future to the map: either {@link #close}
+     * finds it there, or this method sees that it is closed.
      */
     private void cancelWhenClosed(CompletableFuture<?> future) {
         if (closed) {

@@ -24,7 +24,7 @@ record HealthPlan(
         Duration startPeriod,
         Duration startInterval) {
 
-    /** Empty for a task without a check. */
+    /** The plan of a health check; empty for a task without a check. */
     static Optional<HealthPlan> of(HealthCheck check) {
         List<String> test = check.test();
         if (test.size() < 2) {

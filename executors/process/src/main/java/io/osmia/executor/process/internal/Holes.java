@@ -66,7 +66,7 @@ final class Holes {
         return new IOException(call + " of " + file + " failed with errno " + (int) Native.ERRNO.get(state, 0L));
     }
 
-    /** In a class of its own, so that it is linked on first use. */
+    /** The C functions, in a separate class so that they are linked on first use. */
     private static final class Native {
 
         private static final Linker LINKER = Linker.nativeLinker();

@@ -134,7 +134,7 @@ final class ProcFs {
         return words.equals(NO_WORDS) && isProgram(pid) ? Optional.empty() : Optional.of(words);
     }
 
-    /** Whether it is running and not a kernel thread. */
+    /** Whether the process is running and not a kernel thread. */
     private static boolean isProgram(long pid) {
         String[] fields = stat(pid);
         return fields.length > FLAGS && (Long.parseLong(fields[FLAGS]) & KERNEL) == 0;
@@ -150,7 +150,8 @@ final class ProcFs {
     }
 
     /**
-     * Does not use a channel: opening one fails in an interrupted thread, and then every process would seem to be gone.
+     * Reads a file of the process without a channel: opening one fails in an interrupted thread, and then every process
+     * would seem to be gone.
      */
     private static String read(long pid, String file) throws IOException {
         try (InputStream in = new FileInputStream(PROC.resolve(pid + "/" + file).toFile())) {

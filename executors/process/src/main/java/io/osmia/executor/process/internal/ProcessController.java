@@ -74,7 +74,7 @@ final class ProcessController implements TaskController {
     private void prepareIsolated() throws ExecutorException, IOException, InterruptedException {
         HostUsers.Ids ids = host.users().ids(spec.user(), task.workload().groups());
         if (task.workload().mounts().isEmpty()) {
-            // Otherwise the command may be in one of the mounts.
+            // The command is only checked for a task without mounts, since it may be in one of the mounts.
             Commands.check(spec);
         }
         host.isolation().prepare(task, spec, ids);

@@ -128,7 +128,7 @@ public final class ProcessExecutor implements Executor, TaskOutput, TaskStatisti
                 Path.of(required(context, "osmia.state.dir"), "worker", KIND),
                 List.of(required(context, "osmia.state.dir")));
         if (config.enabled()) {
-            // In the background, because systemctl may be slow.
+            // The unit is checked in the background, because systemctl may be slow.
             ServiceUnit.own().ifPresent(unit -> Thread.ofVirtual()
                     .name("service-unit")
                     .start(() -> unit.objection("systemctl").ifPresent(LOG::warn)));

@@ -15,11 +15,11 @@ record Settings(boolean enabled, Set<String> users, Mode mode, long logMaxBytes,
 
     /** How processes run. */
     enum Mode {
-        /** Isolated if this machine supports it. */
+        /** Processes run isolated if this machine supports isolation, and plain otherwise. */
         AUTO,
-        /** With access to the files and processes of the machine. */
+        /** Processes have access to the files and processes of the machine. */
         PLAIN,
-        /** In separate namespaces. */
+        /** Processes run in their own namespaces. */
         ISOLATED
     }
 

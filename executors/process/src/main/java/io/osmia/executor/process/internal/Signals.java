@@ -21,7 +21,9 @@ final class Signals {
         }
     }
 
-    /** In a class of its own, so that it is linked on first use, which saves some milliseconds at startup. */
+    /**
+     * The C function, in a separate class so that it is linked on first use, which saves some milliseconds at startup.
+     */
     private static final class Native {
         static final MethodHandle KILL_FUNCTION = Linker.nativeLinker()
                 .downcallHandle(

@@ -154,7 +154,7 @@ record TaskFiles(Path root) {
         Path folder = folder(taskId);
         Files.createDirectories(bundle(taskId).resolve("rootfs"), PosixFilePermissions.asFileAttribute(OWNER));
         Files.createDirectories(folder.resolve("layer/work"), PosixFilePermissions.asFileAttribute(OWNER));
-        // Its mode becomes that of the task's root folder.
+        // The mode of the upper folder becomes the mode of the task's root folder.
         Path upper = Files.createDirectories(folder.resolve("layer/upper"));
         Files.setPosixFilePermissions(upper, PosixFilePermissions.fromString("rwxr-xr-x"));
         Files.writeString(bundle(taskId).resolve("config.json"), config);
