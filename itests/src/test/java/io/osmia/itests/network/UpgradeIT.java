@@ -36,7 +36,8 @@ class UpgradeIT {
             Hosts hosts = cluster.hosts();
             hosts.sh(1, "iptables -P FORWARD DROP");
             cluster.of(Path.of(System.getProperty("osmia.released"))).start(JoinTokens::getWorker);
-            cluster.osmia("cluster", "update", "--heartbeat-period", "40s"); // keeps nodes from becoming DOWN during a slow restart
+            // A long heartbeat period, so that no node becomes DOWN during a slow restart.
+            cluster.osmia("cluster", "update", "--heartbeat-period", "40s");
             cluster.osmia("network", "create", "--subnet", "10.7.0.0/24", "plain");
             cluster.osmia("network", "create", "--subnet", "10.8.0.0/24", "--opt", "encrypted", "veiled");
             cluster.osmia("network", "create", "--subnet", "10.9.0.0/16", "--ingress", "ingress");

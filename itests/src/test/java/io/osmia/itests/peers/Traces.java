@@ -20,7 +20,8 @@ final class Traces {
     private final List<Path> found = new ArrayList<>();
 
     private Traces(String text) {
-        String whole = text.substring(0, text.length() - text.length() % GROUP); // Only whole groups of three bytes are encoded: the base64 of the rest depends on the bytes that follow.
+        // Only whole groups of three bytes are encoded: the base64 of the rest depends on the bytes that follow.
+        String whole = text.substring(0, text.length() - text.length() % GROUP);
         this.forms = List.of(text, Base64.getEncoder().encodeToString(whole.getBytes(StandardCharsets.UTF_8)));
     }
 

@@ -161,7 +161,8 @@ final class ExecHandler implements ClientResponseObserver<ExecOutput, ExecInput>
         try (OutputStream stdin = running.stdin()) {
             boolean reads = true;
             for (ExecInput next = input.take(); !next.getEnd() && !over; next = input.take()) {
-                reads = reads && feed(running, stdin, next); // requested even if the program no longer reads, so that the client is not blocked
+                reads = reads && feed(running, stdin, next);
+                // The next message is requested even if the program no longer reads, so the client is not blocked.
                 call().request(1);
             }
         } catch (IOException e) {
