@@ -245,7 +245,9 @@ public final class Dispatching implements Reactor {
                     caller.remoteAddress()));
             if (refusal.isEmpty() && store.view().get(Table.NODES, nodeId) == null) {
                 states.forget(nodeId);
-                refusal = Optional.of(Status.UNKNOWN.withDescription("node not found"));
+                // The founder's agent can arrive before its node is stored, and would conclude that it was removed.
+                boolean founding = store.view().count(Table.NODES) == 0;
+                refusal = Optional.of(founding ? STOPPED : Status.UNKNOWN.withDescription("node not found"));
             }
             if (refusal.isPresent()) {
                 note(nodeId, refusal.get());

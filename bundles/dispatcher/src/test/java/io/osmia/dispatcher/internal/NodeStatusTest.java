@@ -175,7 +175,7 @@ class NodeStatusTest extends DispatcherScene {
         String id = session.last().getSessionId();
         store.update(Objects.TERM, tx -> {
             tx.delete(Table.NODES, "n");
-            return true;
+            return tx.create(Table.NODES, Objects.node("other", NodeStatus.State.DOWN));
         });
         simulation.advance(Duration.ofDays(2));
         assertRefused(session.ended, Status.Code.NOT_FOUND, "node not registered");

@@ -66,6 +66,9 @@ class RegistrationTest extends DispatcherScene {
     @Test
     void aNodeThatDoesNotExistIsNotRegistered() {
         begin();
+        assertRefused(open("founder", "").ended, Status.Code.ABORTED, "dispatcher is stopped");
+
+        Objects.create(store, Objects.node("founder", NodeStatus.State.READY));
         assertRefused(open("nobody", "").ended, Status.Code.UNKNOWN, "node not found");
     }
 
