@@ -31,7 +31,7 @@ class ClientRightsTest {
             "osmia.v1.Placements/ListObjections", "osmia.v1.TaskLogs/ReadLogs", "docker.swarmkit.v1.Logs/SubscribeLogs",
             "osmia.v1.Plugins/ListPlugins", "docker.swarmkit.v1.Watch/Watch", CONTROL + "ListClusters",
             "osmia.v1.Jobs/ListJobRuns", "osmia.v1.ManagerState/GetManagerStatus", "grpc.health.v1.Health/Check",
-            "osmia.v1.Convergence/WatchConvergence");
+            "osmia.v1.Plans/GetPlan", "osmia.v1.Convergence/WatchConvergence");
 
     private static final List<String> CHANGES = List.of(
             CONTROL + "CreateService", CONTROL + "UpdateNode", "osmia.v1.Audit/ListAuditRecords",

@@ -12,6 +12,10 @@ public final class ExitCode {
     public static final int TIMED_OUT = 4;
     /** The update that was waited for paused or was rolled back. */
     public static final int NOT_UPDATED = 5;
+    /** The plan has a change, and the cluster would converge. */
+    public static final int WOULD_CHANGE = 6;
+    /** In the plan, a service would be short of tasks. */
+    public static final int WOULD_NOT_CONVERGE = 7;
 
     private ExitCode() {}
 }

@@ -46,7 +46,7 @@ class CommandRolesTest {
     @Test
     void viewersGiveTheseCommandsAndNoOthers() {
         assertThat(of("viewer")).containsExactly(
-                "cluster inspect", "cluster leader", "cluster ls", "cluster status",
+                "cluster inspect", "cluster leader", "cluster ls", "cluster status", "cluster what-if",
                 "config inspect", "config ls",
                 "count",
                 "events",

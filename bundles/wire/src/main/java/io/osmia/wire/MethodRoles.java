@@ -12,6 +12,7 @@ import io.osmia.wire.osmia.JobsProto;
 import io.osmia.wire.osmia.OptionsProto;
 import io.osmia.wire.osmia.OsmiaProto;
 import io.osmia.wire.osmia.PlacementProto;
+import io.osmia.wire.osmia.PlanProto;
 import io.osmia.wire.osmia.RegistryProto;
 import io.osmia.wire.osmia.ShellProto;
 import io.osmia.wire.osmia.TrialProto;
@@ -53,6 +54,7 @@ public record MethodRoles(List<String> roles, boolean insecure, ClientAccess.Rol
             PlacementProto.getDescriptor(),
             ConvergenceProto.getDescriptor(),
             JobsProto.getDescriptor(),
+            PlanProto.getDescriptor(),
             AccessProto.getDescriptor(),
             RegistryProto.getDescriptor(),
             TrialProto.getDescriptor(),

@@ -43,10 +43,11 @@ class LayersTest {
             Map.entry("orchestrator", Set.of("scheduler", "store", "wire", "roles", "api")),
             Map.entry("scheduler", Set.of("containment", "store", "wire", "roles", "api")),
             // The control service asks orchestrator which tasks are up to date, and ca for the root after a changed
-            // configuration.
+            // configuration. For a plan it runs allocator, orchestrator and scheduler on a fork of the store.
             Map.entry("listener", Set.of("store", "text", "transport", "wire", "roles")),
             Map.entry("control",
-                    Set.of("ca", "drivers", "orchestrator", "scheduler", "store", "templates", "transport", "wire",
+                    Set.of("allocator", "ca", "drivers", "orchestrator", "scheduler", "store", "templates", "transport",
+                            "wire",
                             "roles",
                             "api")),
             Map.entry("drivers", Set.of("store", "text", "wire", "roles")),

@@ -50,7 +50,7 @@ public final class SchedulerBench {
 
     private static final SchedulerLoad USUAL = SchedulerLoad.ofSingleTasks(1_000, MANY);
     private static final SchedulerLoad ONE_SERVICE = new SchedulerLoad(10_000, MANY, 1, false, false);
-    private static final ConstraintCompiler PLUGINS = builtIn();
+    static final ConstraintCompiler PLUGINS = builtIn();
 
     /**
      * Milliseconds until all tasks have a node.

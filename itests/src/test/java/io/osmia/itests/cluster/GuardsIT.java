@@ -129,6 +129,35 @@ class GuardsIT {
         }
     }
 
+    @Test
+    void aViewerMakesPlansAndNothingChanges() throws Exception {
+        Path paula = certificate("paula", "viewer");
+        Path stack = Files.writeString(dir.resolve("stack.yml"), """
+                services:
+                  api:
+                    image: osmia/host
+                    command: [sleep, "100"]
+                    configs: [settings]
+                configs:
+                  settings:
+                    file: stack.yml
+                """);
+
+        Distribution.Result scale = as(paula, "service", "scale", "web=3", "--plan");
+        Distribution.Result failure = as(paula, "cluster", "what-if", "--any-one-down");
+        Distribution.Result deploy = node.cli("stack", "deploy", "-c", stack.toString(), "--plan", "shop");
+
+        assertThat(scale.out()).as(scale.err()).contains("~ replicated.replicas: 1 -> 3",
+                "wave 1: create slot 3 (guarded)");
+        assertThat(scale.code()).isEqualTo(6);
+        assertThat(failure.out()).as(failure.err()).contains("if guarded fails", "web is short: 0 of 1 task would run");
+        assertThat(failure.code()).isEqualTo(7);
+        assertThat(deploy.out()).as(deploy.err()).contains("create config shop_settings",
+                "tasks of shop_api: 1 created");
+        assertThat(node.tasks()).map(task -> task.getServiceAnnotations().getName()).containsOnlyOnce("web")
+                .doesNotContain("shop_api");
+    }
+
     private static Iterator<WatchMessage> watch(ManagedChannel channel, String kind) {
         Iterator<WatchMessage> watch = WatchGrpc.newBlockingStub(channel)
                 .withDeadlineAfter(2, TimeUnit.MINUTES)

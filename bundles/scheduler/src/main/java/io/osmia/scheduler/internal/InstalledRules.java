@@ -7,8 +7,10 @@ import io.osmia.containment.PluginFault;
 import io.osmia.containment.WatchedAttempts;
 import io.osmia.scheduler.Objection;
 import io.osmia.scheduler.PlacementRules;
+import io.osmia.scheduler.PlacementRules.Match;
 import io.osmia.scheduler.TaskObjections;
 import io.osmia.scheduler.internal.cluster.Facts;
+import io.osmia.scheduler.internal.plugin.ConstraintCompiler;
 import io.osmia.store.View;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Placement;
@@ -20,6 +22,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -40,7 +43,8 @@ public final class InstalledRules implements PlacementRules, TaskObjections {
 
     private final WatchedAttempts attempts = new WatchedAttempts("constraint-plugins", CALL_LIMIT);
     private final Containment blockedFilters = new Containment();
-    private final PlacementPlugins plugins;
+    private final Supplier<ConstraintCompiler> plugins;
+    private final Function<Runnable, AutoCloseable> listeners;
     private final Map<String, Known> known = new ConcurrentHashMap<>();
 
     /** Cached facts of one version of a node. */
@@ -48,7 +52,13 @@ public final class InstalledRules implements PlacementRules, TaskObjections {
 
     @Activate
     public InstalledRules(@Reference PlacementPlugins plugins) {
+        this(plugins::current, plugins::onChange);
+    }
+
+    /** @param listeners registers a listener for changes of the plugins */
+    InstalledRules(Supplier<ConstraintCompiler> plugins, Function<Runnable, AutoCloseable> listeners) {
         this.plugins = plugins;
+        this.listeners = listeners;
     }
 
     @Override
@@ -57,18 +67,18 @@ public final class InstalledRules implements PlacementRules, TaskObjections {
             return Match.YES;
         }
         return watched(
-                tracker -> plugins.current().compile(placement.getConstraintsList(), tracker)
+                tracker -> plugins.get().compile(placement.getConstraintsList(), tracker)
                         .check(facts(node), tracker));
     }
 
     @Override
     public Optional<String> objection(String constraint) {
-        return watched(tracker -> plugins.current().objection(constraint, tracker));
+        return watched(tracker -> plugins.get().objection(constraint, tracker));
     }
 
     @Override
     public SortedMap<String, List<Objection>> byNode(View view, Task task) {
-        return watched(tracker -> Explainer.byNode(view, task, plugins.current(), blockedFilters, tracker));
+        return watched(tracker -> Explainer.byNode(view, task, plugins.get(), blockedFilters, tracker));
     }
 
     /** Repeats the attempt without each evaluator and filter that blocks. */
@@ -77,7 +87,7 @@ public final class InstalledRules implements PlacementRules, TaskObjections {
             try {
                 return attempts.run(attempt);
             } catch (PluginFault fault) {
-                plugins.current().blocked().note(fault);
+                plugins.get().blocked().note(fault);
                 blockedFilters.count(fault);
                 LOG.error("{}, is set aside until it is replaced", fault.getMessage());
             }
@@ -104,6 +114,6 @@ public final class InstalledRules implements PlacementRules, TaskObjections {
 
     @Override
     public AutoCloseable onChange(Runnable listener) {
-        return plugins.onChange(listener);
+        return listeners.apply(listener);
     }
 }

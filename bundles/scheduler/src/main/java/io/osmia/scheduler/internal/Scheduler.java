@@ -64,7 +64,8 @@ public final class Scheduler implements Reconciler {
     private final TaskQueue queue = new TaskQueue();
     private final Map<String, Task> preassigned = new LinkedHashMap<>();
     private final Set<String> preassignedDue = new LinkedHashSet<>();
-    private final Containment containment = new Containment();
+    private final Containment containment;
+    private final boolean logsPlacements;
     private final Placer placer;
     private Accounting accounting = new Accounting();
     private Trial trial = accounting.trial();
@@ -83,6 +84,19 @@ public final class Scheduler implements Reconciler {
      * @param time measures how long plugins take; not used for decisions
      */
     public Scheduler(Supplier<ConstraintCompiler> plugins, Attempts attempts, Supplier<Instant> time) {
+        this(new Containment(), true, plugins, attempts, time);
+    }
+
+    /** A scheduler that does not log its placements. */
+    static Scheduler forDryRun(
+            Containment containment, Supplier<ConstraintCompiler> plugins, Attempts attempts, Supplier<Instant> time) {
+        return new Scheduler(containment, false, plugins, attempts, time);
+    }
+
+    private Scheduler(Containment containment, boolean logsPlacements, Supplier<ConstraintCompiler> plugins,
+            Attempts attempts, Supplier<Instant> time) {
+        this.containment = containment;
+        this.logsPlacements = logsPlacements;
         PluginCalls calls =
                 new PluginCalls(containment, plugins, attempts, "'osmia plugin ls --all' says why");
         this.placer = new Placer(failures, calls, time);
@@ -268,7 +282,7 @@ public final class Scheduler implements Reconciler {
     }
 
     private void settle(GroupOutcome outcome, List<Task> group) {
-        if (outcome.placedSome()) {
+        if (logsPlacements && outcome.placedSome()) {
             servicesPlaced++;
             if (reported.size() < REPORTED) {
                 reported.add(outcome);

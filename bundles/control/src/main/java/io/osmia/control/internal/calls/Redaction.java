@@ -3,6 +3,7 @@ package io.osmia.control.internal.calls;
 import io.osmia.transport.Caller;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Secret;
+import io.osmia.wire.swarmkit.TaskSpec;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -57,6 +58,11 @@ public final class Redaction {
         return Caller.isViewer()
                 ? ViewerRedaction::of
                 : UnaryOperator.identity();
+    }
+
+    /** The spec as a viewer reads it (rule 1.7.8). */
+    public static TaskSpec forViewer(TaskSpec spec) {
+        return ViewerRedaction.spec(spec);
     }
 
     /** Rule 1.7.3. */

@@ -74,7 +74,7 @@ final class ViewerRedaction {
         return shown.equals(task.getSpec()) ? task : task.toBuilder().setSpec(shown).build();
     }
 
-    private static TaskSpec spec(TaskSpec spec) {
+    static TaskSpec spec(TaskSpec spec) {
         if (spec.getContainer().hasPullOptions()) {
             return spec.toBuilder().setContainer(container(spec.getContainer())).build();
         }

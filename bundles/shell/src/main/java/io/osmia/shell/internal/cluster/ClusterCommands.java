@@ -15,6 +15,7 @@ public final class ClusterCommands {
                     Entry.command("inspect", ClusterInspect::new).calling("Control/GetCluster"),
                     Entry.command("status", ClusterStatus::new).calling("ManagerState/GetManagerStatus"),
                     Entry.command("leader", ClusterLeader::new).calling("Control/ListNodes"),
+                    Entry.command("what-if", ClusterWhatIf::new).calling("Plans/GetPlan"),
                     Entry.command("update", ClusterUpdate::new).calling("Control/UpdateCluster"),
                     Entry.command("join-token", ClusterJoinToken::new).calling("Control/UpdateCluster"),
                     Entry.command("unlock-key", ClusterUnlockKey::new).calling("CA/GetUnlockKey"),

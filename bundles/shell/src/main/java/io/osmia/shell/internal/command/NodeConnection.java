@@ -18,6 +18,7 @@ import io.osmia.wire.osmia.ManagersGrpc;
 import io.osmia.wire.osmia.NodePluginsGrpc;
 import io.osmia.wire.osmia.NodesGrpc;
 import io.osmia.wire.osmia.PlacementsGrpc;
+import io.osmia.wire.osmia.PlansGrpc;
 import io.osmia.wire.osmia.PluginsGrpc;
 import io.osmia.wire.osmia.RegistriesGrpc;
 import io.osmia.wire.osmia.ShellsGrpc;
@@ -38,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 public final class NodeConnection {
 
     private static final Duration PLUGIN_BOUND = Duration.ofMinutes(2);
+    private static final Duration PLAN_BOUND = Duration.ofMinutes(1);
     private static final Duration BACKUP_BOUND = Duration.ofMinutes(10);
 
     private final Surroundings surroundings;
@@ -176,6 +178,11 @@ public final class NodeConnection {
 
     public JobsGrpc.JobsBlockingStub jobs() {
         return bounded(JobsGrpc.newBlockingStub(channel()));
+    }
+
+    /** The deadline is longer than the leader's limit for a plan. */
+    public PlansGrpc.PlansBlockingStub plans() {
+        return PlansGrpc.newBlockingStub(channel()).withDeadlineAfter(PLAN_BOUND);
     }
 
     public RegistriesGrpc.RegistriesBlockingStub registries() {

@@ -18,6 +18,10 @@ public final class OutputOptions {
     @Option(names = "--format", paramLabel = "table|json", defaultValue = "table", description = "How to print: table (default) or json, with the field names of the protocol.")
     Format format = Format.TABLE;
 
+    public boolean isJson() {
+        return format == Format.JSON;
+    }
+
     /** Prints an array if the format is JSON; otherwise the caller prints its table. */
     public boolean printedJson(PrintStream out, Collection<? extends Message> messages) {
         if (format == Format.JSON) {

@@ -7,6 +7,7 @@ import java.util.concurrent.Callable;
 public abstract class SessionCommand implements Callable<Integer> {
 
     protected final NodeConnection session;
+    private int exitCode = ExitCode.DONE;
 
     protected SessionCommand(NodeConnection session) {
         this.session = session;
@@ -14,9 +15,14 @@ public abstract class SessionCommand implements Callable<Integer> {
 
     protected abstract void run() throws Exception;
 
+    /** For a command whose exit code is a result and no error. */
+    protected final void exitWith(int code) {
+        exitCode = code;
+    }
+
     @Override
     public final Integer call() throws Exception {
         run();
-        return ExitCode.DONE;
+        return exitCode;
     }
 }

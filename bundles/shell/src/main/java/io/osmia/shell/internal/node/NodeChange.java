@@ -8,6 +8,8 @@ import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.command.Slots;
+import io.osmia.shell.internal.plan.Changes;
+import io.osmia.shell.internal.plan.PlanOptions;
 import io.osmia.wire.swarmkit.ListNodesRequest;
 import io.osmia.wire.swarmkit.ListTasksRequest;
 import io.osmia.wire.swarmkit.Node;
@@ -45,8 +47,20 @@ abstract class NodeChange extends SessionCommand {
 
     @Command(name = "drain", description = "Move all tasks away from nodes.")
     static final class Drain extends NodeChange {
+        @Mixin
+        private final PlanOptions plan = new PlanOptions();
+
         Drain(NodeConnection session) {
             super(session, spec -> spec.setAvailability(Availability.DRAIN), "was already drained", "drained");
+        }
+
+        @Override
+        protected void run() {
+            if (plan.isAsked()) {
+                exitWith(plan.show(session, () -> Changes.drains(session, super.nodes)));
+            } else {
+                super.run();
+            }
         }
     }
 

@@ -5,6 +5,8 @@ import io.osmia.shell.internal.command.ChangeOutput;
 import io.osmia.shell.internal.command.EachOf;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
+import io.osmia.shell.internal.plan.PlanOptions;
+import io.osmia.wire.osmia.PlanChange;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.RemoveNodeRequest;
 import java.util.ArrayList;
@@ -26,12 +28,23 @@ final class NodeRm extends SessionCommand {
     @Mixin
     private final ChangeOutput output = new ChangeOutput();
 
+    @Mixin
+    private final PlanOptions plan = new PlanOptions();
+
     NodeRm(NodeConnection session) {
         super(session);
     }
 
     @Override
     protected void run() {
+        if (plan.isAsked()) {
+            exitWith(plan.show(session, () -> nodes.stream()
+                    .map(given -> session.client().nodes().get(given).getId()).distinct()
+                    .map(id -> PlanChange.newBuilder()
+                            .setRemoveNode(RemoveNodeRequest.newBuilder().setNodeId(id).setForce(force)).build())
+                    .toList()));
+            return;
+        }
         EachOf.these(nodes, node -> NodeRefusals.advised(node, given -> {
             Node found = session.client().nodes().get(given);
             session.control()

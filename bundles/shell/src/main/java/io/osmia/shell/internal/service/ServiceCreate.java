@@ -7,7 +7,9 @@ import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.command.UnsupportedFlags;
 import io.osmia.shell.internal.command.Warning;
+import io.osmia.shell.internal.plan.PlanOptions;
 import io.osmia.shell.internal.text.Words;
+import io.osmia.wire.osmia.PlanChange;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
 import io.osmia.wire.swarmkit.RestartPolicy;
 import io.osmia.wire.swarmkit.Service;
@@ -70,6 +72,9 @@ final class ServiceCreate extends SessionCommand implements UnsupportedFlags {
     @Mixin
     private final WaitOptions wait = new WaitOptions();
 
+    @Mixin
+    private final PlanOptions plan = new PlanOptions();
+
     private Predicate<String> isOwnFlag = _ -> false;
 
     ServiceCreate(NodeConnection session) {
@@ -85,6 +90,7 @@ final class ServiceCreate extends SessionCommand implements UnsupportedFlags {
     @Override
     protected void run() throws Exception {
         wait.check();
+        boolean planned = plan.isAsked(wait.isAsked());
         if (!words.isEmpty()) {
             takeWords();
         }
@@ -106,6 +112,11 @@ final class ServiceCreate extends SessionCommand implements UnsupportedFlags {
             spec.getReplicatedJobBuilder().setMaxConcurrent(spec.getReplicatedJob().getTotalCompletions());
         }
         imageFlags.mergeInto(spec, "", true, session);
+        if (planned) {
+            CreateServiceRequest request = CreateServiceRequest.newBuilder().setSpec(spec).build();
+            exitWith(plan.show(session, () -> List.of(PlanChange.newBuilder().setCreateService(request).build())));
+            return;
+        }
         Service created = create(spec.build());
         session.out().println(created.getId());
         session.out().flush();

@@ -9,6 +9,9 @@ import io.osmia.shell.internal.command.EachOf;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
+import io.osmia.shell.internal.plan.Changes;
+import io.osmia.shell.internal.plan.PlanOptions;
+import io.osmia.wire.osmia.PlanChange;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.UpdateServiceRequest;
@@ -22,7 +25,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "scale", description = "Set how many replicas services have.")
-final class ServiceScale extends SessionCommand {
+public final class ServiceScale extends SessionCommand {
 
     private static final long MOST = 100_000;
 
@@ -38,6 +41,9 @@ final class ServiceScale extends SessionCommand {
     @Mixin
     private final ChangeOutput output = new ChangeOutput();
 
+    @Mixin
+    private final PlanOptions plan = new PlanOptions();
+
     ServiceScale(NodeConnection session) {
         super(session);
     }
@@ -46,10 +52,16 @@ final class ServiceScale extends SessionCommand {
     protected void run() throws Exception {
         wait.check();
         List<Service> scaled = new ArrayList<>();
-        Map<String, Long> replicas = replicas();
+        Map<String, Long> replicas = replicas(wanted);
+        replicas.forEach(this::checkSane);
+        if (plan.isAsked(wait.isAsked())) {
+            exitWith(plan.show(session, () -> changes(session, wanted)));
+            return;
+        }
         EachOf.these(List.copyOf(replicas.keySet()), given -> {
             long wantedReplicas = replicas.getOrDefault(given, 0L);
-            Service service = OptimisticUpdate.of(() -> scale(session.client().services().get(given), wantedReplicas));
+            Service service = OptimisticUpdate.of(() -> session.control()
+                    .updateService(request(session.client().services().get(given), wantedReplicas)).getService());
             scaled.add(service);
             String done = " scaled to " + Long.toUnsignedString(wantedReplicas);
             output.print(session, service.getId(), given + done, given + done);
@@ -60,7 +72,14 @@ final class ServiceScale extends SessionCommand {
         }
     }
 
-    private Map<String, Long> replicas() {
+    /** The changes for a plan, from words such as {@code web=5}. */
+    public static List<PlanChange> changes(NodeConnection session, List<String> wanted) {
+        return replicas(wanted).entrySet().stream()
+                .map(each -> Changes.of(request(session.client().services().get(each.getKey()), each.getValue())))
+                .toList();
+    }
+
+    private static Map<String, Long> replicas(List<String> wanted) {
         Map<String, Long> replicas = new LinkedHashMap<>();
         try {
             for (String word : wanted) {
@@ -70,7 +89,6 @@ final class ServiceScale extends SessionCommand {
         } catch (IllegalArgumentException e) {
             throw Failure.usage(String.valueOf(e.getMessage()));
         }
-        replicas.forEach(this::checkSane);
         return replicas;
     }
 
@@ -82,7 +100,7 @@ final class ServiceScale extends SessionCommand {
         }
     }
 
-    private Service scale(Service service, long replicas) {
+    private static UpdateServiceRequest request(Service service, long replicas) {
         if (!service.getSpec().hasReplicated()) {
             throw Failure.refused("service " + service.getSpec().getAnnotations().getName()
                     + " is not replicated, so it cannot be scaled"
@@ -92,12 +110,6 @@ final class ServiceScale extends SessionCommand {
         }
         ServiceSpec.Builder spec = service.getSpec().toBuilder();
         spec.getReplicatedBuilder().setReplicas(replicas);
-        return session.control()
-                .updateService(UpdateServiceRequest.newBuilder()
-                        .setServiceId(service.getId())
-                        .setServiceVersion(service.getMeta().getVersion())
-                        .setSpec(spec)
-                        .build())
-                .getService();
+        return ServiceUpdate.request(service, spec);
     }
 }

@@ -7,10 +7,13 @@ import io.osmia.shell.internal.command.LabelFlags;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.command.UnsupportedFlags;
+import io.osmia.shell.internal.plan.Changes;
+import io.osmia.shell.internal.plan.PlanOptions;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.UpdateServiceRequest;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -58,6 +61,9 @@ final class ServiceUpdate extends SessionCommand implements UnsupportedFlags {
     @Mixin
     private final ChangeOutput output = new ChangeOutput();
 
+    @Mixin
+    private final PlanOptions plan = new PlanOptions();
+
     ServiceUpdate(NodeConnection session) {
         super(session);
     }
@@ -65,14 +71,22 @@ final class ServiceUpdate extends SessionCommand implements UnsupportedFlags {
     @Override
     protected void run() throws Exception {
         wait.check();
-        Service updated = OptimisticUpdate.of(this::update);
+        if (plan.isAsked(wait.isAsked())) {
+            exitWith(plan.show(session, () -> request().map(Changes::of).stream().toList()));
+            return;
+        }
+        Service updated = OptimisticUpdate.of(() -> {
+            UpdateServiceRequest request = request().orElseThrow(() -> Failure.refused("no changes detected"));
+            return session.control().updateService(request).getService();
+        });
         output.print(session, updated.getId(), updated.getId(),
                 "service " + updated.getSpec().getAnnotations().getName() + " updated");
         session.out().flush();
         wait.await(session, updated, rollback, session.err());
     }
 
-    private Service update() {
+    /** Empty if the flags change nothing. */
+    private Optional<UpdateServiceRequest> request() {
         Service found = session.client().services().get(service);
         ServiceSpec.Builder spec = found.getSpec().toBuilder();
         labels.mergeInto(spec.getAnnotationsBuilder());
@@ -95,22 +109,21 @@ final class ServiceUpdate extends SessionCommand implements UnsupportedFlags {
             if (!unchanged) {
                 throw Failure.usage("--rollback cannot be combined with flags that change the service");
             }
-            return ServiceRollback.rollBack(session, found);
+            return Optional.of(ServiceRollback.request(found));
         }
-        if (unchanged) {
-            throw Failure.refused("no changes detected");
-        }
-        return submit(session, found, spec);
+        return unchanged ? Optional.empty() : Optional.of(request(found, spec));
     }
 
     static Service submit(NodeConnection session, Service found, ServiceSpec.Builder spec) {
-        return session.control()
-                .updateService(UpdateServiceRequest.newBuilder()
-                        .setServiceId(found.getId())
-                        .setServiceVersion(found.getMeta().getVersion())
-                        .setSpec(spec)
-                        .build())
-                .getService();
+        return session.control().updateService(request(found, spec)).getService();
+    }
+
+    static UpdateServiceRequest request(Service found, ServiceSpec.Builder spec) {
+        return UpdateServiceRequest.newBuilder()
+                .setServiceId(found.getId())
+                .setServiceVersion(found.getMeta().getVersion())
+                .setSpec(spec)
+                .build();
     }
 
     @Override

@@ -6,6 +6,8 @@ import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.command.Warning;
+import io.osmia.shell.internal.plan.Changes;
+import io.osmia.shell.internal.plan.PlanOptions;
 import io.osmia.shell.internal.registry.StoredCredentials;
 import io.osmia.shell.internal.service.WaitOptions;
 import io.osmia.stack.Change;
@@ -57,6 +59,9 @@ final class StackDeploy extends SessionCommand {
     @Mixin
     private final WaitOptions wait = new WaitOptions();
 
+    @Mixin
+    private final PlanOptions preview = new PlanOptions();
+
     StackDeploy(NodeConnection session) {
         super(session);
     }
@@ -65,6 +70,10 @@ final class StackDeploy extends SessionCommand {
     protected void run() {
         wait.check();
         Stack stack = files.read(StackName.checked(name), session);
+        if (preview.isAsked(wait.isAsked())) {
+            exitWith(preview.show(session, () -> plan(stack).changes().stream().map(Changes::of).toList()));
+            return;
+        }
         Plan plan = plan(stack);
         apply(plan);
         if (wait.isAsked()) {

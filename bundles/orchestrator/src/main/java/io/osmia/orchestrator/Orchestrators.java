@@ -1,0 +1,26 @@
+package io.osmia.orchestrator;
+
+import io.osmia.orchestrator.internal.ConstraintEnforcer;
+import io.osmia.orchestrator.internal.GlobalOrchestrator;
+import io.osmia.orchestrator.internal.JobOrchestrator;
+import io.osmia.orchestrator.internal.ReplicatedOrchestrator;
+import io.osmia.orchestrator.internal.RestartSupervisor;
+import io.osmia.roles.Ids;
+import io.osmia.scheduler.PlacementRules;
+import io.osmia.store.loop.Reconciler;
+import java.util.List;
+
+/** Creates the orchestrators for dry runs. */
+public final class Orchestrators {
+
+    private Orchestrators() {}
+
+    /** The reconcilers that create and stop tasks. The timer of periodic jobs is left out, because it never ends. */
+    public static List<Reconciler> create(Ids ids, PlacementRules rules) {
+        return List.of(
+                new ReplicatedOrchestrator(ids, rules::check, RestartSupervisor.OLD_TASK_TIMEOUT),
+                new GlobalOrchestrator(ids, rules::check, RestartSupervisor.OLD_TASK_TIMEOUT),
+                new JobOrchestrator(ids, rules::check, RestartSupervisor.OLD_TASK_TIMEOUT),
+                new ConstraintEnforcer(rules::check));
+    }
+}

@@ -1,0 +1,83 @@
+package io.osmia.scheduler.internal;
+
+import io.osmia.containment.Containment;
+import io.osmia.containment.WatchedAttempts;
+import io.osmia.roles.Clock;
+import io.osmia.scheduler.DryRunPlacement;
+import io.osmia.scheduler.PlacementRules;
+import io.osmia.scheduler.TaskObjections;
+import io.osmia.scheduler.internal.plugin.ConstraintCompiler;
+import io.osmia.scheduler.internal.plugin.PluginSet;
+import io.osmia.store.loop.Reconciler;
+import java.time.Duration;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
+
+/** Calls the installed plugins for dry runs, with its own threads, compiled constraints and counts of faults. */
+@Component(service = DryRunPlacement.class)
+public final class DryRunPlugins implements DryRunPlacement, AutoCloseable {
+
+    /** Time limit for one call of a plugin. */
+    private static final Duration CALL_LIMIT = Duration.ofSeconds(2);
+
+    private final WatchedAttempts attempts = new WatchedAttempts("dry-run-plugins", CALL_LIMIT);
+
+    /** Shared by all dry runs, so that a plugin that blocks costs one thread and not one for each run. */
+    private final Containment containment = new Containment();
+    private final Supplier<PluginSet> installed;
+    private final Clock steady;
+    private final InstalledRules rules = new InstalledRules(this::current, listener -> () -> {});
+
+    // guarded by this
+    private ConstraintCompiler compiler = new ConstraintCompiler(PluginSet.EMPTY);
+
+    @Activate
+    public DryRunPlugins(@Reference PlacementPlugins plugins, @Reference Clock clock) {
+        this(clock, () -> plugins.current().plugins());
+    }
+
+    /** @param clock measures how long plugins take */
+    public DryRunPlugins(Clock clock, Supplier<PluginSet> installed) {
+        this.installed = installed;
+        this.steady = clock.steady();
+    }
+
+    private synchronized ConstraintCompiler current() {
+        PluginSet plugins = installed.get();
+        if (!plugins.equals(compiler.plugins())) {
+            compiler = new ConstraintCompiler(plugins, compiler.blocked());
+        }
+        return compiler;
+    }
+
+    @Override
+    public Reconciler scheduler() {
+        return Scheduler.forDryRun(containment, this::current, attempts, steady::now);
+    }
+
+    @Override
+    public PlacementRules rules() {
+        return rules;
+    }
+
+    @Override
+    public TaskObjections objections() {
+        return rules;
+    }
+
+    @Override
+    public Set<String> strategies() {
+        return installed.get().strategies().keySet();
+    }
+
+    @Deactivate
+    @Override
+    public void close() {
+        rules.close();
+        attempts.close();
+    }
+}

@@ -1,0 +1,75 @@
+package io.osmia.shell.internal.plan;
+
+import io.grpc.StatusRuntimeException;
+import io.osmia.client.OptimisticUpdate;
+import io.osmia.shell.ExitCode;
+import io.osmia.shell.internal.command.Failure;
+import io.osmia.shell.internal.command.NodeConnection;
+import io.osmia.shell.internal.command.OutputOptions;
+import io.osmia.wire.osmia.GetPlanRequest;
+import io.osmia.wire.osmia.GetPlanResponse;
+import io.osmia.wire.osmia.PlanChange;
+import java.util.List;
+import java.util.function.Supplier;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code --plan}. */
+public final class PlanOptions {
+
+    @Option(names = "--plan", description = "Change nothing, and show what would happen; --format json prints each step. Exit code 0: no change, 6: a change, 7: it would not converge.")
+    private boolean plan;
+
+    @Mixin
+    private final OutputOptions output = new OutputOptions();
+
+    /** Also validates the flags. */
+    public boolean isAsked() {
+        if (!plan && output.isJson()) {
+            throw Failure.usage("--format says how --plan prints; give --plan as well");
+        }
+        return plan;
+    }
+
+    /** As {@link #isAsked()}, for a command that has {@code --wait}. */
+    public boolean isAsked(boolean waits) {
+        if (plan && waits) {
+            throw Failure.usage("give either --plan or --wait");
+        }
+        return isAsked();
+    }
+
+    /**
+     * Prints the plan, and returns the exit code.
+     *
+     * @param changes called again when one of its objects has changed meanwhile
+     */
+    public int show(NodeConnection session, Supplier<List<PlanChange>> changes) {
+        GetPlanResponse response = ask(session, () -> GetPlanRequest.newBuilder().addAllChanges(changes.get()).build());
+        if (!output.printedJson(session.out(), response)) {
+            new PlanText(session.out()).print(response);
+        }
+        return switch (response.getOutcome()) {
+            case NO_CHANGE -> ExitCode.DONE;
+            case WOULD_NOT_CONVERGE -> ExitCode.WOULD_NOT_CONVERGE;
+            default -> ExitCode.WOULD_CHANGE;
+        };
+    }
+
+    /** Asks the leader; the request is made again when one of its objects has changed meanwhile. */
+    public static GetPlanResponse ask(NodeConnection session, Supplier<GetPlanRequest> request) {
+        return OptimisticUpdate.of(() -> {
+            GetPlanRequest asked = request.get();
+            try {
+                return session.plans().getPlan(asked);
+            } catch (StatusRuntimeException e) {
+                String text = String.valueOf(e.getStatus().getDescription());
+                if (text.startsWith("Method not found") || text.startsWith("unknown service")) {
+                    throw Failure.refused(
+                            "the managers cannot make plans: they run SwarmKit or an older Osmia; nothing was changed");
+                }
+                throw e;
+            }
+        });
+    }
+}

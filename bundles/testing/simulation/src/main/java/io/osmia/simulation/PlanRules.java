@@ -1,0 +1,135 @@
+package io.osmia.simulation;
+
+import io.osmia.store.By;
+import io.osmia.store.Commit;
+import io.osmia.store.Subscription;
+import io.osmia.store.Table;
+import io.osmia.store.View;
+import io.osmia.wire.Rejections;
+import io.osmia.wire.osmia.GetPlanResponse;
+import io.osmia.wire.osmia.PendingTasks;
+import io.osmia.wire.osmia.PlanChange;
+import io.osmia.wire.osmia.PlanStep;
+import io.osmia.wire.osmia.ServicePlan;
+import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.NodeStatus;
+import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
+import io.osmia.wire.swarmkit.UpdateStatus;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Compares a plan with the commits that followed its change. */
+final class PlanRules {
+
+    private final View before;
+    private final List<View> states = new ArrayList<>();
+
+    PlanRules(Subscription commits) {
+        before = commits.start();
+        states.add(before);
+        try {
+            while (commits.poll(Duration.ZERO) instanceof Subscription.Committed(Commit commit)) {
+                states.add(commit.after());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException(e);
+        }
+    }
+
+    void check(PlanChange change, GetPlanResponse plan) {
+        for (String name : Stream.of(before, states.getLast())
+                .flatMap(view -> view.find(Table.SERVICES, By.ALL).stream())
+                .map(service -> service.getSpec().getAnnotations().getName()).distinct().toList()) {
+            Optional<ServicePlan> planned =
+                    plan.getServicesList().stream().filter(each -> each.getName().equals(name)).findFirst();
+            if (planned.isPresent()) {
+                checkNumbers(planned.get());
+                if (plan.getServicesCount() == 1 && !wavesOverlap(name)) {
+                    checkNodes(change, planned.get());
+                }
+            } else {
+                same(name, "the running tasks", ids(running(before, name)), ids(running(states.getLast(), name)));
+            }
+        }
+    }
+
+    /** With several slots at a time, the speed of tasks decides which old tasks have gone when a new one is placed. */
+    private boolean wavesOverlap(String name) {
+        return before.find(Table.SERVICES, By.name(name)).stream().anyMatch(service -> {
+            boolean updated = states.stream().map(view -> view.get(Table.SERVICES, service.getId()))
+                    .anyMatch(later -> later != null
+                            && later.getUpdateStatus().getState() == UpdateStatus.UpdateState.UPDATING);
+            return updated && service.getSpec().getUpdate().getParallelism() > 1;
+        });
+    }
+
+    private void checkNumbers(ServicePlan plan) {
+        String name = plan.getName();
+        List<Task> old = live(before, name);
+        List<Task> now = live(states.getLast(), name);
+        same(name, "slots with new tasks", plan.getCreated() + plan.getReplaced(), slots(without(now, old)));
+        same(name, "slots with stopped tasks", plan.getStopped() + plan.getReplaced(), slots(without(old, now)));
+        same(name, "running before", plan.getRunningBefore(), (long) running(before, name).size());
+        same(name, "running after", plan.getRunningAfter(), (long) running(states.getLast(), name).size());
+        same(name, "fewest running", plan.getFewestRunning(),
+                states.stream().mapToLong(view -> running(view, name).size()).min().orElseThrow());
+        same(name, "pending tasks",
+                plan.getPendingList().stream()
+                        .collect(Collectors.toMap(PendingTasks::getReason, PendingTasks::getCount)),
+                without(now, running(states.getLast(), name)).stream().collect(Collectors.groupingBy(
+                        task -> task.getStatus().getErr().isEmpty() ? task.getStatus().getMessage()
+                                : task.getStatus().getErr(),
+                        Collectors.counting())));
+    }
+
+    /** Only for a single service: tasks of several services compete for nodes in the order of their arrival. */
+    private void checkNodes(PlanChange change, ServicePlan plan) {
+        List<Task> entered = without(live(states.getLast(), plan.getName()),
+                live(before, plan.getName()).stream().filter(Rejections::isOnNode).toList());
+        same(plan.getName(), "nodes of new tasks after " + change.getChangeCase(),
+                plan.getStepsList().stream().map(PlanStep::getToNode).filter(node -> !node.isEmpty()).sorted().toList(),
+                entered.stream().map(Task::getNodeId).filter(node -> !node.isEmpty()).sorted().toList());
+    }
+
+    private static List<Task> live(View view, String service) {
+        return view.find(Table.TASKS, By.ALL).stream()
+                .filter(task -> task.getServiceAnnotations().getName().equals(service))
+                .filter(task -> task.getDesiredStateValue() <= TaskState.RUNNING_VALUE
+                        && task.getStatus().getStateValue() <= TaskState.RUNNING_VALUE)
+                .toList();
+    }
+
+    private static List<Task> running(View view, String service) {
+        return live(view, service).stream()
+                .filter(task -> task.getStatus().getState() == TaskState.RUNNING)
+                .filter(task -> view.get(Table.NODES, task.getNodeId()) instanceof Node node
+                        && node.getStatus().getState() != NodeStatus.State.DOWN)
+                .toList();
+    }
+
+    private static List<Task> without(List<Task> tasks, List<Task> others) {
+        return tasks.stream().filter(task -> !ids(others).contains(task.getId())).toList();
+    }
+
+    private static long slots(List<Task> tasks) {
+        return tasks.stream().map(task -> task.getSlot() == 0 ? task.getNodeId() : "." + task.getSlot()).distinct()
+                .count();
+    }
+
+    private static List<String> ids(List<Task> tasks) {
+        return tasks.stream().map(Task::getId).toList();
+    }
+
+    private static void same(String service, String subject, Object planned, Object actual) {
+        if (!planned.equals(actual)) {
+            throw new BrokenRule("a plan equals what happens: " + subject + " of " + service + ": planned " + planned
+                    + ", actual " + actual);
+        }
+    }
+}
