@@ -12,6 +12,7 @@
   <modules>
     <module>constraint</module>
     <module>executor</module>
+    <module>metric</module>
     <module>strategy</module>
   </modules>
 

@@ -32,6 +32,7 @@ import java.nio.file.WatchService;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -79,7 +80,7 @@ public final class PluginWatch implements BindableService {
     private final PluginService service;
     private final PluginOrders orders;
     private final AtomicReference<@Nullable ExecutorExchange> worker = new AtomicReference<>();
-    private final AtomicReference<@Nullable PluginFaults> placement = new AtomicReference<>();
+    private final List<PluginFaults> callers = new CopyOnWriteArrayList<>();
     private final AtomicReference<@Nullable PluginPolicy> cluster = new AtomicReference<>();
     private final WatchService watch;
     private final BundleContext context;
@@ -166,19 +167,19 @@ public final class PluginWatch implements BindableService {
         cluster.compareAndSet(gone, null);
     }
 
-    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY, unbind = "placementGone")
-    void placementHere(PluginFaults here) {
-        placement.set(here);
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY, unbind = "callerGone")
+    void callerHere(PluginFaults here) {
+        callers.add(here);
     }
 
-    void placementGone(PluginFaults gone) {
-        placement.compareAndSet(gone, null);
+    void callerGone(PluginFaults gone) {
+        callers.remove(gone);
     }
 
     /** Why an active plugin does not work. The worker knows it for executors, the leader for other kinds. */
     private Optional<String> trouble(long bundle) {
         return worker().flatMap(here -> here.trouble(bundle))
-                .or(() -> Optional.ofNullable(placement.get()).flatMap(here -> here.trouble(bundle)));
+                .or(() -> callers.stream().flatMap(caller -> caller.trouble(bundle).stream()).findFirst());
     }
 
     private Optional<ExecutorExchange> worker() {

@@ -2,6 +2,7 @@ package io.osmia.archetype;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -41,7 +42,8 @@ class TemplateTest {
     private Path dir;
 
     @ParameterizedTest
-    @CsvSource({"strategy, RoomiestStrategyTest", "constraint, TierConstraintsTest", "executor, FileExecutorTest"})
+    @CsvSource({"strategy, RoomiestStrategyTest", "constraint, TierConstraintsTest", "executor, FileExecutorTest",
+            "metric, BacklogMetricTest"})
     void thePluginCompilesAndPassesItsTests(String module, String test) throws Exception {
         Path classes = compile(module);
         try (URLClassLoader loader =

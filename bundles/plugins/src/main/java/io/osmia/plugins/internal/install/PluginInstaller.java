@@ -7,6 +7,7 @@ import io.osmia.plugins.internal.install.InstallOutcome.PassedOver;
 import io.osmia.plugins.internal.install.InstallOutcome.Refused;
 import io.osmia.plugins.internal.install.InstallOutcome.Unchanged;
 import io.osmia.plugins.internal.jar.PluginJar;
+import io.osmia.plugins.internal.jar.PluginKind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -239,8 +240,9 @@ public final class PluginInstaller {
      * stricter now.
      */
     private boolean needsChecks(PluginJar jar) {
-        return jar.kind().hasChecks() && !jar.shipped() && !jar.declared().spi().includes(UNCHECKED_SPI)
-                && !kept.has(jar);
+        // Metric sources have a package of their own, with checks from its first version on.
+        boolean predatesChecks = jar.kind() != PluginKind.METRIC && jar.declared().spi().includes(UNCHECKED_SPI);
+        return jar.kind().hasChecks() && !jar.shipped() && !predatesChecks && !kept.has(jar);
     }
 
     private void activated(PluginJar jar, @Nullable PluginJar former) {

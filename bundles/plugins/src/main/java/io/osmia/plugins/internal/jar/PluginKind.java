@@ -1,11 +1,13 @@
 package io.osmia.plugins.internal.jar;
 
 import io.osmia.api.executor.Executor;
+import io.osmia.api.scaling.MetricSource;
 import io.osmia.api.scheduling.ConstraintEvaluator;
 import io.osmia.api.scheduling.NodeFilter;
 import io.osmia.api.scheduling.SchedulingStrategy;
 import io.osmia.checks.EvaluatorChecks;
 import io.osmia.checks.Flaw;
+import io.osmia.checks.MetricChecks;
 import io.osmia.checks.StrategyChecks;
 import java.util.Arrays;
 import java.util.List;
@@ -18,7 +20,8 @@ public enum PluginKind {
     EXECUTOR("executor", Executor.class, null),
     STRATEGY("strategy", SchedulingStrategy.class, StrategyChecks::all),
     CONSTRAINT("constraint", ConstraintEvaluator.class, EvaluatorChecks::all),
-    FILTER("filter", NodeFilter.class, null);
+    FILTER("filter", NodeFilter.class, null),
+    METRIC("metric", MetricSource.class, MetricChecks::all);
 
     private final String label;
     private final Class<?> serviceType;
