@@ -3,6 +3,7 @@ package io.osmia.listener;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServiceDescriptor;
 import io.grpc.Status;
+import io.osmia.wire.osmia.AutoscalingGrpc;
 import io.osmia.wire.osmia.ClientCertificatesGrpc;
 import io.osmia.wire.osmia.ConvergenceGrpc;
 import io.osmia.wire.osmia.JobsGrpc;
@@ -15,6 +16,7 @@ import io.osmia.wire.osmia.PlacementsGrpc;
 import io.osmia.wire.osmia.PlansGrpc;
 import io.osmia.wire.osmia.PluginsGrpc;
 import io.osmia.wire.osmia.RegistriesGrpc;
+import io.osmia.wire.osmia.StatisticsGrpc;
 import io.osmia.wire.osmia.TaskExecsGrpc;
 import io.osmia.wire.osmia.TaskLogsGrpc;
 import io.osmia.wire.osmia.TrialsGrpc;
@@ -65,6 +67,8 @@ record KnownService(
             led(NodesGrpc.SERVICE_NAME, NodesGrpc::getServiceDescriptor, KnownService::unavailable),
             led(PlansGrpc.SERVICE_NAME, PlansGrpc::getServiceDescriptor, KnownService::unavailable),
             led(JobsGrpc.SERVICE_NAME, JobsGrpc::getServiceDescriptor, KnownService::unavailable),
+            led(StatisticsGrpc.SERVICE_NAME, StatisticsGrpc::getServiceDescriptor, KnownService::unavailable),
+            led(AutoscalingGrpc.SERVICE_NAME, AutoscalingGrpc::getServiceDescriptor, KnownService::unavailable),
             led(VolumesGrpc.SERVICE_NAME, VolumesGrpc::getServiceDescriptor, KnownService::unavailable),
             led(RegistriesGrpc.SERVICE_NAME, RegistriesGrpc::getServiceDescriptor, KnownService::unavailable),
             led(TrialsGrpc.SERVICE_NAME, TrialsGrpc::getServiceDescriptor, KnownService::unavailable),

@@ -30,6 +30,7 @@ class ClientRightsTest {
             CONTROL + "ListNodes", CONTROL + "GetService", CONTROL + "ListSecrets", "osmia.v1.Nodes/ListEvidence",
             "osmia.v1.Placements/ListObjections", "osmia.v1.TaskLogs/ReadLogs", "docker.swarmkit.v1.Logs/SubscribeLogs",
             "osmia.v1.Plugins/ListPlugins", "docker.swarmkit.v1.Watch/Watch", CONTROL + "ListClusters",
+            "osmia.v1.Statistics/ListUsage", "osmia.v1.Autoscaling/GetAutoscaling",
             "osmia.v1.Jobs/ListJobRuns", "osmia.v1.ManagerState/GetManagerStatus", "grpc.health.v1.Health/Check",
             "osmia.v1.Plans/GetPlan", "osmia.v1.Convergence/WatchConvergence");
 

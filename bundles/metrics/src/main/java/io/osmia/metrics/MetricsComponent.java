@@ -3,11 +3,14 @@ package io.osmia.metrics;
 import io.osmia.roles.Leadership;
 import io.osmia.roles.ManagerRole;
 import io.osmia.roles.NodeSettings;
+import io.osmia.roles.NodeUsage;
 import io.osmia.roles.WorkerRole;
 import io.osmia.store.Store;
 import io.osmia.text.HostPort;
+import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +45,9 @@ public final class MetricsComponent {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY)
     volatile @Nullable Store store;
 
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY)
+    volatile @Nullable NodeUsage usage;
+
     private final SchedulingDelay delay;
     private final LogDelays log;
     private final @Nullable MetricsServer server;
@@ -73,7 +79,18 @@ public final class MetricsComponent {
                 manager != null,
                 leadership != null,
                 Optional.ofNullable(store).map(Store::view),
-                Stream.concat(Stream.of(delay.snapshot()), log.snapshot().stream()).toList());
+                Stream.of(List.of(delay.snapshot()), log.snapshot(), tasks()).<MetricSnapshot>flatMap(List::stream)
+                        .toList());
+    }
+
+    private List<MetricSnapshot> tasks() {
+        NodeUsage tasks = usage;
+        try {
+            return tasks == null ? List.of() : TaskMetrics.of(tasks.counters());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return List.of();
+        }
     }
 
     /** The address of the metrics server; empty if none runs. */

@@ -5,6 +5,7 @@ import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
 import io.osmia.wire.osmia.AccessProto;
 import io.osmia.wire.osmia.AuditProto;
+import io.osmia.wire.osmia.AutoscalingProto;
 import io.osmia.wire.osmia.ClientAccess;
 import io.osmia.wire.osmia.ConvergenceProto;
 import io.osmia.wire.osmia.ExecProto;
@@ -15,6 +16,7 @@ import io.osmia.wire.osmia.PlacementProto;
 import io.osmia.wire.osmia.PlanProto;
 import io.osmia.wire.osmia.RegistryProto;
 import io.osmia.wire.osmia.ShellProto;
+import io.osmia.wire.osmia.StatisticsProto;
 import io.osmia.wire.osmia.TrialProto;
 import io.osmia.wire.plugin.PluginProto;
 import io.osmia.wire.plugin.TLSAuthorization;
@@ -60,6 +62,8 @@ public record MethodRoles(List<String> roles, boolean insecure, ClientAccess.Rol
             TrialProto.getDescriptor(),
             AuditProto.getDescriptor(),
             ShellProto.getDescriptor(),
+            StatisticsProto.getDescriptor(),
+            AutoscalingProto.getDescriptor(),
             ExecProto.getDescriptor());
 
     private static final Map<String, MethodRoles> TABLE = table();

@@ -47,4 +47,9 @@ public final class TaskFacts {
     public static boolean isAlive(Task task) {
         return isWanted(task) && task.getStatus().getStateValue() <= TaskState.RUNNING_VALUE;
     }
+
+    /** Whether the task runs and is meant to. */
+    public static boolean isRunning(Task task) {
+        return isWanted(task) && task.getStatus().getState() == TaskState.RUNNING;
+    }
 }

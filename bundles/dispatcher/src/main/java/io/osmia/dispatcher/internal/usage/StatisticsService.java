@@ -1,0 +1,127 @@
+package io.osmia.dispatcher.internal.usage;
+
+import io.grpc.BindableService;
+import io.grpc.Status;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import io.osmia.roles.ClusterUsage;
+import io.osmia.roles.Leadership;
+import io.osmia.store.By;
+import io.osmia.store.Store;
+import io.osmia.store.Table;
+import io.osmia.store.View;
+import io.osmia.transport.Caller;
+import io.osmia.wire.TaskFacts;
+import io.osmia.wire.osmia.ListUsageRequest;
+import io.osmia.wire.osmia.ListUsageResponse;
+import io.osmia.wire.osmia.StatisticsGrpc;
+import io.osmia.wire.osmia.TaskUsage;
+import io.osmia.wire.osmia.UsageQuery;
+import io.osmia.wire.osmia.UsageReport;
+import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.NodeStatus;
+import io.osmia.wire.swarmkit.Task;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
+
+/**
+ * Serves {@code osmia.v1.Statistics} on the leader. The leader cannot call a node, so it sends its queries on a call that
+ * the node keeps open.
+ */
+@Component(service = {BindableService.class, ClusterUsage.class})
+public final class StatisticsService extends StatisticsGrpc.StatisticsImplBase implements ClusterUsage {
+
+    /** A node needs up to four seconds for each of two readings, and one second between them. */
+    private static final Duration TIME_LIMIT = Duration.ofSeconds(10);
+
+    private final Store store;
+    private final Map<String, ReportingNode> nodes = new ConcurrentHashMap<>();
+
+    @Activate
+    public StatisticsService(@Reference Leadership leadership, @Reference Store store) {
+        this.store = store;
+    }
+
+    @Override
+    public StreamObserver<UsageReport> report(StreamObserver<UsageQuery> queries) {
+        String id = Caller.current().nodeId();
+        ReportingNode node =
+                new ReportingNode((ServerCallStreamObserver<UsageQuery>) queries, gone -> nodes.remove(id, gone));
+        nodes.put(id, node);
+        return node;
+    }
+
+    @Override
+    public void listUsage(ListUsageRequest request, StreamObserver<ListUsageResponse> answer) {
+        View view = store.view();
+        List<Task> tasks = Stream
+                .concat(request.getServiceIdsList().stream().map(By::service),
+                        request.getNodeIdsList().stream().map(By::node))
+                .flatMap(selector -> view.find(Table.TASKS, selector).stream())
+                .filter(TaskFacts::isRunning)
+                .distinct()
+                .toList();
+        // With a handler, an answer to a client that has left is dropped instead of throwing.
+        ((ServerCallStreamObserver<ListUsageResponse>) answer).setOnCancelHandler(() -> {});
+        Thread.ofVirtual().name("usage").start(() -> {
+            Set<String> all = tasks.stream().map(Task::getId).collect(Collectors.toSet());
+            answer.onNext(ListUsageResponse.newBuilder().addAllTasks(measure(tasks, all).values()).build());
+            answer.onCompleted();
+        });
+    }
+
+    @Override
+    public Map<String, TaskUsage> measure(List<Task> tasks, Set<String> fresh) {
+        List<CompletableFuture<List<TaskUsage>>> answers = tasks.stream()
+                .collect(Collectors.groupingBy(Task::getNodeId, Collectors.mapping(Task::getId, Collectors.toList())))
+                .entrySet().stream()
+                .map(node -> ask(node.getKey(), node.getValue(), fresh))
+                .toList();
+        Map<String, TaskUsage> measured = new TreeMap<>();
+        answers.forEach(answer -> answer.join().forEach(usage -> measured.put(usage.getTaskId(), usage)));
+        return measured;
+    }
+
+    private CompletableFuture<List<TaskUsage>> ask(String nodeId, List<String> taskIds, Set<String> fresh) {
+        ReportingNode node = nodes.get(nodeId);
+        Node stored = store.view().get(Table.NODES, nodeId);
+        if (node == null || stored == null || stored.getStatus().getState() == NodeStatus.State.DOWN) {
+            return CompletableFuture.completedFuture(
+                    select(taskIds, UsageReport.getDefaultInstance(),
+                            "the node is disconnected, an older Osmia or a Docker Engine"));
+        }
+        UsageQuery.Builder query = UsageQuery.newBuilder()
+                .addAllTaskIds(taskIds)
+                .addAllFreshTaskIds(taskIds.stream().filter(fresh::contains).toList());
+        return node.ask(query, TIME_LIMIT).thenApply(report -> select(taskIds, report, "the node did not answer"));
+    }
+
+    /** An entry for each requested task and no other, so that a node cannot report on the tasks of other nodes. */
+    private static List<TaskUsage> select(List<String> taskIds, UsageReport report, String otherwise) {
+        Map<String, TaskUsage> reported = new HashMap<>();
+        report.getTasksList().forEach(usage -> reported.put(usage.getTaskId(), usage));
+        return taskIds.stream()
+                .map(id -> reported.getOrDefault(id,
+                        TaskUsage.newBuilder().setTaskId(id).setProblem(otherwise).build()))
+                .toList();
+    }
+
+    /** The nodes then call the next leader. */
+    @Deactivate
+    public void close() {
+        nodes.values()
+                .forEach(node -> node.end(Status.UNAVAILABLE.withDescription("this manager does not lead any more")));
+    }
+}
