@@ -47,6 +47,7 @@
     <module>bundles/dispatcher</module>
     <module>bundles/metrics</module>
     <module>bundles/drivers</module>
+    <module>bundles/autoscaler</module>
     <module>bundles/docker-api</module>
     <module>bundles/network</module>
     <module>bundles/node</module>
@@ -66,6 +67,7 @@
     <module>executors/shared</module>
     <module>strategies/binpack</module>
     <module>strategies/engine</module>
+    <module>strategies/load</module>
     <module>strategies/expression</module>
     <module>strategies/node</module>
     <module>strategies/random</module>
@@ -183,6 +185,7 @@
       <!-- our own modules -->
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-agent</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-allocator</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.osmia</groupId><artifactId>osmia-autoscaler</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-ca</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-containment</artifactId><version>${project.version}</version></dependency>
@@ -221,6 +224,7 @@
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-store</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-strategy-binpack</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.osmia</groupId><artifactId>osmia-metric-load</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-strategy-random</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-strategy-spread</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-volumes</artifactId><version>${project.version}</version></dependency>

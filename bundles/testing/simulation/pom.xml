@@ -18,11 +18,13 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-agent</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-allocator</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-api</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-autoscaler</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-constraint-node</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-containment</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-control</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-dispatcher</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-lib-grpc</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-metric-load</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-orchestrator</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-roles</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-transport</artifactId></dependency>

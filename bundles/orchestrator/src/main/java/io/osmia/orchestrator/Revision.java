@@ -1,6 +1,7 @@
 package io.osmia.orchestrator;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.osmia.wire.Autoscale;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
@@ -19,7 +20,8 @@ public final class Revision {
      *
      * @param read the service version that the client has read, which becomes the spec version
      */
-    public static Service of(Service stored, ServiceSpec spec, Version read) {
+    public static Service of(Service stored, ServiceSpec given, Version read) {
+        ServiceSpec spec = Autoscale.bounded(given);
         Service.Builder changed = stored.toBuilder().setSpec(spec).setSpecVersion(read);
         UpdateState state = stored.getUpdateStatus().getState();
         boolean paused = state == UpdateState.PAUSED || state == UpdateState.ROLLBACK_PAUSED;
@@ -71,6 +73,6 @@ public final class Revision {
                 carried.clearField(field);
             }
         }
-        return carried.build();
+        return Autoscale.bounded(carried.build());
     }
 }

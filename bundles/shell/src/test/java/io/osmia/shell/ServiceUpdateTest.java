@@ -56,6 +56,16 @@ class ServiceUpdateTest {
     }
 
     @Test
+    void emptySettingsOfAutoscalingAlsoRemoveItsQuery() {
+        Service.Builder before = Samples.service("web1id", "web", 3).toBuilder();
+        before.getSpecBuilder().getAnnotationsBuilder().clearLabels()
+                .putLabels("osmia.autoscale", "max=9,metric=prometheus,target=5")
+                .putLabels("osmia.autoscale.query", "up");
+
+        assertThat(updated(before.build(), "--autoscale", "").getSpec().getAnnotations().getLabelsMap()).isEmpty();
+    }
+
+    @Test
     void anotherLogDriverHasOptionsOfItsOwn() {
         Service.Builder before = Samples.service("web1id", "web", 3).toBuilder();
         before.getSpecBuilder().getTaskBuilder().getLogDriverBuilder().setName("syslog").putOptions("tag", "a");

@@ -1,5 +1,6 @@
 package io.osmia.store;
 
+import io.osmia.wire.Autoscale;
 import io.osmia.wire.DockerSocket;
 import io.osmia.wire.HostAccessLabels;
 import io.osmia.wire.NetworkLabels;
@@ -26,6 +27,7 @@ import java.util.Set;
 public enum Feature {
     DOCKER_SOCKET(3, "a Docker socket with swarm routes in a task"),
     HOST_ACCESS(3, "a device or privilege of the machine"),
+    AUTOSCALING(3, "autoscaling"),
     PERIODIC_JOB(3, "a job with a schedule"),
     REGISTRY_LOGIN(2, "a stored login to a registry"),
     ADOPTED_STORAGE(2, "a volume with existing storage"),
@@ -61,6 +63,9 @@ public enum Feature {
         }
         if (HostAccessLabels.isUsed(spec.getTask())) {
             used.add(HOST_ACCESS);
+        }
+        if (Autoscale.isWanted(spec)) {
+            used.add(AUTOSCALING);
         }
         if (ScheduleLabels.isPeriodic(spec)) {
             used.add(PERIODIC_JOB);

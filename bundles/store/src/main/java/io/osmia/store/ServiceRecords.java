@@ -3,7 +3,9 @@ package io.osmia.store;
 import com.google.protobuf.Any;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import io.osmia.wire.Autoscale;
 import io.osmia.wire.osmia.JobRuns;
+import io.osmia.wire.osmia.ScaleHistory;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.Extension;
 import io.osmia.wire.swarmkit.Resource;
@@ -21,6 +23,9 @@ public record ServiceRecords<T extends Message>(String kind, String description,
 
     public static final ServiceRecords<JobRuns> JOB_RUNS =
             new ServiceRecords<>("osmia.job-runs", "runs of periodic jobs", JobRuns.getDefaultInstance());
+
+    public static final ServiceRecords<ScaleHistory> SCALE_HISTORY =
+            new ServiceRecords<>(Autoscale.HISTORY, "changes of replicas by load", ScaleHistory.getDefaultInstance());
 
     /** The record of a service, or the empty one. */
     public T get(View view, String serviceId) {

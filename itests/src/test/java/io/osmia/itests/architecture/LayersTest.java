@@ -41,6 +41,7 @@ class LayersTest {
             Map.entry("allocator", Set.of("store", "wire", "roles")),
             // The constraint enforcer and global services use the scheduler's placement rules.
             Map.entry("orchestrator", Set.of("scheduler", "store", "wire", "roles", "api")),
+            Map.entry("autoscaler", Set.of("containment", "store", "wire", "roles", "api")),
             Map.entry("scheduler", Set.of("containment", "store", "wire", "roles", "api")),
             // The control service asks orchestrator which tasks are up to date, and ca for the root after a changed
             // configuration. For a plan it runs allocator, orchestrator and scheduler on a fork of the store.
@@ -76,6 +77,7 @@ class LayersTest {
             Map.entry("executor.docker", Set.of("executor.shared", "api")),
             Map.entry("executor.podman", Set.of("executor.shared", "api")),
             Map.entry("executor.process", Set.of("executor.shared", "api")),
+            Map.entry("metric.load", Set.of("api")),
             Map.entry("strategy.binpack", Set.of("api")),
             Map.entry("strategy.random", Set.of("api")),
             Map.entry("strategy.spread", Set.of("api")),
@@ -148,10 +150,13 @@ class LayersTest {
 
     @Test
     void pluginsKnowTheApiTheJdkAndTheirLibrariesAlone() {
-        classes().that().resideInAnyPackage("io.osmia.executor..", "io.osmia.strategy..", "io.osmia.constraint..")
+        classes().that()
+                .resideInAnyPackage("io.osmia.executor..", "io.osmia.strategy..", "io.osmia.constraint..",
+                        "io.osmia.metric..")
                 .should().onlyDependOnClassesThat().resideInAnyPackage(
                         "java..", "org.osgi..", "org.jspecify..", "org.slf4j..",
                         "io.osmia.api..", "io.osmia.executor..", "io.osmia.strategy..", "io.osmia.constraint..",
+                        "io.osmia.metric..",
                         "com.github.dockerjava..", "com.fasterxml.jackson..",
                         "javax.net..", "okhttp3..", "okio..", "com.google.gson..", "com.google.re2j..")
                 .check(OsmiaClasses.ALL);

@@ -4,6 +4,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import java.util.Set;
 
 /**
  * The classes of all modules, read once. Generated messages are left out: there are many of them, and they only depend
@@ -33,7 +34,7 @@ final class OsmiaClasses {
             return "";
         }
         String[] parts = name.split("\\.", -1);
-        boolean plugin = parts[2].equals("executor") || parts[2].equals("strategy") || parts[2].equals("constraint");
+        boolean plugin = Set.of("executor", "strategy", "constraint", "metric").contains(parts[2]);
         return plugin && parts.length > 3 ? parts[2] + "." + parts[3] : parts[2];
     }
 }

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,6 +99,26 @@ class StackFilesIT {
         changesNothing("-c " + Files.writeString(dir.resolve("exported.yml"), export.out()));
         changesNothing(
                 "-c " + Files.writeString(dir.resolve("config.yml"), manager.succeed("stack config " + files).out()));
+    }
+
+    @Test
+    void aServiceWithAutoscalingKeepsReplicasThatTheFileDoesNotName() throws Exception {
+        String files = "-c " + Files.writeString(dir.resolve("scaling.yml"), """
+                version: '3.9'
+                services:
+                  web:
+                    image: app
+                    deploy:
+                      labels: {osmia.autoscale: "min=2,max=9,cpu=70%"}
+                """);
+        docker(files);
+        manager.succeed("service scale --detach s_web=5");
+
+        changesNothing(files);
+        docker(files);
+
+        assertThat(specs().values()).extracting(spec -> spec.getReplicated().getReplicas()).containsExactly(5L);
+        assertThat(manager.succeed("stack export s").out()).doesNotContain("replicas");
     }
 
     private static String deploy(String files) {

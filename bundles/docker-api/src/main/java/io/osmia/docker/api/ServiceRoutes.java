@@ -122,7 +122,8 @@ final class ServiceRoutes {
                 .map(NetworkAttachmentConfig::getTarget)
                 .collect(Collectors.toSet());
         ServiceSpec given = withNetworkIds(request, ServiceSpecs.read(body), attached);
-        ServiceSpec.Builder spec = ServiceSpecs.merge(service.getSpec(), given, request.version()).toBuilder();
+        ServiceSpec merged = ServiceSpecs.merge(service.getSpec(), given, request.version());
+        ServiceSpec.Builder spec = ServiceSpecs.withScaledReplicas(merged, body, service.getSpec()).toBuilder();
         if (!spec.getTask().equals(service.getSpec().getTask())) {
             // Python's client sends back the inserted defaults when it scales. They are no reason to replace tasks.
             ServiceSpec filled = withDefaults(request, service).getSpec();

@@ -6,6 +6,7 @@ import io.osmia.docker.api.json.DockerJson;
 import io.osmia.docker.api.json.Json;
 import io.osmia.docker.api.json.SpecMerge;
 import io.osmia.listener.http.HttpException;
+import io.osmia.wire.Autoscale;
 import io.osmia.wire.DockerSocket;
 import io.osmia.wire.swarmkit.ReplicatedJob;
 import io.osmia.wire.swarmkit.RestartPolicy;
@@ -63,6 +64,13 @@ final class ServiceSpecs {
                     + stored.getTask().getGeneric().getKind() + "; change its program with 'osmia service update'");
         }
         return DockerSocket.mark(SpecMerge.of(stored, seen, given), stored);
+    }
+
+    /** Rule 3.11.2: a service with autoscaling keeps its replicas if the request names none. */
+    static ServiceSpec withScaledReplicas(ServiceSpec spec, JsonObject json, ServiceSpec stored) {
+        return Json.at(json, "Mode", "Replicated", "Replicas").isJsonNull()
+                ? Autoscale.withReplicas(spec, stored.getReplicated().getReplicas())
+                : spec;
     }
 
     /** The last part of the image's name and a random suffix, such as {@code redis_k3x9q}. */

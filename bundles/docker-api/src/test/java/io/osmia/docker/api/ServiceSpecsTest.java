@@ -2,6 +2,7 @@ package io.osmia.docker.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import com.google.gson.JsonObject;
 import io.osmia.docker.api.json.InvalidJsonException;
 import io.osmia.docker.api.json.Json;
 import io.osmia.listener.http.HttpException;
@@ -31,6 +32,20 @@ class ServiceSpecsTest {
                 .isEqualTo(3);
         assertThat(read("", "'RestartPolicy':{}").getTask().getRestart().getCondition())
                 .isEqualTo(RestartPolicy.RestartCondition.ANY);
+    }
+
+    @Test
+    void onlyAServiceWithAutoscalingKeepsReplicasThatARequestLeavesOut() throws HttpException {
+        ServiceSpec stored = read("'Mode':{'Replicated':{'Replicas':7}}", "");
+        ServiceSpec scaling = read("'Labels':{'osmia.autoscale':'max=9,cpu=70%'}", "");
+        JsonObject unnamed = Json.parse("{\"Mode\":{\"Replicated\":{}}}");
+        JsonObject named = Json.parse("{\"Mode\":{\"Replicated\":{\"Replicas\":1}}}");
+
+        assertThat(ServiceSpecs.withScaledReplicas(scaling, unnamed, stored).getReplicated().getReplicas())
+                .isEqualTo(7);
+        assertThat(ServiceSpecs.withScaledReplicas(scaling, named, stored).getReplicated().getReplicas()).isEqualTo(1);
+        assertThat(ServiceSpecs.withScaledReplicas(read("", ""), unnamed, stored).getReplicated().getReplicas())
+                .isEqualTo(1);
     }
 
     @Test

@@ -1,6 +1,9 @@
 package io.osmia.simulation;
 
 import io.osmia.allocator.internal.Allocator;
+import io.osmia.autoscaler.internal.Autoscaler;
+import io.osmia.autoscaler.internal.Measurer;
+import io.osmia.autoscaler.internal.MetricSources;
 import io.osmia.containment.Attempts;
 import io.osmia.dispatcher.internal.Dispatching;
 import io.osmia.dispatcher.internal.Pace;
@@ -8,6 +11,7 @@ import io.osmia.dispatcher.internal.SecretValues;
 import io.osmia.dispatcher.internal.SessionMessages;
 import io.osmia.dispatcher.internal.StatusWriter;
 import io.osmia.dispatcher.internal.Timing;
+import io.osmia.metric.load.ProcessorMetric;
 import io.osmia.orchestrator.internal.ConstraintEnforcer;
 import io.osmia.orchestrator.internal.GlobalOrchestrator;
 import io.osmia.orchestrator.internal.JobOrchestrator;
@@ -26,6 +30,7 @@ import io.osmia.store.loop.SteppedLoop;
 import io.osmia.volumes.internal.VolumePlan;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +43,7 @@ final class Leader implements AutoCloseable {
     private final LoopRunner loops;
     private final Dispatching dispatching;
     private final SteppedLoop dispatcher;
+    private @Nullable SteppedLoop autoscaler;
     private boolean alive = true;
 
     Leader(SimulatedCluster cluster, long term) {
@@ -80,6 +86,9 @@ final class Leader implements AutoCloseable {
         if (cluster.hasSchedules()) {
             runSchedules();
         }
+        if (cluster.hasAutoscaling()) {
+            runAutoscaler();
+        }
         if (cluster.hasVolumes()) {
             runVolumes();
         }
@@ -97,6 +106,18 @@ final class Leader implements AutoCloseable {
 
     void runSchedules() {
         add("job-timer", mortal, new JobTimer(cluster.clock()));
+    }
+
+    void runAutoscaler() {
+        MetricSources sources = new MetricSources(Attempts.DIRECT);
+        sources.add(new ProcessorMetric(), org.osgi.framework.Version.emptyVersion, 1);
+        Measurer measurer =
+                new Measurer(cluster.load(), sources, work -> cluster.after(cluster.chance().millis(100, 700), () -> {
+                    work.run();
+                    Objects.requireNonNull(autoscaler).wake();
+                }));
+        autoscaler =
+                loops.addUnstarted("autoscaler", new Reconciliation(mortal, term, new Autoscaler(measurer::measure)));
     }
 
     private Membership alone() {

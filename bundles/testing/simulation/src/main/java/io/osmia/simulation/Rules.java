@@ -70,6 +70,7 @@ final class Rules {
             if (next instanceof Subscription.Committed(var commit)) {
                 look(commit);
                 ScheduleRules.look(commit);
+                ScalingRules.look(commit);
             }
         }
     }

@@ -2,6 +2,7 @@ package io.osmia.simulation;
 
 import static io.osmia.store.ServiceRecords.JOB_RUNS;
 import io.osmia.store.By;
+import io.osmia.store.ServiceRecords;
 import io.osmia.store.Table;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.Node;
@@ -49,6 +50,9 @@ public final class Script {
      * service sum completions=9 ...    a job; also: concurrent=2, 'global-job' for one on each node
      * service sum ... every=1m         a periodic job; also: overlap=queue, missed=skip, timeout=5s, suspended=true
      * run sum                          a run of a periodic job by hand; show runs: the runs of all of them
+     * service web autoscale=max=9,...  replicas by load; show scaling: the changes of all services
+     * load web 560                     the processor load of all its tasks together, in percent of a core
+     * statistics a fails|returns       the node reports no usage
      * update web image=broken ...      change; also: rollback web, remove web
      * task web.1 fails|completes       its workload ends by itself
      * leader dies                      another one takes over some seconds later
@@ -102,6 +106,8 @@ public final class Script {
             case "service" -> users.create(
                     name, more.contains("global"), spec -> Settings.set(Settings.usual(spec), more));
             case "update" -> users.update(name, spec -> Settings.set(spec, more));
+            case "load" -> cluster.load().set(name, Long.parseLong(more.getFirst()));
+            case "statistics" -> cluster.load().silence(name, more.equals(List.of("fails")));
             case "run" -> users.run(name);
             case "rollback" -> users.rollBack(name);
             case "remove" -> users.removeService(name);
@@ -150,10 +156,20 @@ public final class Script {
     private List<String> show(String line) {
         List<String> lines = switch (line) {
             case "show nodes" -> nodes();
+            case "show scaling" -> scaling();
             case "show runs" -> runs();
             default -> tasks(line.equals("show all"));
         };
         return lines.isEmpty() ? List.of("nothing") : lines;
+    }
+
+    private List<String> scaling() {
+        return ServiceRecords.SCALE_HISTORY.serviceIds(cluster.view()).stream()
+                .flatMap(id -> ServiceRecords.SCALE_HISTORY.get(cluster.view(), id).getChangesList().stream()
+                        .map(change -> id + " "
+                                + LocalTime.ofInstant(Times.of(change.getTime()), ZoneOffset.UTC).withNano(0) + " "
+                                + change.getFrom() + " to " + change.getTo() + ": " + change.getReason()))
+                .toList();
     }
 
     private List<String> runs() {

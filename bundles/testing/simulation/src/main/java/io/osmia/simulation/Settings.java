@@ -1,5 +1,6 @@
 package io.osmia.simulation;
 
+import io.osmia.wire.Autoscale;
 import io.osmia.wire.DockerSocket;
 import io.osmia.wire.ScheduleLabels;
 import io.osmia.wire.Times;
@@ -75,6 +76,12 @@ final class Settings {
                 spec.getAnnotationsBuilder().putLabels(DockerSocket.LABEL, value);
                 spec.getTaskBuilder().getContainerBuilder().clearMounts().addMountsBuilder()
                         .setSource(DockerSocket.PATH).setTarget(DockerSocket.PATH);
+            }
+            case "autoscale" -> {
+                spec.getAnnotationsBuilder().removeLabels(Autoscale.LABEL);
+                if (!value.isEmpty()) {
+                    spec.getAnnotationsBuilder().putLabels(Autoscale.LABEL, value);
+                }
             }
             case "every" -> spec.getAnnotationsBuilder().putLabels(ScheduleLabels.SCHEDULE, "@every " + value);
             case "overlap", "missed", "timeout", "suspended" ->

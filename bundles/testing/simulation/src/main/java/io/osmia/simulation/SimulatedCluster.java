@@ -39,6 +39,7 @@ final class SimulatedCluster {
     private final SortedMap<String, Agent> agents = new TreeMap<>();
     private final History history = new History(timeline::now);
     private final Storage storage = new Storage(this);
+    private final Load load = new Load(this);
     private final Rules rules;
 
     private @Nullable Leader leader;
@@ -46,6 +47,7 @@ final class SimulatedCluster {
     private Faults faults = Faults.NONE;
     private boolean jobs;
     private boolean schedules;
+    private boolean autoscaling;
     private boolean volumes;
 
     SimulatedCluster(long seed) {
@@ -195,6 +197,22 @@ final class SimulatedCluster {
 
     boolean hasSchedules() {
         return schedules;
+    }
+
+    /** Enables the autoscaler; see {@link #haveJobs}. */
+    void haveAutoscaling() {
+        if (!autoscaling && leader != null) {
+            leader.runAutoscaler();
+        }
+        autoscaling = true;
+    }
+
+    boolean hasAutoscaling() {
+        return autoscaling;
+    }
+
+    Load load() {
+        return load;
     }
 
     /** Enables the loops for volumes; see {@link #haveJobs}. */

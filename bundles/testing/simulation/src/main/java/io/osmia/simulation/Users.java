@@ -6,6 +6,7 @@ import io.osmia.orchestrator.periodic.PeriodicJob;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
+import io.osmia.wire.Autoscale;
 import io.osmia.wire.Rejections;
 import io.osmia.wire.ScheduleLabels;
 import io.osmia.wire.swarmkit.Cluster;
@@ -71,7 +72,10 @@ final class Users {
         } else {
             spec.getReplicatedBuilder().setReplicas(1);
         }
-        ServiceSpec wanted = more.apply(spec).build();
+        ServiceSpec wanted = Autoscale.bounded(more.apply(spec).build());
+        if (Autoscale.isWanted(wanted)) {
+            cluster.haveAutoscaling();
+        }
         if (JobIteration.isJob(wanted)) {
             cluster.haveJobs();
         }

@@ -13,6 +13,7 @@ import io.osmia.store.Names;
 import io.osmia.store.StoreException;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
+import io.osmia.wire.Autoscale;
 import io.osmia.wire.ServiceDefaults;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
 import io.osmia.wire.swarmkit.CreateServiceResponse;
@@ -80,13 +81,14 @@ public final class ServiceCalls {
         StoreAccess.need(request.hasSpec());
         ServiceSpec spec = request.getSpec();
         Refusal.raise(ServiceRules.check(spec));
+        Refusal.raise(ServiceRules.replicas(spec, 1));
         Refusal.raise(ConstraintRules.check(spec, ServiceSpec.getDefaultInstance(), placement));
         // Invalid specs are reported first, so that users do not wait for a feature with a spec that would be refused
         // anyway.
         Refusal.raise(UnsupportedFields.in(SupportedFields.SERVICE, spec));
         Service service = Service.newBuilder()
                 .setId(store.ids().next())
-                .setSpec(spec)
+                .setSpec(Autoscale.bounded(spec))
                 // present and zero, so that its tasks are one group for the scheduler (rules 1.1.6, 4.1.5)
                 .setSpecVersion(Version.getDefaultInstance())
                 .build();
@@ -128,6 +130,7 @@ public final class ServiceCalls {
 
     private Service replace(Tx tx, Service stored, UpdateServiceRequest request) {
         StoreAccess.sameVersion(Table.SERVICES, stored, request.getServiceVersion());
+        Refusal.raise(ServiceRules.replicas(request.getSpec(), stored.getSpec().getReplicated().getReplicas()));
         Refusal.raise(UnsupportedFields.in(SupportedFields.SERVICE, request.getSpec(), stored.getSpec()));
         ServiceNetworks.prepare(tx, request.getSpec(), stored.getSpec(), store.ids());
         Service changed = Revision.of(stored, request.getSpec(), request.getServiceVersion());

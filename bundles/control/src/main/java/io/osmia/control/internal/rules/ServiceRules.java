@@ -1,6 +1,7 @@
 package io.osmia.control.internal.rules;
 
 import io.osmia.orchestrator.periodic.Schedule;
+import io.osmia.wire.Autoscale;
 import io.osmia.wire.swarmkit.ReplicatedJob;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.UpdateConfig;
@@ -18,8 +19,24 @@ public final class ServiceRules {
                 () -> mode(spec),
                 () -> updates(spec),
                 () -> Schedule.problem(spec).map(Refusal::invalid),
+                () -> Autoscale.problem(spec).map(Refusal::invalid),
                 () -> EndpointRules.check(spec),
                 () -> DockerSocketRules.check(spec));
+    }
+
+    /**
+     * Rule 3.11.2: refuses replicas that the client has chosen outside the bounds of autoscaling.
+     *
+     * @param unchosen the replicas that a client sends when its user names none
+     */
+    public static Optional<Refusal> replicas(ServiceSpec spec, long unchosen) {
+        long replicas = spec.getReplicated().getReplicas();
+        return Autoscale.of(spec)
+                .filter(scale -> replicas != unchosen && replicas != scale.clamp(replicas))
+                .map(scale -> Refusal
+                        .invalid("service " + spec.getAnnotations().getName() + " scales between " + scale.min()
+                                + " and " + scale.max() + " replicas, so it cannot have " + replicas
+                                + "; name no replicas, or change min and max in " + Autoscale.LABEL));
     }
 
     /** Rule 1.4.9; counts are unsigned on the wire and a peer may have put a negative number there. */

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.util.Durations;
 import io.osmia.control.internal.TestCluster;
 import io.osmia.store.Table;
+import io.osmia.wire.Autoscale;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
 import io.osmia.wire.swarmkit.GetServiceRequest;
+import io.osmia.wire.swarmkit.GlobalService;
 import io.osmia.wire.swarmkit.ListServicesRequest;
 import io.osmia.wire.swarmkit.NetworkAttachmentConfig;
 import io.osmia.wire.swarmkit.RemoveServiceRequest;
@@ -50,6 +52,34 @@ class ServiceCallsTest {
         assertThat(refusalOf(() -> create(spec)))
                 .startsWith("RESOURCE_EXHAUSTED: this is more than the cluster takes: with service web there would be"
                         + " 9999999999 tasks in all, the limit is ");
+    }
+
+    private static ServiceSpec.Builder scaling(String bounds, long replicas) {
+        ServiceSpec.Builder spec = spec("web");
+        spec.getAnnotationsBuilder().putLabels(Autoscale.LABEL, bounds + ",cpu=70%");
+        spec.getReplicatedBuilder().setReplicas(replicas);
+        return spec;
+    }
+
+    @Test
+    void replicasThatNobodyChoseMoveIntoTheBoundsOfAutoscaling() {
+        Service service = create(scaling("min=3,max=9", 1));
+        assertThat(service.getSpec().getReplicated().getReplicas()).isEqualTo(3);
+        assertThat(update(service, scaling("max=2", 3)).getSpec().getReplicated().getReplicas()).isEqualTo(2);
+    }
+
+    @Test
+    void chosenReplicasOutsideTheBoundsOfAutoscalingAreRefused() {
+        String refusal = "INVALID_ARGUMENT: service web scales between 3 and 9 replicas, so it cannot have ";
+        assertThat(refusalOf(() -> create(scaling("min=3,max=9", 10)))).startsWith(refusal + "10;");
+        Service service = create(scaling("min=3,max=9", 5));
+        assertThat(refusalOf(() -> update(service, scaling("min=3,max=9", 1)))).startsWith(refusal + "1;");
+    }
+
+    @Test
+    void aGlobalServiceCannotScale() {
+        assertThat(refusalOf(() -> create(scaling("max=9", 1).setGlobal(GlobalService.getDefaultInstance()))))
+                .startsWith("INVALID_ARGUMENT: osmia.autoscale='max=9,cpu=70%': only a replicated service can scale");
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.osmia.client.connect.SocketPath;
 import io.osmia.shell.Surroundings;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.wire.osmia.AuditGrpc;
+import io.osmia.wire.osmia.AutoscalingGrpc;
 import io.osmia.wire.osmia.ClientCertificatesGrpc;
 import io.osmia.wire.osmia.JobsGrpc;
 import io.osmia.wire.osmia.ManagerStateGrpc;
@@ -22,6 +23,7 @@ import io.osmia.wire.osmia.PlansGrpc;
 import io.osmia.wire.osmia.PluginsGrpc;
 import io.osmia.wire.osmia.RegistriesGrpc;
 import io.osmia.wire.osmia.ShellsGrpc;
+import io.osmia.wire.osmia.StatisticsGrpc;
 import io.osmia.wire.osmia.TaskExecsGrpc;
 import io.osmia.wire.osmia.VolumesGrpc;
 import io.osmia.wire.swarmkit.CAGrpc;
@@ -174,6 +176,14 @@ public final class NodeConnection {
 
     public NodesGrpc.NodesBlockingStub nodes() {
         return bounded(NodesGrpc.newBlockingStub(channel()));
+    }
+
+    public StatisticsGrpc.StatisticsBlockingStub statistics() {
+        return bounded(StatisticsGrpc.newBlockingStub(channel()));
+    }
+
+    public AutoscalingGrpc.AutoscalingBlockingStub autoscaling() {
+        return bounded(AutoscalingGrpc.newBlockingStub(channel()));
     }
 
     public JobsGrpc.JobsBlockingStub jobs() {

@@ -1,13 +1,18 @@
 package io.osmia.shell.internal.events;
 
+import com.google.protobuf.InvalidProtocolBufferException;
 import io.osmia.client.NodeName;
 import io.osmia.shell.internal.command.Slots;
+import io.osmia.wire.Autoscale;
 import io.osmia.wire.TaskFacts;
+import io.osmia.wire.osmia.ScaleChange;
+import io.osmia.wire.osmia.ScaleHistory;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.Meta;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeSpec;
 import io.osmia.wire.swarmkit.Object;
+import io.osmia.wire.swarmkit.Resource;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
@@ -62,12 +67,29 @@ record ChangedObject(String kind, String name, String id, Meta meta, String stat
                 var extension = object.getExtension();
                 yield named("extension", extension.getAnnotations(), extension.getId(), extension.getMeta());
             }
-            case RESOURCE -> {
-                var resource = object.getResource();
-                yield named(resource.getKind(), resource.getAnnotations(), resource.getId(), resource.getMeta());
-            }
+            case RESOURCE -> resource(object.getResource());
             case OBJECT_NOT_SET -> new ChangedObject("unknown", "", "", Meta.getDefaultInstance(), "");
         };
+    }
+
+    /** A scale history is shown as its service and its last change. */
+    private static ChangedObject resource(Resource resource) {
+        ScaleHistory history = scaleHistory(resource);
+        if (history.getChangesCount() == 0) {
+            return named(resource.getKind(), resource.getAnnotations(), resource.getId(), resource.getMeta());
+        }
+        ScaleChange last = history.getChangesList().getLast();
+        return new ChangedObject(resource.getKind(), history.getServiceName(),
+                resource.getId().replace(Autoscale.HISTORY + ".", ""),
+                resource.getMeta(), last.getFrom() + " to " + last.getTo() + ": " + last.getReason());
+    }
+
+    private static ScaleHistory scaleHistory(Resource resource) {
+        try {
+            return resource.getPayload().unpackSameTypeAs(ScaleHistory.getDefaultInstance());
+        } catch (InvalidProtocolBufferException otherPayload) {
+            return ScaleHistory.getDefaultInstance();
+        }
     }
 
     private static ChangedObject named(String kind, Annotations annotations, String id, Meta meta) {

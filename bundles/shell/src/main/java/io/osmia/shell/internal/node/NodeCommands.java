@@ -14,6 +14,7 @@ public final class NodeCommands {
                     Entry.command("ls", NodeLs::new).calling("Control/ListNodes"),
                     Entry.command("inspect", NodeInspect::new).calling("Control/GetNode"),
                     Entry.command("ps", NodePs::new).calling("Control/ListTasks"),
+                    Entry.command("top", NodeTop::new).calling("Statistics/ListUsage"),
                     Entry.command("update", NodeUpdate::new).calling("Control/UpdateNode"),
                     Entry.command("activate", NodeChange.Activate::new).calling("Control/UpdateNode"),
                     Entry.command("pause", NodeChange.Pause::new).calling("Control/UpdateNode"),

@@ -46,7 +46,8 @@ final class ScheduleFlags {
         }
     }
 
-    private static void set(Annotations.Builder annotations, String label, @Nullable String value) {
+    /** Null leaves the label as it is, and an empty value removes it. */
+    static void set(Annotations.Builder annotations, String label, @Nullable String value) {
         if (value != null && value.isEmpty()) {
             annotations.removeLabels(label);
         } else if (value != null) {

@@ -17,9 +17,11 @@ public final class ServiceCommands {
                     Entry.command("restart", ServiceRestart::new).calling("Control/UpdateService"),
                     Entry.command("rollback", ServiceRollback::new).calling("Control/UpdateService"),
                     Entry.command("scale", ServiceScale::new).calling("Control/UpdateService"),
+                    Entry.command("autoscaling", ServiceAutoscaling::new).calling("Autoscaling/GetAutoscaling"),
                     Entry.command("run", ServiceRun::new).calling("Jobs/RunJob"),
                     Entry.command("runs", ServiceRuns::new).calling("Jobs/ListJobRuns"),
                     Entry.command("ps", ServicePs::new).calling("Control/ListTasks"),
+                    Entry.command("top", ServiceTop::new).calling("Statistics/ListUsage"),
                     Entry.command("logs", ServiceLogs::new, "log").calling("Logs/SubscribeLogs"),
                     Entry.command("rm", ServiceRm::new, "remove").calling("Control/RemoveService")),
             "svc");

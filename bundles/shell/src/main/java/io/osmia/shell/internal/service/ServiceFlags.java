@@ -80,6 +80,9 @@ final class ServiceFlags {
     @Mixin
     private final ScheduleFlags schedule = new ScheduleFlags();
 
+    @Mixin
+    private final AutoscaleFlags autoscale = new AutoscaleFlags();
+
     @Option(names = "--strategy", paramLabel = "NAME", description = "Strategy that places the tasks, such as spread or binpack (see osmia strategy ls). An empty NAME: the default of the cluster.")
     private @Nullable String strategy;
 
@@ -123,6 +126,7 @@ final class ServiceFlags {
             update.mergeInto(spec);
             rollback.mergeInto(spec);
             schedule.mergeInto(spec.getAnnotationsBuilder());
+            autoscale.mergeInto(spec.getAnnotationsBuilder());
             log.mergeInto(
                     spec.getTask().getLogDriver(),
                     driver -> spec.getTaskBuilder().setLogDriver(driver),

@@ -9,6 +9,7 @@ import io.osmia.stack.internal.spec.NormalForm;
 import io.osmia.stack.internal.spec.StackSpecs;
 import io.osmia.stack.internal.spec.StackSpecs.Declared;
 import io.osmia.stack.internal.yaml.Findings;
+import io.osmia.wire.Autoscale;
 import io.osmia.wire.DockerSocket;
 import io.osmia.wire.PredefinedNetworks;
 import io.osmia.wire.ScheduleLabels;
@@ -140,6 +141,11 @@ public final class Planner {
             Declared<ServiceSpec> declared = specs.services().get(i);
             ServiceSpec.Builder spec = wanted.get(i);
             Service present = stored.remove(declared.name());
+            if (present != null && !declared.source().get("deploy").has("replicas")) {
+                // Rule 3.11.2: a service with autoscaling keeps its replicas.
+                spec = Autoscale.withReplicas(spec.build(), present.getSpec().getReplicated().getReplicas())
+                        .toBuilder();
+            }
             boolean releases = present != null
                     && !spec.getEndpoint().getPortsList().containsAll(present.getSpec().getEndpoint().getPortsList());
             Optional<TrialRequest> request = present == null ? Optional.of(create(spec)) : update(spec, present);

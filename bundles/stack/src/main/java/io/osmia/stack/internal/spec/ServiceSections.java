@@ -1,5 +1,6 @@
 package io.osmia.stack.internal.spec;
 
+import io.osmia.wire.Autoscale;
 import io.osmia.wire.ImageReference;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.Driver;
@@ -91,7 +92,8 @@ final class ServiceSections {
         TaskSpec task = spec.getTask();
         return new Section()
                 .putIf(!spec.hasReplicated(), "mode", spec.getModeCase())
-                .putIf(spec.hasReplicated(), "replicas", spec.getReplicated().getReplicas())
+                .putIf(spec.hasReplicated() && !Autoscale.isWanted(spec), "replicas",
+                        spec.getReplicated().getReplicas())
                 .putIf(spec.hasReplicatedJob(), "replicas", spec.getReplicatedJob().getTotalCompletions())
                 .putUnlessFirst("endpoint_mode", spec.getEndpoint().getMode())
                 .put("placement", new Section()

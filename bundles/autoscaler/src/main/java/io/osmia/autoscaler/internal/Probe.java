@@ -1,0 +1,25 @@
+package io.osmia.autoscaler.internal;
+
+import io.osmia.wire.Autoscale;
+import io.osmia.wire.TaskFacts;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.Task;
+import java.util.List;
+
+/**
+ * A request to measure the load of a service.
+ *
+ * @param tasks its tasks that are meant to run and have a node
+ * @param fresh whether other tasks run than at the last probe. The load was then shared differently for a part of the
+ *     period, so averages have to begin now
+ */
+public record Probe(Service service, Autoscale settings, List<Task> tasks, boolean fresh) {
+
+    long replicas() {
+        return service.getSpec().getReplicated().getReplicas();
+    }
+
+    List<Task> running() {
+        return tasks.stream().filter(TaskFacts::isRunning).toList();
+    }
+}

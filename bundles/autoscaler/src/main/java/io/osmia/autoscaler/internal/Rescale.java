@@ -1,0 +1,61 @@
+package io.osmia.autoscaler.internal;
+
+import static io.osmia.store.ServiceRecords.SCALE_HISTORY;
+import io.osmia.store.Table;
+import io.osmia.store.Tx;
+import io.osmia.store.loop.Edit;
+import io.osmia.wire.Autoscale;
+import io.osmia.wire.osmia.ScaleChange;
+import io.osmia.wire.osmia.ScaleHistory;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
+import java.util.Set;
+
+/**
+ * Sets the replicas of a service, and records why (rule 3.11.5). The spec version and the update status stay, so no task
+ * becomes outdated.
+ *
+ * @param measured the service as it was measured
+ */
+record Rescale(Service measured, long replicas, String reason) implements Edit {
+
+    private static final int KEPT = 10;
+
+    private static final Set<UpdateState> UNFINISHED =
+            Set.of(UpdateState.UPDATING, UpdateState.PAUSED, UpdateState.ROLLBACK_STARTED, UpdateState.ROLLBACK_PAUSED);
+
+    /** Whether an update or a rollback runs, is paused or waits for promotion. */
+    static boolean isUpdating(Service service) {
+        return UNFINISHED.contains(service.getUpdateStatus().getState());
+    }
+
+    @Override
+    public void apply(Tx tx) {
+        Service stored = tx.get(Table.SERVICES, measured.getId());
+        if (stored == null || !stored.getSpec().equals(measured.getSpec()) || isUpdating(stored)) {
+            return;
+        }
+        Service.Builder scaled = stored.toBuilder().setSpec(Autoscale.withReplicas(stored.getSpec(), replicas));
+        if (stored.hasPreviousSpec()) {
+            // A rollback then restores the former tasks, but not the replicas of a former load.
+            scaled.setPreviousSpec(Autoscale.withReplicas(stored.getPreviousSpec(), replicas));
+        }
+        tx.update(Table.SERVICES, scaled.build());
+        ScaleHistory.Builder history = SCALE_HISTORY.get(tx, stored.getId()).toBuilder()
+                .setServiceName(stored.getSpec().getAnnotations().getName())
+                .addChanges(ScaleChange.newBuilder()
+                        .setTime(tx.now())
+                        .setFrom(stored.getSpec().getReplicated().getReplicas())
+                        .setTo(replicas)
+                        .setReason(reason));
+        while (history.getChangesCount() > KEPT) {
+            history.removeChanges(0);
+        }
+        SCALE_HISTORY.put(tx, stored.getId(), history.build());
+    }
+
+    @Override
+    public String describe() {
+        return "scaling of service " + measured.getId() + " to " + replicas;
+    }
+}

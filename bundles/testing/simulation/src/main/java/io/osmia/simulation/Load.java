@@ -1,0 +1,59 @@
+package io.osmia.simulation;
+
+import io.osmia.roles.ClusterUsage;
+import io.osmia.wire.osmia.TaskUsage;
+import io.osmia.wire.swarmkit.Task;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** The processor load of services. The workloads of a service that really run share its load equally. */
+final class Load implements ClusterUsage {
+
+    private static final long NANO_CPUS_OF_A_PERCENT = 10_000_000;
+
+    private final SimulatedCluster cluster;
+    private final Map<String, Long> percents = new TreeMap<>();
+    private final Set<String> silentNodes = new TreeSet<>();
+
+    Load(SimulatedCluster cluster) {
+        this.cluster = cluster;
+    }
+
+    /** @param percent of one core, for all its tasks together */
+    void set(String service, long percent) {
+        cluster.history().add("the load of %s is %d %%", service, percent);
+        percents.put(service, percent);
+    }
+
+    /** Whether the node reports no statistics, like a Docker Engine. */
+    void silence(String node, boolean silent) {
+        cluster.history().add("node %s is silent: %s", node, silent);
+        if (silent) {
+            silentNodes.add(node);
+        } else {
+            silentNodes.remove(node);
+        }
+    }
+
+    @Override
+    public Map<String, TaskUsage> measure(List<Task> tasks, Set<String> fresh) {
+        List<Task> running = cluster.agents().stream().flatMap(agent -> agent.workloads().stream()).toList();
+        Map<String, TaskUsage> measured = new TreeMap<>();
+        for (Task task : tasks) {
+            TaskUsage.Builder usage = TaskUsage.newBuilder().setTaskId(task.getId());
+            if (silentNodes.contains(task.getNodeId())
+                    || running.stream().noneMatch(other -> other.getId().equals(task.getId()))) {
+                usage.setProblem("the node did not answer");
+            } else {
+                long sharing =
+                        running.stream().filter(other -> other.getServiceId().equals(task.getServiceId())).count();
+                usage.setNanoCpus(percents.getOrDefault(task.getServiceId(), 0L) * NANO_CPUS_OF_A_PERCENT / sharing);
+            }
+            measured.put(task.getId(), usage.build());
+        }
+        return measured;
+    }
+}
