@@ -54,6 +54,7 @@ final class Cli implements AutoCloseable {
     final FakeNodePlugins nodePlugins = new FakeNodePlugins();
     final FakeLogBroker broker = new FakeLogBroker();
     final FakeTaskExecs execs = new FakeTaskExecs();
+    final FakePlans plans = new FakePlans();
     /** The read consistency that each call requested; an empty string if it requested none. */
     final List<String> reads = new CopyOnWriteArrayList<>();
     final List<Plugin> plugins = new CopyOnWriteArrayList<>();
@@ -87,7 +88,8 @@ final class Cli implements AutoCloseable {
                 socket(),
                 tls,
                 reads,
-                Stream.concat(Stream.of(control, watch, new FakePlugins(), nodePlugins, broker, execs, new FakeLogs()),
+                Stream.concat(
+                        Stream.of(control, watch, new FakePlugins(), nodePlugins, broker, execs, plans, new FakeLogs()),
                         manager.services().stream())
                         .toList());
         environment.put("SWARM_SOCKET", socket().toString());
