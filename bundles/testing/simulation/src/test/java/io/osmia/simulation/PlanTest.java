@@ -144,6 +144,19 @@ class PlanTest {
     }
 
     @Test
+    void aStalledUpdateContinuesWhenANodeMakesRoom() {
+        users.update("web", spec -> Settings.set(spec, List.of("replicas=6")));
+        cluster.run(Duration.ofMinutes(1));
+        users.update("web", spec -> Settings.set(spec, List.of("image=steady-2", "order=start-first")));
+        cluster.run(Duration.ofMinutes(1));
+
+        GetPlanResponse plan = plan(PlanChange.newBuilder().setAddNodes(AddedNodes.newBuilder().setLikeNodeId("a").setCount(1)));
+
+        assertThat(plan.getOutcome()).isEqualTo(GetPlanResponse.Outcome.CHANGE);
+        assertThat(plan.getServices(0).getReplaced()).isEqualTo(6);
+    }
+
+    @Test
     void aJobRunsToItsEnd() {
         PlanChange.Builder job = PlanChange.newBuilder();
         ServiceSpec.Builder spec = job.getCreateServiceBuilder().getSpecBuilder();

@@ -5,6 +5,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.osmia.wire.GoDuration;
 import io.osmia.wire.osmia.FieldChange;
+import io.osmia.wire.swarmkit.Annotations;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -42,8 +43,8 @@ final class SpecDifference {
             } else if (field.isRepeated()) {
                 compareLists(path, field, (List<?>) old, (List<?>) next);
             } else if (old.equals(next)) {
-                // An empty message may have a meaning, such as the mode "global".
-                if (before.hasField(field) != after.hasField(field)) {
+                // An empty message may have a meaning, such as the mode "global". Empty annotations have none.
+                if (before.hasField(field) != after.hasField(field) && !(old instanceof Annotations)) {
                     add(path, value(before, field), value(after, field));
                 }
             } else if (old instanceof Message message && !(old instanceof com.google.protobuf.Duration)) {
