@@ -48,6 +48,9 @@ final class PlanRules {
                 .map(service -> service.getSpec().getAnnotations().getName()).distinct().toList()) {
             Optional<ServicePlan> planned =
                     plan.getServicesList().stream().filter(each -> each.getName().equals(name)).findFirst();
+            if (isUpdating(before, name)) {
+                continue; // a plan continues an update as a new leader does, without the progress in this leader's memory
+            }
             if (planned.isPresent()) {
                 checkNumbers(planned.get());
                 if (plan.getServicesCount() == 1 && !wavesOverlap(name)) {
@@ -61,12 +64,15 @@ final class PlanRules {
 
     /** With several slots at a time, the speed of tasks decides which old tasks have gone when a new one is placed. */
     private boolean wavesOverlap(String name) {
-        return before.find(Table.SERVICES, By.name(name)).stream().anyMatch(service -> {
-            boolean updated = states.stream().map(view -> view.get(Table.SERVICES, service.getId()))
-                    .anyMatch(later -> later != null
-                            && later.getUpdateStatus().getState() == UpdateStatus.UpdateState.UPDATING);
-            return updated && service.getSpec().getUpdate().getParallelism() > 1;
-        });
+        return states.stream().anyMatch(view -> isUpdating(view, name))
+                && before.find(Table.SERVICES, By.name(name)).stream()
+                        .anyMatch(service -> service.getSpec().getUpdate().getParallelism() > 1);
+    }
+
+    private static boolean isUpdating(View view, String name) {
+        return view.find(Table.SERVICES, By.name(name)).stream().map(service -> service.getUpdateStatus().getState())
+                .anyMatch(state -> state == UpdateStatus.UpdateState.UPDATING
+                        || state == UpdateStatus.UpdateState.ROLLBACK_STARTED);
     }
 
     private void checkNumbers(ServicePlan plan) {

@@ -150,7 +150,8 @@ class PlanTest {
         users.update("web", spec -> Settings.set(spec, List.of("image=steady-2", "order=start-first")));
         cluster.run(Duration.ofMinutes(1));
 
-        GetPlanResponse plan = plan(PlanChange.newBuilder().setAddNodes(AddedNodes.newBuilder().setLikeNodeId("a").setCount(1)));
+        GetPlanResponse plan =
+                plan(PlanChange.newBuilder().setAddNodes(AddedNodes.newBuilder().setLikeNodeId("a").setCount(1)));
 
         assertThat(plan.getOutcome()).isEqualTo(GetPlanResponse.Outcome.CHANGE);
         assertThat(plan.getServices(0).getReplaced()).isEqualTo(6);

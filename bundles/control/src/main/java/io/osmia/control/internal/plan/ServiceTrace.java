@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What happens to the tasks of one service in a dry run. */
@@ -41,6 +42,10 @@ final class ServiceTrace {
         SlotChange(Instant began, long slot) {
             this.began = began;
             this.slot = slot;
+        }
+
+        boolean concernsNode() {
+            return Stream.of(old, next).anyMatch(task -> task != null && !task.getNodeId().isEmpty());
         }
 
         PlanStep.Action action() {
@@ -90,8 +95,9 @@ final class ServiceTrace {
         replicatedJob = service.getSpec().hasReplicatedJob();
     }
 
+    /** A stalled update may exchange pending tasks when the plan takes it over; that alone is no effect of the change. */
     boolean isAffected() {
-        return requested || !slots.isEmpty() || fewest < runningBefore;
+        return requested || fewest < runningBefore || slots.values().stream().anyMatch(SlotChange::concernsNode);
     }
 
     /** Whether the task is meant to run and has not ended. */
@@ -128,7 +134,9 @@ final class ServiceTrace {
                 && (removed || (!isLive(task) && task.getStatus().getState() != TaskState.COMPLETE))) {
             SlotChange slot = slot(task, now);
             slot.old = former;
-            slot.next = slot.created ? slot.next : null;
+            if (slot.next != null && slot.next.getId().equals(task.getId())) {
+                slot.next = null; // the task was placed in this plan, and now stops
+            }
         } else if (isLive(task) && !Rejections.isOnNode(former) && Rejections.isOnNode(task)) {
             slot(task, now).next = task;
         }
