@@ -16,6 +16,7 @@ import io.osmia.wire.osmia.PlacementsGrpc;
 import io.osmia.wire.osmia.PlansGrpc;
 import io.osmia.wire.osmia.PluginsGrpc;
 import io.osmia.wire.osmia.RegistriesGrpc;
+import io.osmia.wire.osmia.RevisionsGrpc;
 import io.osmia.wire.osmia.StatisticsGrpc;
 import io.osmia.wire.osmia.TaskExecsGrpc;
 import io.osmia.wire.osmia.TaskLogsGrpc;
@@ -69,6 +70,7 @@ record KnownService(
             led(JobsGrpc.SERVICE_NAME, JobsGrpc::getServiceDescriptor, KnownService::unavailable),
             led(StatisticsGrpc.SERVICE_NAME, StatisticsGrpc::getServiceDescriptor, KnownService::unavailable),
             led(AutoscalingGrpc.SERVICE_NAME, AutoscalingGrpc::getServiceDescriptor, KnownService::unavailable),
+            led(RevisionsGrpc.SERVICE_NAME, RevisionsGrpc::getServiceDescriptor, KnownService::unavailable),
             led(VolumesGrpc.SERVICE_NAME, VolumesGrpc::getServiceDescriptor, KnownService::unavailable),
             led(RegistriesGrpc.SERVICE_NAME, RegistriesGrpc::getServiceDescriptor, KnownService::unavailable),
             led(TrialsGrpc.SERVICE_NAME, TrialsGrpc::getServiceDescriptor, KnownService::unavailable),

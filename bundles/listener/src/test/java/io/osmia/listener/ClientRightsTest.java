@@ -32,6 +32,7 @@ class ClientRightsTest {
             "osmia.v1.Plugins/ListPlugins", "docker.swarmkit.v1.Watch/Watch", CONTROL + "ListClusters",
             "osmia.v1.Statistics/ListUsage", "osmia.v1.Autoscaling/GetAutoscaling",
             "osmia.v1.Jobs/ListJobRuns", "osmia.v1.ManagerState/GetManagerStatus", "grpc.health.v1.Health/Check",
+            "osmia.v1.Revisions/ListRevisions",
             "osmia.v1.Plans/GetPlan", "osmia.v1.Convergence/WatchConvergence");
 
     private static final List<String> CHANGES = List.of(

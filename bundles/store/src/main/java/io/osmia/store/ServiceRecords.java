@@ -6,9 +6,11 @@ import com.google.protobuf.Message;
 import io.osmia.wire.Autoscale;
 import io.osmia.wire.osmia.JobRuns;
 import io.osmia.wire.osmia.ScaleHistory;
+import io.osmia.wire.osmia.ServiceRevisions;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.Extension;
 import io.osmia.wire.swarmkit.Resource;
+import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,6 +28,13 @@ public record ServiceRecords<T extends Message>(String kind, String description,
 
     public static final ServiceRecords<ScaleHistory> SCALE_HISTORY =
             new ServiceRecords<>(Autoscale.HISTORY, "changes of replicas by load", ScaleHistory.getDefaultInstance());
+
+    public static final ServiceRecords<ServiceRevisions> REVISIONS =
+            new ServiceRecords<>("osmia.revisions", "histories of services", ServiceRevisions.getDefaultInstance());
+
+    /** Has several records for a service, so its keys are the id of the service and the number of the revision. */
+    public static final ServiceRecords<ServiceSpec> FORMER_SPECS =
+            new ServiceRecords<>("osmia.former-specs", "former specs of services", ServiceSpec.getDefaultInstance());
 
     /** The record of a service, or the empty one. */
     public T get(View view, String serviceId) {

@@ -15,6 +15,7 @@ import io.osmia.wire.osmia.OsmiaProto;
 import io.osmia.wire.osmia.PlacementProto;
 import io.osmia.wire.osmia.PlanProto;
 import io.osmia.wire.osmia.RegistryProto;
+import io.osmia.wire.osmia.RevisionsProto;
 import io.osmia.wire.osmia.ShellProto;
 import io.osmia.wire.osmia.StatisticsProto;
 import io.osmia.wire.osmia.TrialProto;
@@ -57,6 +58,7 @@ public record MethodRoles(List<String> roles, boolean insecure, ClientAccess.Rol
             ConvergenceProto.getDescriptor(),
             JobsProto.getDescriptor(),
             PlanProto.getDescriptor(),
+            RevisionsProto.getDescriptor(),
             AccessProto.getDescriptor(),
             RegistryProto.getDescriptor(),
             TrialProto.getDescriptor(),

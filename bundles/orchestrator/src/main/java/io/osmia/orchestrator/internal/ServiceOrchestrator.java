@@ -1,6 +1,7 @@
 package io.osmia.orchestrator.internal;
 
 import io.osmia.orchestrator.DirtyCheck;
+import io.osmia.orchestrator.SpecHistory;
 import io.osmia.roles.Ids;
 import io.osmia.scheduler.PlacementRules;
 import io.osmia.store.By;
@@ -204,7 +205,7 @@ abstract class ServiceOrchestrator implements Reconciler {
 
     /** Rebuilds the state of a former leader from the store (rule 3.8). */
     private List<Edit> takeOver(View view, Instant now) {
-        List<Edit> edits = new ArrayList<>();
+        List<Edit> edits = new ArrayList<>(SpecHistory.leftovers(view));
         for (Service service : view.find(Table.SERVICES, By.ALL)) {
             if (owns(service.getSpec())) {
                 known.add(service.getId());

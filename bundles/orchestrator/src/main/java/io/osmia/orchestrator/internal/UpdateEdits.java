@@ -1,5 +1,6 @@
 package io.osmia.orchestrator.internal;
 
+import io.osmia.orchestrator.SpecHistory;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.loop.Edit;
@@ -63,6 +64,7 @@ final class UpdateEdits {
                 former.setSpecVersion(service.getPreviousSpecVersion());
             }
             tx.update(Table.SERVICES, former.build());
+            SpecHistory.add(tx, service, former.getSpec(), "automatic rollback");
         }
 
         @Override

@@ -1,6 +1,7 @@
 package io.osmia.simulation;
 
 import io.osmia.orchestrator.JobIteration;
+import io.osmia.orchestrator.SpecHistory;
 import io.osmia.scheduler.PlacementRules.Match;
 import io.osmia.store.By;
 import io.osmia.store.Table;
@@ -101,6 +102,8 @@ final class Outcome {
         Set<String> wanted = new TreeSet<>();
         for (Service service : view.find(Table.SERVICES, By.ALL)) {
             List<Task> tasks = view.find(Table.TASKS, By.service(service.getId()));
+            require(SpecHistory.of(view, service).stream().allMatch(kept -> kept.hasTime() && kept.hasSpec()),
+                    "each change of a spec is in the history", service.getId());
             if (JobIteration.isJob(service.getSpec())) {
                 job(service, tasks, nodes);
                 continue;

@@ -1,6 +1,7 @@
 package io.osmia.simulation;
 
 import static io.osmia.store.ServiceRecords.JOB_RUNS;
+import io.osmia.orchestrator.SpecHistory;
 import io.osmia.store.By;
 import io.osmia.store.ServiceRecords;
 import io.osmia.store.Table;
@@ -58,6 +59,7 @@ public final class Script {
      * leader dies                      another one takes over some seconds later
      * clock +2h                        the time of day is set, here forward
      * after 30s                        time passes
+     * show history                     the revisions of all services
      * show                             all tasks that are wanted; show all: the ended ones too; show nodes: nodes and their load
      * </pre>
      *
@@ -158,6 +160,7 @@ public final class Script {
             case "show nodes" -> nodes();
             case "show scaling" -> scaling();
             case "show runs" -> runs();
+            case "show history" -> history();
             default -> tasks(line.equals("show all"));
         };
         return lines.isEmpty() ? List.of("nothing") : lines;
@@ -169,6 +172,14 @@ public final class Script {
                         .map(change -> id + " "
                                 + LocalTime.ofInstant(Times.of(change.getTime()), ZoneOffset.UTC).withNano(0) + " "
                                 + change.getFrom() + " to " + change.getTo() + ": " + change.getReason()))
+                .toList();
+    }
+
+    private List<String> history() {
+        return cluster.view().find(Table.SERVICES, By.ALL).stream()
+                .flatMap(service -> SpecHistory.of(cluster.view(), service).stream()
+                        .map(revision -> service.getId() + " " + revision.getNumber() + " by " + revision.getAuthor()
+                                + ": " + revision.getSpec().getTask().getContainer().getImage()))
                 .toList();
     }
 

@@ -2,6 +2,7 @@ package io.osmia.simulation;
 
 import io.osmia.orchestrator.JobIteration;
 import io.osmia.orchestrator.Revision;
+import io.osmia.orchestrator.SpecHistory;
 import io.osmia.orchestrator.periodic.PeriodicJob;
 import io.osmia.store.By;
 import io.osmia.store.Table;
@@ -87,7 +88,7 @@ final class Users {
                 .setSpec(wanted)
                 .setSpecVersion(io.osmia.wire.swarmkit.Version.getDefaultInstance())
                 .build();
-        write(tx -> tx.create(Table.SERVICES, JobIteration.first(service, tx.now())));
+        write(tx -> SpecHistory.begin(tx, tx.create(Table.SERVICES, JobIteration.first(service, tx.now())), "user"));
     }
 
     void network(String name, boolean ingress) {
@@ -118,6 +119,7 @@ final class Users {
             }
             Service changed = Revision.of(service, spec.build(), service.getMeta().getVersion());
             tx.update(Table.SERVICES, JobIteration.next(changed, tx.now()));
+            SpecHistory.add(tx, service, changed.getSpec(), "user");
         });
     }
 
@@ -133,6 +135,7 @@ final class Users {
                         .setPreviousSpecVersion(service.getSpecVersion());
                 back.clearUpdateStatus().getUpdateStatusBuilder().setState(UpdateState.ROLLBACK_STARTED);
                 tx.update(Table.SERVICES, JobIteration.next(back.build(), tx.now()));
+                SpecHistory.add(tx, service, back.getSpec(), "user");
             }
         });
     }
@@ -143,7 +146,10 @@ final class Users {
     }
 
     void removeService(String name) {
-        write(tx -> tx.delete(Table.SERVICES, name));
+        write(tx -> {
+            tx.delete(Table.SERVICES, name);
+            SpecHistory.remove(tx, name);
+        });
     }
 
     static UnaryOperator<ServiceSpec.Builder> replicas(long replicas) {

@@ -7,14 +7,19 @@ import io.osmia.control.internal.support.SupportedFields;
 import io.osmia.control.internal.support.UnsupportedFields;
 import io.osmia.orchestrator.JobIteration;
 import io.osmia.orchestrator.Revision;
+import io.osmia.orchestrator.SpecHistory;
 import io.osmia.scheduler.PlacementRules;
 import io.osmia.store.By;
 import io.osmia.store.Names;
 import io.osmia.store.StoreException;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
+import io.osmia.store.View;
+import io.osmia.transport.Caller;
 import io.osmia.wire.Autoscale;
 import io.osmia.wire.ServiceDefaults;
+import io.osmia.wire.osmia.ListRevisionsRequest;
+import io.osmia.wire.osmia.ListRevisionsResponse;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
 import io.osmia.wire.swarmkit.CreateServiceResponse;
 import io.osmia.wire.swarmkit.GetServiceRequest;
@@ -92,11 +97,14 @@ public final class ServiceCalls {
                 // present and zero, so that its tasks are one group for the scheduler (rules 1.1.6, 4.1.5)
                 .setSpecVersion(Version.getDefaultInstance())
                 .build();
+        String author = author();
         Service created = store.write(tx -> {
             Refusal.raise(ServiceNetworks.conflict(tx, service.getId(), spec, ServiceSpec.getDefaultInstance()));
             ServiceNetworks.prepare(tx, spec, ServiceSpec.getDefaultInstance(), store.ids());
             Refusal.raise(ServicePayloads.missing(tx, spec));
-            return create(tx, JobIteration.first(service, store.now()));
+            Service stored = create(tx, JobIteration.first(service, store.now()));
+            SpecHistory.begin(tx, stored, author);
+            return stored;
         });
         return CreateServiceResponse.newBuilder().setService(created).build();
     }
@@ -112,20 +120,37 @@ public final class ServiceCalls {
         Refusal.raise(ServiceRules.check(request.getSpec()));
         Service known = StoreAccess.existing(store.view(), Table.SERVICES, request.getServiceId());
         Refusal.raise(ConstraintRules.check(request.getSpec(), known.getSpec(), placement));
-        Service updated = store.write(tx -> update(tx, request));
+        String author = author();
+        Service updated = store.write(tx -> update(tx, request, author));
         return UpdateServiceResponse.newBuilder().setService(updated).build();
     }
 
     /** Checks the differences between the specs before the version, as SwarmKit does (rule 1.4.18). */
-    private Service update(Tx tx, UpdateServiceRequest request) {
+    private Service update(Tx tx, UpdateServiceRequest request, String author) {
         Service stored = StoreAccess.existing(tx, Table.SERVICES, request.getServiceId());
         Refusal.raise(ServiceNetworks.conflict(tx, stored.getId(), request.getSpec(), stored.getSpec()));
         Refusal.raise(ServiceChange.objection(tx, stored.getSpec(), request.getSpec()));
-        return switch (request.getRollback()) {
+        Service updated = switch (request.getRollback()) {
             case NONE -> replace(tx, stored, request);
             case PREVIOUS -> rollBack(tx, stored, request);
             case UNRECOGNIZED -> throw Refusal.INVALID_ARGUMENT.exception();
         };
+        SpecHistory.add(tx, stored, updated.getSpec(), author);
+        return updated;
+    }
+
+    /** The name of the caller for the history. Only the thread of the call knows it. */
+    private static String author() {
+        Caller caller = Caller.KEY.get();
+        if (caller == null) {
+            return "";
+        }
+        return caller.isClient() ? caller.nodeId() : "node " + caller.nodeId();
+    }
+
+    public static ListRevisionsResponse revisions(View view, ListRevisionsRequest request) {
+        Service service = StoreAccess.existing(view, Table.SERVICES, request.getServiceId());
+        return ListRevisionsResponse.newBuilder().addAllRevisions(SpecHistory.of(view, service)).build();
     }
 
     private Service replace(Tx tx, Service stored, UpdateServiceRequest request) {
@@ -153,6 +178,7 @@ public final class ServiceCalls {
         store.write(tx -> {
             Service stored = StoreAccess.existing(tx, Table.SERVICES, request.getServiceId());
             tx.delete(Table.SERVICES, stored.getId());
+            SpecHistory.remove(tx, stored.getId());
             return stored;
         });
         return RemoveServiceResponse.getDefaultInstance();

@@ -1,7 +1,6 @@
 package io.osmia.control.internal.calls;
 
-import com.google.protobuf.InvalidProtocolBufferException;
-import io.osmia.wire.swarmkit.ContainerSpec;
+import io.osmia.wire.TaskCredentials;
 import io.osmia.wire.swarmkit.GetServiceResponse;
 import io.osmia.wire.swarmkit.GetTaskResponse;
 import io.osmia.wire.swarmkit.ListServicesResponse;
@@ -61,43 +60,16 @@ final class ViewerRedaction {
     private static Service service(Service service) {
         Service.Builder shown = service.toBuilder();
         if (service.getSpec().hasTask()) {
-            shown.getSpecBuilder().setTask(spec(service.getSpec().getTask()));
+            shown.getSpecBuilder().setTask(TaskCredentials.removed(service.getSpec().getTask()));
         }
         if (service.getPreviousSpec().hasTask()) {
-            shown.getPreviousSpecBuilder().setTask(spec(service.getPreviousSpec().getTask()));
+            shown.getPreviousSpecBuilder().setTask(TaskCredentials.removed(service.getPreviousSpec().getTask()));
         }
         return shown.build();
     }
 
     private static Task task(Task task) {
-        TaskSpec shown = spec(task.getSpec());
+        TaskSpec shown = TaskCredentials.removed(task.getSpec());
         return shown.equals(task.getSpec()) ? task : task.toBuilder().setSpec(shown).build();
-    }
-
-    static TaskSpec spec(TaskSpec spec) {
-        if (spec.getContainer().hasPullOptions()) {
-            return spec.toBuilder().setContainer(container(spec.getContainer())).build();
-        }
-        return spec.getGeneric().getPayload().getTypeUrl().endsWith(ContainerSpec.getDescriptor().getFullName())
-                ? generic(spec)
-                : spec;
-    }
-
-    private static TaskSpec generic(TaskSpec spec) {
-        try {
-            ContainerSpec payload = ContainerSpec.parseFrom(spec.getGeneric().getPayload().getValue());
-            if (!payload.hasPullOptions()) {
-                return spec;
-            }
-            TaskSpec.Builder shown = spec.toBuilder();
-            shown.getGenericBuilder().getPayloadBuilder().setValue(container(payload).toByteString());
-            return shown.build();
-        } catch (InvalidProtocolBufferException notAContainerSpec) {
-            return spec;
-        }
-    }
-
-    private static ContainerSpec container(ContainerSpec container) {
-        return container.toBuilder().setPullOptions(ContainerSpec.PullOptions.getDefaultInstance()).build();
     }
 }

@@ -22,6 +22,7 @@ import io.osmia.wire.osmia.PlacementsGrpc;
 import io.osmia.wire.osmia.PlansGrpc;
 import io.osmia.wire.osmia.PluginsGrpc;
 import io.osmia.wire.osmia.RegistriesGrpc;
+import io.osmia.wire.osmia.RevisionsGrpc;
 import io.osmia.wire.osmia.ShellsGrpc;
 import io.osmia.wire.osmia.StatisticsGrpc;
 import io.osmia.wire.osmia.TaskExecsGrpc;
@@ -193,6 +194,10 @@ public final class NodeConnection {
     /** The deadline is longer than the leader's limit for a plan. */
     public PlansGrpc.PlansBlockingStub plans() {
         return PlansGrpc.newBlockingStub(channel()).withDeadlineAfter(PLAN_BOUND);
+    }
+
+    public RevisionsGrpc.RevisionsBlockingStub revisions() {
+        return bounded(RevisionsGrpc.newBlockingStub(channel()));
     }
 
     public RegistriesGrpc.RegistriesBlockingStub registries() {

@@ -16,6 +16,7 @@ public final class ServiceCommands {
                     Entry.command("update", ServiceUpdate::new).calling("Control/UpdateService"),
                     Entry.command("restart", ServiceRestart::new).calling("Control/UpdateService"),
                     Entry.command("rollback", ServiceRollback::new).calling("Control/UpdateService"),
+                    Entry.command("history", ServiceHistory::new).calling("Revisions/ListRevisions"),
                     Entry.command("scale", ServiceScale::new).calling("Control/UpdateService"),
                     Entry.command("autoscaling", ServiceAutoscaling::new).calling("Autoscaling/GetAutoscaling"),
                     Entry.command("run", ServiceRun::new).calling("Jobs/RunJob"),

@@ -7,12 +7,18 @@ import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.plan.Changes;
 import io.osmia.shell.internal.plan.PlanOptions;
+import io.osmia.wire.ImageReference;
+import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.UpdateServiceRequest;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "rollback", description = "Undo the last update of a service. A second rollback applies it again.")
@@ -20,6 +26,9 @@ final class ServiceRollback extends SessionCommand {
 
     @Parameters(paramLabel = "SERVICE", description = "Name, id or the start of an id.")
     private String service = "";
+
+    @Option(names = "--to", paramLabel = "REVISION", description = "Update to this spec of 'osmia service history' instead. The number of replicas stays.")
+    private @Nullable Long revision;
 
     @Mixin
     private final ChangeOutput output = new ChangeOutput();
@@ -37,7 +46,10 @@ final class ServiceRollback extends SessionCommand {
     @Override
     protected void run() throws Exception {
         wait.check();
-        Supplier<UpdateServiceRequest> request = () -> request(session.client().services().get(service));
+        Supplier<UpdateServiceRequest> request = () -> {
+            Service found = session.client().services().get(service);
+            return revision == null ? request(found) : request(found, revision);
+        };
         if (plan.isAsked(wait.isAsked())) {
             exitWith(plan.show(session, () -> List.of(Changes.of(request.get()))));
             return;
@@ -47,6 +59,40 @@ final class ServiceRollback extends SessionCommand {
                 + rolledBack.getSpec().getAnnotations().getName() + " is as it was before its last update");
         session.out().flush();
         wait.await(session, rolledBack, true, session.err());
+    }
+
+    private UpdateServiceRequest request(Service found, long number) {
+        return UpdateServiceRequest.newBuilder()
+                .setServiceId(found.getId())
+                .setServiceVersion(found.getMeta().getVersion())
+                .setSpec(restored(spec(found, number), found.getSpec()))
+                .build();
+    }
+
+    private ServiceSpec spec(Service found, long number) {
+        return ServiceHistory.ask(session, found).stream()
+                .filter(kept -> kept.getNumber() == number && kept.hasSpec())
+                .findFirst()
+                .orElseThrow(() -> Failure.refused("service " + service + " has no spec of revision " + number
+                        + "; 'osmia service history' lists the revisions"))
+                .getSpec();
+    }
+
+    /** The former spec with the current replicas, and with the current credentials if the registry is the same. */
+    private static ServiceSpec restored(ServiceSpec former, ServiceSpec current) {
+        ServiceSpec.Builder spec = former.toBuilder();
+        if (current.hasReplicated()) {
+            spec.setReplicated(current.getReplicated());
+        }
+        ContainerSpec container = current.getTask().getContainer();
+        if (container.hasPullOptions() && registry(current).isPresent() && registry(current).equals(registry(former))) {
+            spec.getTaskBuilder().getContainerBuilder().setPullOptions(container.getPullOptions());
+        }
+        return spec.build();
+    }
+
+    private static Optional<String> registry(ServiceSpec spec) {
+        return ImageReference.parse(spec.getTask().getContainer().getImage()).map(ImageReference::domain);
     }
 
     static UpdateServiceRequest request(Service found) {

@@ -1,0 +1,151 @@
+package io.osmia.orchestrator;
+
+import static io.osmia.store.ServiceRecords.FORMER_SPECS;
+import static io.osmia.store.ServiceRecords.REVISIONS;
+import com.google.protobuf.CodedOutputStream;
+import io.osmia.store.Table;
+import io.osmia.store.Tx;
+import io.osmia.store.View;
+import io.osmia.store.loop.Edit;
+import io.osmia.wire.TaskCredentials;
+import io.osmia.wire.osmia.ServiceRevision;
+import io.osmia.wire.osmia.ServiceRevisions;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.ServiceSpec;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.zip.CRC32C;
+
+/**
+ * The last specs of each service (rule 1.4.22). A spec is copied once, when the next one replaces it, so a write grows
+ * by one spec at most. The copy has no credentials, because viewers may read resources.
+ */
+public final class SpecHistory {
+
+    private static final int LENGTH = 10;
+
+    /** A larger spec is not copied, so that its update still fits into a transaction. */
+    private static final int MOST_BYTES = 128 * 1024;
+
+    private SpecHistory() {}
+
+    /** Records the first spec of a service. */
+    public static void begin(Tx tx, Service created, String author) {
+        put(tx, created.getId(), List.of(revision(tx, 1, created.getSpec(), author)));
+    }
+
+    /** Records that the spec replaces that of the service, unless they differ only in replicas or credentials. */
+    public static void add(Tx tx, Service former, ServiceSpec spec, String author) {
+        if (comparable(former.getSpec()).equals(comparable(spec))) {
+            return;
+        }
+        List<ServiceRevision> revisions = index(tx, former);
+        long last = revisions.getLast().getNumber();
+        if (former.getSpec().getSerializedSize() <= MOST_BYTES) {
+            FORMER_SPECS.put(tx, key(former.getId(), last), withoutCredentials(former.getSpec()));
+        }
+        revisions.add(revision(tx, last + 1, spec, author));
+        while (revisions.size() > LENGTH) {
+            FORMER_SPECS.remove(tx, key(former.getId(), revisions.removeFirst().getNumber()));
+        }
+        put(tx, former.getId(), revisions);
+    }
+
+    /** The revisions with their specs, the oldest first. */
+    public static List<ServiceRevision> of(View view, Service service) {
+        List<ServiceRevision> index = index(view, service);
+        long current = index.getLast().getNumber();
+        return index.stream().skip(Math.max(0, index.size() - LENGTH)).map(revision -> {
+            ServiceSpec spec = revision.getNumber() == current
+                    ? withoutCredentials(service.getSpec())
+                    : FORMER_SPECS.get(view, key(service.getId(), revision.getNumber()));
+            return spec.hasTask() ? revision.toBuilder().setSpec(spec).build() : revision;
+        }).toList();
+    }
+
+    public static void remove(Tx tx, String serviceId) {
+        REVISIONS.get(tx, serviceId).getRevisionsList()
+                .forEach(revision -> FORMER_SPECS.remove(tx, key(serviceId, revision.getNumber())));
+        REVISIONS.remove(tx, serviceId);
+    }
+
+    /** The edits that remove the histories of services that a leader of an earlier version has removed. */
+    public static List<Edit> leftovers(View view) {
+        return REVISIONS.serviceIds(view).stream()
+                .filter(id -> view.get(Table.SERVICES, id) == null)
+                .<Edit>map(Removal::new)
+                .toList();
+    }
+
+    /** The stored revisions, and one more if the current spec was written without a record. */
+    private static List<ServiceRevision> index(View view, Service service) {
+        List<ServiceRevision> index = new ArrayList<>(REVISIONS.get(view, service.getId()).getRevisionsList());
+        int checksum = checksum(service.getSpec());
+        if (index.isEmpty() || index.getLast().getChecksum() != checksum) {
+            long number = index.isEmpty() ? 1 : index.getLast().getNumber() + 1;
+            index.add(ServiceRevision.newBuilder().setNumber(number).setChecksum(checksum).build());
+        }
+        return index;
+    }
+
+    private static ServiceRevision revision(Tx tx, long number, ServiceSpec spec, String author) {
+        return ServiceRevision.newBuilder()
+                .setNumber(number)
+                .setTime(tx.now())
+                .setAuthor(author)
+                .setChecksum(checksum(spec))
+                .build();
+    }
+
+    private static void put(Tx tx, String serviceId, List<ServiceRevision> revisions) {
+        REVISIONS.put(tx, serviceId, ServiceRevisions.newBuilder().addAllRevisions(revisions).build());
+    }
+
+    private static String key(String serviceId, long number) {
+        return serviceId + "." + number;
+    }
+
+    private static ServiceSpec withoutCredentials(ServiceSpec spec) {
+        return spec.toBuilder().setTask(TaskCredentials.removed(spec.getTask())).build();
+    }
+
+    private static ServiceSpec comparable(ServiceSpec spec) {
+        ServiceSpec.Builder rest = withoutCredentials(spec).toBuilder().clearReplicated();
+        if (spec.getTask().hasContainer()) {
+            rest.getTaskBuilder().getContainerBuilder().clearPullOptions();
+        }
+        return rest.build();
+    }
+
+    /** The same on all managers: the entries of maps are written in sorted order. */
+    private static int checksum(ServiceSpec spec) {
+        ServiceSpec comparable = comparable(spec);
+        byte[] bytes = new byte[comparable.getSerializedSize()];
+        CodedOutputStream out = CodedOutputStream.newInstance(bytes);
+        out.useDeterministicSerialization();
+        try {
+            comparable.writeTo(out);
+        } catch (IOException arrayTooSmall) {
+            throw new UncheckedIOException(arrayTooSmall);
+        }
+        CRC32C checksum = new CRC32C();
+        checksum.update(bytes);
+        return (int) checksum.getValue();
+    }
+
+    private record Removal(String serviceId) implements Edit {
+        @Override
+        public void apply(Tx tx) {
+            if (tx.get(Table.SERVICES, serviceId) == null) {
+                remove(tx, serviceId);
+            }
+        }
+
+        @Override
+        public String describe() {
+            return "removal of the history of service " + serviceId;
+        }
+    }
+}
