@@ -4,8 +4,10 @@ import io.osmia.wire.Autoscale;
 import io.osmia.wire.DockerSocket;
 import io.osmia.wire.HostAccessLabels;
 import io.osmia.wire.NetworkLabels;
+import io.osmia.wire.NodeLossPolicy;
 import io.osmia.wire.PredefinedNetworks;
 import io.osmia.wire.RegistryAuth;
+import io.osmia.wire.RolloutLabels;
 import io.osmia.wire.ScheduleLabels;
 import io.osmia.wire.VolumeKeys;
 import io.osmia.wire.swarmkit.ClusterSpec;
@@ -29,6 +31,9 @@ public enum Feature {
     HOST_ACCESS(3, "a device or privilege of the machine"),
     AUTOSCALING(3, "autoscaling"),
     PERIODIC_JOB(3, "a job with a schedule"),
+    START_ORDER(3, "a service that depends on another"),
+    NODE_LOSS_POLICY(3, "a policy for lost nodes"),
+    MIN_RUNNING(3, "a minimum of running tasks"),
     REGISTRY_LOGIN(2, "a stored login to a registry"),
     ADOPTED_STORAGE(2, "a volume with existing storage"),
     PREDEFINED_NETWORK(2, "the network host or bridge"),
@@ -69,6 +74,15 @@ public enum Feature {
         }
         if (ScheduleLabels.isPeriodic(spec)) {
             used.add(PERIODIC_JOB);
+        }
+        if (!RolloutLabels.dependencies(spec).isEmpty()) {
+            used.add(START_ORDER);
+        }
+        if (!NodeLossPolicy.of(spec).replacesAtOnce()) {
+            used.add(NODE_LOSS_POLICY);
+        }
+        if (spec.getAnnotations().containsLabels(RolloutLabels.MIN_RUNNING)) {
+            used.add(MIN_RUNNING);
         }
         if (NetworkUse.named(spec).stream().anyMatch(network -> PredefinedNetworks.is(network.getTarget()))) {
             used.add(PREDEFINED_NETWORK);

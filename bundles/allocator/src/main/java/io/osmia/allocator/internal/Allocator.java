@@ -13,6 +13,7 @@ import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
 import io.osmia.store.loop.Reconciler;
 import io.osmia.store.loop.Result;
+import io.osmia.wire.RolloutLabels;
 import io.osmia.wire.swarmkit.Network;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Service;
@@ -41,7 +42,8 @@ public final class Allocator implements Reconciler {
     private final AllocationQueue<Service> services =
             new AllocationQueue<>(Table.SERVICES, index::learn, service -> !ServiceEndpoints.allocated(service, index));
     private final AllocationQueue<Task> tasks =
-            new AllocationQueue<>(Table.TASKS, index::learn, task -> task.getStatus().getState() == TaskState.NEW);
+            new AllocationQueue<>(Table.TASKS, index::learn,
+                    task -> task.getStatus().getState() == TaskState.NEW && !RolloutLabels.isHeld(task));
     private final AllocationQueue<Node> nodes =
             new AllocationQueue<>(Table.NODES, index::learn, node -> !AddressAllocation.complete(node, index));
     private final List<AllocationQueue<?>> all = List.of(networks, services, tasks, nodes);

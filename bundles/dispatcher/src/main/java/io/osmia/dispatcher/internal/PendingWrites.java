@@ -2,7 +2,9 @@ package io.osmia.dispatcher.internal;
 
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
+import io.osmia.wire.NodeLossPolicy;
 import io.osmia.wire.Rejections;
+import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
@@ -130,10 +132,18 @@ final class PendingWrites {
         return status.toBuilder().clearAppliedBy().clearAppliedAt().build();
     }
 
+    /** Whether the service still waits for the task's node. An ORPHANED task would be replaced (rule 3.13.4). */
+    private static boolean isKept(Tx tx, Task task) {
+        Service service = tx.get(Table.SERVICES, task.getServiceId());
+        NodeLossPolicy policy = service == null ? NodeLossPolicy.REPLACE : NodeLossPolicy.of(service.getSpec());
+        return policy.equals(NodeLossPolicy.KEEP)
+                || (!policy.replacesAtOnce() && task.getDesiredState().getNumber() <= TaskState.RUNNING_VALUE);
+    }
+
     /** Marks a task as ORPHANED and keeps the rest of its status (rule 6.5.3). */
     private static void orphan(Tx tx, String taskId) {
         Task task = tx.get(Table.TASKS, taskId);
-        if (task == null || !Rejections.isOnNode(task)) {
+        if (task == null || !Rejections.isOnNode(task) || isKept(tx, task)) {
             return;
         }
         Task.Builder orphaned = task.toBuilder();

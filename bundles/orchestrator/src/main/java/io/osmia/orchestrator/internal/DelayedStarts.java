@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * replacement is only checked after a commit that concerns it, or at its deadline.
  *
  * <p>A task on a DOWN node may still run. Its replacement waits as long as it has no node itself: a desired state
- * cannot be taken back, and the node that it gets may be the returning one.
+ * cannot be taken back, and the node that it gets may be the returning one. It also waits while the service keeps
+ * its tasks on that node (rule 3.13.3).
  */
 final class DelayedStarts {
 
@@ -43,11 +44,13 @@ final class DelayedStarts {
     }
 
     private final Duration oldTaskTimeout;
+    private final LostNodes lost;
     private final SortedMap<String, Start> waiting = new TreeMap<>();
     private final SortedMap<String, SortedSet<String>> byOld = new TreeMap<>();
     private final DeadlineQueue deadlines = new DeadlineQueue();
 
-    DelayedStarts(Duration oldTaskTimeout) {
+    DelayedStarts(Duration oldTaskTimeout, LostNodes lost) {
+        this.lost = lost;
         this.oldTaskTimeout = oldTaskTimeout;
     }
 
@@ -114,8 +117,9 @@ final class DelayedStarts {
         Instant timeout = Objects.requireNonNullElse(start.timeout(), now.plus(start.maxWait()));
         boolean stopping = olds.size() > unreachable;
         boolean unplaced = unreachable > 0 && task.getNodeId().isEmpty() && !TaskStates.dead(task);
-        waiting.put(task.getId(), start.with(unplaced ? null : timeout));
-        if (unplaced) {
+        boolean unlimited = unplaced || olds.stream().anyMatch(old -> lost.keeps(view, old, now));
+        waiting.put(task.getId(), start.with(unlimited ? null : timeout));
+        if (unlimited) {
             return false;
         }
         Instant earliest = stopping && timeout.isAfter(start.notBefore()) ? timeout : start.notBefore();

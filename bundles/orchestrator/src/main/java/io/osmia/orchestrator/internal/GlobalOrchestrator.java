@@ -45,7 +45,7 @@ public final class GlobalOrchestrator extends ServiceOrchestrator {
         }
         if (TaskStates.invalid(node)) {
             return tasksOn(view, nodeId)
-                    .filter(TaskStates::runnable)
+                    .filter(task -> TaskStates.runnable(task) && !lost.keeps(view, task, now))
                     .map(GlobalOrchestrator::shutDown)
                     .toList();
         }

@@ -22,10 +22,10 @@ public final class RestartSupervisor {
     private final RestartRules rules = new RestartRules(history);
     private final DelayedStarts starts;
 
-    RestartSupervisor(TaskFactory tasks, NewTaskSpecs versions, Duration oldTaskTimeout) {
+    RestartSupervisor(TaskFactory tasks, NewTaskSpecs versions, Duration oldTaskTimeout, LostNodes lost) {
         this.tasks = tasks;
         this.versions = versions;
-        this.starts = new DelayedStarts(oldTaskTimeout);
+        this.starts = new DelayedStarts(oldTaskTimeout, lost);
     }
 
     RestartRules rules() {
@@ -48,7 +48,7 @@ public final class RestartSupervisor {
         if (!TaskStates.runnable(old) || starts.contains(old.getId())) {
             return List.of();
         }
-        if (!rules.wants(service, old)) {
+        if (!rules.wants(service, old) || Drains.isReplaced(view, old)) {
             return List.of(new TaskEdits.Desire(old.getId(), TaskState.SHUTDOWN));
         }
         SlotKey key = SlotKey.of(service, old);

@@ -43,6 +43,7 @@ final class RollingUpdate {
     private final SlotCheck check;
     private final TaskFactory tasks;
     private final RestartSupervisor restarts;
+    private final UpdateHolds holds;
     private final UpdateFailures failures;
     private final NavigableSet<SlotKey> waiting = new TreeSet<>();
 
@@ -71,7 +72,9 @@ final class RollingUpdate {
             Collection<Slot> dirty,
             SlotCheck check,
             TaskFactory tasks,
-            RestartSupervisor restarts) {
+            RestartSupervisor restarts,
+            UpdateHolds holds) {
+        this.holds = holds;
         this.service = service;
         this.rules = UpdateRules.of(service);
         this.check = check;
@@ -206,7 +209,8 @@ final class RollingUpdate {
             edits.add(UpdateReport.failed(service, rules, failures.last()));
             return edits;
         }
-        while (belowParallelism() && !waiting.isEmpty()) {
+        boolean held = belowParallelism() && !waiting.isEmpty() && holds.waits(view, service, edits);
+        while (!held && belowParallelism() && !waiting.isEmpty()) {
             while (!idle.isEmpty() && wanted(view, idle.first()).stream().anyMatch(RollingUpdate::runs)) {
                 idle.removeFirst(); // the slot has a running task by now, and loses its priority
             }
@@ -214,7 +218,7 @@ final class RollingUpdate {
             waiting.remove(next);
             take(view, next, now, edits);
         }
-        if (busy.isEmpty()) {
+        if (busy.isEmpty() && !held) {
             watch(now, edits);
         }
         return edits;
@@ -328,7 +332,7 @@ final class RollingUpdate {
     private void take(View view, SlotKey key, Instant now, List<Edit> edits) {
         Slot slot = SlotTasks.updatable(key, SlotTasks.tasks(view, key), service, restarts.rules())
                 .orElse(null);
-        if (slot == null || SlotTasks.onPausedNode(view, key)) {
+        if (slot == null || holds.skips(view, service, slot, now)) {
             return;
         }
         if (!check.dirty(view, service, slot)) {

@@ -12,6 +12,7 @@ import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
 import io.osmia.store.loop.Reconciler;
 import io.osmia.store.loop.Result;
+import io.osmia.wire.NodeLossPolicy;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
@@ -27,6 +28,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +46,7 @@ abstract class ServiceOrchestrator implements Reconciler {
         ENDED_TASKS,
         SERVICES,
         UPDATES,
+        DRAINS,
         DELAYED_STARTS
     }
 
@@ -51,6 +54,7 @@ abstract class ServiceOrchestrator implements Reconciler {
     final RestartSupervisor restarts;
     final SlotCheck check;
     final PlacementCheck placement;
+    final LostNodes lost = new LostNodes();
     /** Ids of all services that this orchestrator owns. */
     final SortedSet<String> known = new TreeSet<>();
 
@@ -59,6 +63,9 @@ abstract class ServiceOrchestrator implements Reconciler {
     private final SortedSet<String> services = new TreeSet<>();
     private final SortedSet<String> nodes = new TreeSet<>();
     private final SortedSet<String> ended = new TreeSet<>();
+    private final StartOrder order = new StartOrder(services::add);
+    private final TaskStarts starts;
+    private final Drains drains;
     private final PlansInProgress plans = new PlansInProgress();
     private Part next = Part.TAKE_OVER;
 
@@ -67,8 +74,10 @@ abstract class ServiceOrchestrator implements Reconciler {
         this.tasks = new TaskFactory(ids);
         this.check =
                 new SlotCheck(new DirtyCheck((p, n) -> placement.check(p, n) != PlacementRules.Match.NO));
-        this.restarts = new RestartSupervisor(tasks, new NewTaskSpecs(check), oldTaskTimeout);
-        this.updates = new Updates(check, tasks, restarts, services::add);
+        this.restarts = new RestartSupervisor(tasks, new NewTaskSpecs(check), oldTaskTimeout, lost);
+        this.starts = new TaskStarts(tasks, check, restarts.starts(), order);
+        this.drains = new Drains(check, tasks, restarts.rules());
+        this.updates = new Updates(check, tasks, restarts, new UpdateHolds(order, lost, drains), services::add);
     }
 
     /** Whether this orchestrator is responsible for the service's mode. */
@@ -105,6 +114,9 @@ abstract class ServiceOrchestrator implements Reconciler {
         plans.clear();
         updates.clear();
         restarts.clear();
+        order.clear();
+        drains.clear();
+        lost.start(view, now);
         next = Part.TAKE_OVER;
     }
 
@@ -112,7 +124,7 @@ abstract class ServiceOrchestrator implements Reconciler {
     public void commit(Commit commit, Instant now) {
         for (Change<?> change : commit.changes()) {
             switch (change.object()) {
-                case Service service -> serviceTouched(change, service);
+                case Service service -> serviceTouched(change, service, commit.after(), now);
                 case Task task -> taskTouched(change.kind(), task, commit.after(), now);
                 case Node node -> nodeTouched(change.kind(), node, commit.after(), now);
                 default -> {}
@@ -120,9 +132,16 @@ abstract class ServiceOrchestrator implements Reconciler {
         }
     }
 
-    private void serviceTouched(Change<?> change, Service service) {
+    private void serviceTouched(Change<?> change, Service service, View after, Instant now) {
+        order.touched(service.getSpec().getAnnotations().getName());
         if (!owns(service.getSpec())) {
             return;
+        }
+        drains.touched(service.getId());
+        if (change.former() instanceof Service former
+                && !NodeLossPolicy.of(former.getSpec()).equals(NodeLossPolicy.of(service.getSpec()))) {
+            nodes.addAll(lost.ids());
+            lost.ids().forEach(node -> restarts.starts().nodeLost(after, node, now));
         }
         if (change.kind() == Change.Kind.REMOVE) {
             known.remove(service.getId());
@@ -146,6 +165,10 @@ abstract class ServiceOrchestrator implements Reconciler {
         }
         restarts.starts().taskTouched(task.getId(), now);
         updates.taskTouched(task, now);
+        drains.touched(task.getServiceId());
+        if (TaskStates.observed(task) >= TaskState.RUNNING_VALUE) {
+            order.touched(task.getServiceAnnotations().getName());
+        }
         Service service = after.get(Table.SERVICES, task.getServiceId());
         if (service == null || !owns(service.getSpec())) {
             return;
@@ -176,13 +199,25 @@ abstract class ServiceOrchestrator implements Reconciler {
 
     private void nodeTouched(Change.Kind kind, Node node, View after, Instant now) {
         nodes.add(node.getId());
+        drains.nodeTouched();
         if (kind == Change.Kind.REMOVE || TaskStates.down(node)) {
             restarts.starts().nodeLost(after, node.getId(), now);
+        }
+        if (lost.returns(kind, node, now)) {
+            order.nodeReturned();
+            // An update may have skipped the tasks that were kept there.
+            after.find(Table.TASKS, By.node(node.getId())).stream()
+                    .filter(task -> TaskStates.runnable(task) && known.contains(task.getServiceId()))
+                    .forEach(task -> mark(task.getServiceId()));
         }
     }
 
     @Override
     public Result decide(View view, Instant now) {
+        for (Task expired : lost.takeExpired(view, now)) {
+            mark(expired);
+            restarts.starts().taskTouched(expired.getId(), now);
+        }
         Part part = next;
         boolean last = part == Part.DELAYED_STARTS;
         next = last ? Part.NODES : Part.values()[part.ordinal() + 1];
@@ -192,6 +227,7 @@ abstract class ServiceOrchestrator implements Reconciler {
             case ENDED_TASKS -> each(ended, id -> taskEnded(view, id, now));
             case SERVICES -> each(services, id -> reconcile(view, id, now));
             case UPDATES -> updates.due(view, now);
+            case DRAINS -> each(drains.due(), id -> drain(view, id));
             case DELAYED_STARTS -> restarts.starts().due(view, now);
         };
         return new Result(edits, !last);
@@ -229,6 +265,7 @@ abstract class ServiceOrchestrator implements Reconciler {
     }
 
     private void adopt(View view, Service service, Task task, Instant now) {
+        order.adopt(task);
         if (TaskStates.dead(task) || TaskStates.onInvalidNode(view, task)) {
             ended.add(task.getId());
         }
@@ -243,13 +280,44 @@ abstract class ServiceOrchestrator implements Reconciler {
             return List.of();
         }
         Service service = view.get(Table.SERVICES, task.getServiceId());
-        return service == null ? List.of() : taskEnded(view, service, task, now);
+        if (service == null || lost.keeps(view, task, now)) {
+            return List.of();
+        }
+        if (owns(service.getSpec()) && drains.leaves(view, service, task)) {
+            drains.begin(service.getId());
+            return List.of();
+        }
+        // A node that has returned since the task was marked is no reason to replace it.
+        if (!TaskStates.dead(task) && !TaskStates.onInvalidNode(view, task)) {
+            return List.of();
+        }
+        if (lost.ids().contains(task.getNodeId()) && !NodeLossPolicy.of(service.getSpec()).replacesAtOnce()) {
+            mark(service.getId()); // an update may have skipped the slot
+        }
+        return taskEnded(view, service, task, now);
+    }
+
+    /** Also reviews the service: updates skip a slot during its move, and a move may have lost its reason. */
+    private List<Edit> drain(View view, String serviceId) {
+        mark(serviceId);
+        if (view.get(Table.SERVICES, serviceId) instanceof Service service) {
+            view.find(Table.TASKS, By.service(serviceId)).stream()
+                    .filter(task -> TaskStates.runnable(task) && TaskStates.onInvalidNode(view, task))
+                    .filter(task -> !drains.leaves(view, service, task))
+                    .forEach(this::mark);
+        }
+        return drains.advance(view, serviceId);
     }
 
     private List<Edit> reconcile(View view, String id, Instant now) {
         Service service = view.get(Table.SERVICES, id);
         if (service != null && !owns(service.getSpec())) {
             return List.of();
+        }
+        List<Edit> held = service == null ? List.of() : starts.review(view, service, now);
+        if (!held.isEmpty()) {
+            mark(id);
+            return held;
         }
         Service asked = service == null ? Service.getDefaultInstance() : service;
         Optional<Plan> step = plans.next(id, asked);
@@ -271,6 +339,7 @@ abstract class ServiceOrchestrator implements Reconciler {
     /** Plans the removal of all tasks of a removed service (rule 3.1.7). */
     private Plan abandon(View view, String serviceId) {
         updates.drop(serviceId);
+        order.forget(serviceId);
         restarts.history().forgetService(serviceId);
         List<String> remove = view.find(Table.TASKS, By.service(serviceId)).stream()
                 .filter(t -> !TaskStates.desires(t, TaskState.REMOVE))
@@ -287,27 +356,14 @@ abstract class ServiceOrchestrator implements Reconciler {
     final List<Edit> edits(View view, @Nullable Service service, Plan plan, Instant now) {
         List<Edit> edits = new ArrayList<>();
         if (service != null) {
-            Service version = NewTaskSpecs.forNew(service);
-            plan.create().forEach(key -> edits.add(new TaskEdits.Create(create(view, version, key, now))));
+            starts.create(view, service, plan.create(), now).forEach(task -> edits.add(new TaskEdits.Create(task)));
         }
-        plan.shutDown().forEach(id -> edits.add(new TaskEdits.Desire(id, TaskState.SHUTDOWN)));
+        plan.shutDown().stream()
+                .filter(id -> !lost.keeps(view, view.get(Table.TASKS, id), now))
+                .forEach(id -> edits.add(new TaskEdits.Desire(id, TaskState.SHUTDOWN)));
         plan.remove().forEach(id -> edits.add(new TaskEdits.Desire(id, TaskState.REMOVE)));
         plan.reap().forEach(id -> edits.add(new TaskEdits.Reap(id)));
         return edits;
-    }
-
-    /**
-     * Creates a task. It starts at once, or after the former tasks of its slot have stopped: these may still run after
-     * a short loss of their node, or when a service was scaled down and up again.
-     */
-    private Task create(View view, Service service, SlotKey key, Instant now) {
-        List<Task> stopping = SlotTasks.alive(view, key);
-        if (stopping.isEmpty()) {
-            return tasks.make(view, service, key, Jobs.goal(service));
-        }
-        Task task = tasks.make(view, service, key, TaskState.READY);
-        restarts.starts().add(task, stopping, Duration.ZERO, now);
-        return task;
     }
 
     /** Marks a task for {@link Part#ENDED_TASKS}. */
@@ -322,14 +378,13 @@ abstract class ServiceOrchestrator implements Reconciler {
 
     @Override
     public @Nullable Instant deadline() {
-        if (next == Part.TAKE_OVER || !services.isEmpty() || !nodes.isEmpty() || !ended.isEmpty()) {
+        if (next == Part.TAKE_OVER || !services.isEmpty() || !nodes.isEmpty() || !ended.isEmpty()
+                || !drains.due().isEmpty()) {
             return Instant.EPOCH;
         }
-        Instant start = restarts.starts().deadline();
-        Instant update = updates.deadline();
-        if (start == null || update == null) {
-            return start == null ? update : start;
-        }
-        return start.isBefore(update) ? start : update;
+        return Stream.of(restarts.starts().deadline(), updates.deadline(), lost.deadline())
+                .flatMap(Stream::ofNullable)
+                .min(Instant::compareTo)
+                .orElse(null);
     }
 }

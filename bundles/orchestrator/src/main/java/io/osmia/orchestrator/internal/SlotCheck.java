@@ -6,6 +6,7 @@ import io.osmia.store.View;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,14 +28,14 @@ final class SlotCheck {
         return check.dirtyOn(service, task, () -> view.get(Table.NODES, task.getNodeId()));
     }
 
-    /** An up-to-date task of the slot, preferably one with the desired state RUNNING. */
+    /** An up-to-date task of the slot, preferably a running one, else one with the desired state RUNNING. */
     Optional<Task> clean(View view, Service service, Slot slot) {
         List<Task> clean = slot.tasks().stream()
                 .filter(t -> TaskStates.runnable(t) && !dirty(view, service, t))
                 .toList();
         return clean.stream()
                 .filter(t -> TaskStates.desires(t, TaskState.RUNNING))
-                .findFirst()
+                .min(Comparator.comparing(t -> t.getStatus().getState() != TaskState.RUNNING))
                 .or(() -> clean.stream().findFirst());
     }
 }

@@ -4,6 +4,7 @@ import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.loop.Edit;
 import io.osmia.wire.Rejections;
+import io.osmia.wire.RolloutLabels;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import java.util.List;
@@ -43,6 +44,25 @@ final class TaskEdits {
         @Override
         public String describe() {
             return "desired state " + state + " of task " + taskId;
+        }
+    }
+
+    /** Shows why a held task waits; an empty reason releases it with the desired state READY (rule 3.12.2). */
+    record Hold(String taskId, String reason) implements Edit {
+        @Override
+        public void apply(Tx tx) {
+            Task task = tx.get(Table.TASKS, taskId);
+            if (task != null && RolloutLabels.isHeld(task)) {
+                Task.Builder changed = task.toBuilder();
+                changed.setDesiredState(reason.isEmpty() ? TaskState.READY : TaskState.NEW);
+                changed.getStatusBuilder().setErr(reason).setTimestamp(tx.now());
+                tx.update(Table.TASKS, changed.build());
+            }
+        }
+
+        @Override
+        public String describe() {
+            return (reason.isEmpty() ? "release" : "reason") + " of held task " + taskId;
         }
     }
 

@@ -48,6 +48,11 @@ final class TaskStates {
         };
     }
 
+    /** Whether the task runs, is meant to, and its node is not DOWN. */
+    static boolean serves(View view, Task task) {
+        return runnable(task) && task.getStatus().getState() == TaskState.RUNNING && !unreachable(view, task);
+    }
+
     static int observed(Task task) {
         return task.getStatus().getState().getNumber();
     }

@@ -42,6 +42,26 @@ final class UpdateEdits {
         }
     }
 
+    /** Sets the message of an update that is under way. */
+    record Explain(String serviceId, String message) implements Edit {
+        @Override
+        public void apply(Tx tx) {
+            Service service = tx.get(Table.SERVICES, serviceId);
+            if (service != null
+                    && service.getUpdateStatus().getState() == UpdateState.UPDATING
+                    && !service.getUpdateStatus().getMessage().equals(message)) {
+                Service.Builder explained = service.toBuilder();
+                explained.getUpdateStatusBuilder().setMessage(message);
+                tx.update(Table.SERVICES, explained.build());
+            }
+        }
+
+        @Override
+        public String describe() {
+            return "update message of service " + serviceId;
+        }
+    }
+
     /** Puts the previous spec back (rule 3.6.6). */
     record RollBack(String serviceId, ServiceSpec spec, UpdateStatus status) implements Edit {
         @Override

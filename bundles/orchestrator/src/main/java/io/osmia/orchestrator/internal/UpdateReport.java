@@ -10,10 +10,12 @@ import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
 /** Builds the edits of a service's update status (rules 3.6.3, 3.6.6, 3.6.7). */
 final class UpdateReport {
 
+    static final String IN_PROGRESS = "update in progress";
+
     private UpdateReport() {}
 
     static Edit begun(Service service) {
-        return progress(service, status(UpdateState.UPDATING, "update in progress"));
+        return progress(service, status(UpdateState.UPDATING, IN_PROGRESS));
     }
 
     static Edit completed(Service service, boolean rollback) {

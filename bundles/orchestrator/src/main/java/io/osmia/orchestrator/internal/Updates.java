@@ -20,6 +20,7 @@ final class Updates {
     private final SlotCheck check;
     private final TaskFactory tasks;
     private final RestartSupervisor restarts;
+    private final UpdateHolds holds;
     private final Consumer<String> review;
     private final SortedMap<String, RollingUpdate> running = new TreeMap<>();
     private final DeadlineQueue deadlines = new DeadlineQueue();
@@ -28,7 +29,9 @@ final class Updates {
      * @param review gets the id of each service whose slots are all done, so that {@link #update} is called once more
      *     for it
      */
-    Updates(SlotCheck check, TaskFactory tasks, RestartSupervisor restarts, Consumer<String> review) {
+    Updates(SlotCheck check, TaskFactory tasks, RestartSupervisor restarts, UpdateHolds holds,
+            Consumer<String> review) {
+        this.holds = holds;
         this.review = review;
         this.check = check;
         this.tasks = tasks;
@@ -44,7 +47,7 @@ final class Updates {
             return List.of();
         }
         List<Slot> dirty = slots.stream()
-                .filter(s -> check.dirty(view, service, s) && !SlotTasks.onPausedNode(view, s.key()))
+                .filter(s -> check.dirty(view, service, s) && !holds.skips(view, service, s, now))
                 .sorted(Comparator.comparing(Slot::key))
                 .toList();
         if (current != null && current.continues(service)) {
@@ -58,7 +61,7 @@ final class Updates {
         if (dirty.isEmpty() && !takesOver) {
             return settle(service, state);
         }
-        RollingUpdate update = new RollingUpdate(service, dirty, check, tasks, restarts);
+        RollingUpdate update = new RollingUpdate(service, dirty, check, tasks, restarts, holds);
         if (current != null) {
             update.inherit(current);
         }

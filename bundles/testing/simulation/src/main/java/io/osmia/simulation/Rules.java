@@ -9,6 +9,7 @@ import io.osmia.store.Commit;
 import io.osmia.store.Subscription;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.wire.RolloutLabels;
 import io.osmia.wire.swarmkit.NetworkAttachment;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeSpec;
@@ -71,6 +72,7 @@ final class Rules {
                 look(commit);
                 ScheduleRules.look(commit);
                 ScalingRules.look(commit);
+                RolloutRules.look(commit);
             }
         }
     }
@@ -245,7 +247,7 @@ final class Rules {
             List<Task> former = Stream.concat(retired, lost).filter(other -> sameSlot(other, task)).toList();
             successors.put(task.getId(), new Successor(former, cluster.now()));
         }
-        if (task.getDesiredState() != TaskState.READY
+        if (task.getDesiredState().getNumber() > TaskState.READY_VALUE
                 && successors.remove(task.getId()) instanceof Successor successor
                 && wanted(task)) {
             boolean late = !cluster.now().isBefore(successor.since().plus(RestartSupervisor.OLD_TASK_TIMEOUT));
@@ -316,6 +318,7 @@ final class Rules {
 
     static boolean startsFirst(ServiceSpec spec) {
         return spec.getUpdate().getOrder() == UpdateOrder.START_FIRST
+                || spec.getAnnotations().containsLabels(RolloutLabels.MIN_RUNNING)
                 || spec.getRollback().getOrder() == UpdateOrder.START_FIRST;
     }
 

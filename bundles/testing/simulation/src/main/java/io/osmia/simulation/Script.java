@@ -195,7 +195,10 @@ public final class Script {
         List<String> lines = new ArrayList<>();
         for (Service service : cluster.view().find(Table.SERVICES, By.ALL)) {
             if (service.hasUpdateStatus() && service.getUpdateStatus().getState() != UpdateState.UNKNOWN) {
-                lines.add(service.getId() + ": " + service.getUpdateStatus().getState());
+                lines.add(service.getId() + ": " + service.getUpdateStatus().getState()
+                        + (service.getUpdateStatus().getMessage().startsWith("waiting")
+                                ? ", " + service.getUpdateStatus().getMessage()
+                                : ""));
             }
         }
         cluster.view().find(Table.TASKS, By.ALL).stream()

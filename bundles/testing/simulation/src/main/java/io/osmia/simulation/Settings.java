@@ -86,6 +86,12 @@ final class Settings {
             case "every" -> spec.getAnnotationsBuilder().putLabels(ScheduleLabels.SCHEDULE, "@every " + value);
             case "overlap", "missed", "timeout", "suspended" ->
                 spec.getAnnotationsBuilder().putLabels(ScheduleLabels.SCHEDULE + "." + name, value);
+            case "depends-on", "on-node-lost", "min-running" -> {
+                spec.getAnnotationsBuilder().removeLabels("osmia." + name);
+                if (!value.isEmpty()) {
+                    spec.getAnnotationsBuilder().putLabels("osmia." + name, value);
+                }
+            }
             case "port" -> port(spec, PortConfig.PublishMode.HOST, value);
             case "publish" -> port(spec, PortConfig.PublishMode.INGRESS, value);
             default -> {

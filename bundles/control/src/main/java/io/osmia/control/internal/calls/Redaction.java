@@ -1,6 +1,7 @@
 package io.osmia.control.internal.calls;
 
 import io.osmia.transport.Caller;
+import io.osmia.wire.TaskCredentials;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Secret;
 import io.osmia.wire.swarmkit.TaskSpec;
@@ -62,7 +63,7 @@ public final class Redaction {
 
     /** The spec as a viewer reads it (rule 1.7.8). */
     public static TaskSpec forViewer(TaskSpec spec) {
-        return ViewerRedaction.spec(spec);
+        return TaskCredentials.removed(spec);
     }
 
     /** Rule 1.7.3. */

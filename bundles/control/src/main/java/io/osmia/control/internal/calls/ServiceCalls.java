@@ -2,6 +2,7 @@ package io.osmia.control.internal.calls;
 
 import io.osmia.control.internal.rules.ConstraintRules;
 import io.osmia.control.internal.rules.Refusal;
+import io.osmia.control.internal.rules.RolloutRules;
 import io.osmia.control.internal.rules.ServiceRules;
 import io.osmia.control.internal.support.SupportedFields;
 import io.osmia.control.internal.support.UnsupportedFields;
@@ -102,6 +103,7 @@ public final class ServiceCalls {
             Refusal.raise(ServiceNetworks.conflict(tx, service.getId(), spec, ServiceSpec.getDefaultInstance()));
             ServiceNetworks.prepare(tx, spec, ServiceSpec.getDefaultInstance(), store.ids());
             Refusal.raise(ServicePayloads.missing(tx, spec));
+            Refusal.raise(RolloutRules.circle(tx, spec));
             Service stored = create(tx, JobIteration.first(service, store.now()));
             SpecHistory.begin(tx, stored, author);
             return stored;
@@ -135,6 +137,7 @@ public final class ServiceCalls {
             case PREVIOUS -> rollBack(tx, stored, request);
             case UNRECOGNIZED -> throw Refusal.INVALID_ARGUMENT.exception();
         };
+        Refusal.raise(RolloutRules.circle(tx, updated.getSpec()));
         SpecHistory.add(tx, stored, updated.getSpec(), author);
         return updated;
     }

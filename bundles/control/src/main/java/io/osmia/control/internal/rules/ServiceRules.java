@@ -20,6 +20,7 @@ public final class ServiceRules {
                 () -> updates(spec),
                 () -> Schedule.problem(spec).map(Refusal::invalid),
                 () -> Autoscale.problem(spec).map(Refusal::invalid),
+                () -> RolloutRules.check(spec),
                 () -> EndpointRules.check(spec),
                 () -> DockerSocketRules.check(spec));
     }

@@ -50,17 +50,29 @@ abstract class NodeChange extends SessionCommand {
         @Mixin
         private final PlanOptions plan = new PlanOptions();
 
+        @Mixin
+        private final DrainWait wait = new DrainWait();
+
         Drain(NodeConnection session) {
             super(session, spec -> spec.setAvailability(Availability.DRAIN), "was already drained", "drained");
         }
 
+        /** With {@code --wait}, a node may be drained already, so that the command can be repeated. */
         @Override
-        protected void run() {
-            if (plan.isAsked()) {
+        protected void run() throws InterruptedException {
+            if (plan.isAsked(wait.isAsked())) {
                 exitWith(plan.show(session, () -> Changes.drains(session, super.nodes)));
-            } else {
-                super.run();
+                return;
             }
+            if (!wait.isAsked()) {
+                super.run();
+                return;
+            }
+            super.change(super.nodes.stream()
+                    .filter(node -> session.client().nodes().get(node).getSpec().getAvailability() != Availability.DRAIN)
+                    .toList());
+            session.out().flush();
+            wait.await(session, super.nodes);
         }
     }
 
@@ -97,8 +109,12 @@ abstract class NodeChange extends SessionCommand {
     }
 
     @Override
-    protected void run() {
-        EachOf.these(nodes, given -> NodeRefusals.advised(given, word -> {
+    protected void run() throws InterruptedException {
+        change(nodes);
+    }
+
+    private void change(List<String> names) {
+        EachOf.these(names, given -> NodeRefusals.advised(given, word -> {
             Node changed = apply(session, word, change, "Node " + word + " " + already);
             output.print(session, changed.getId(), changed.getId(), sentence(changed));
         }));

@@ -78,6 +78,9 @@ final class ServiceFlags {
     private final HostAccessFlags hostAccess = new HostAccessFlags();
 
     @Mixin
+    private final RolloutFlags rollout = new RolloutFlags();
+
+    @Mixin
     private final ScheduleFlags schedule = new ScheduleFlags();
 
     @Mixin
@@ -125,6 +128,7 @@ final class ServiceFlags {
             restart.mergeInto(spec);
             update.mergeInto(spec);
             rollback.mergeInto(spec);
+            rollout.mergeInto(spec.getAnnotationsBuilder());
             schedule.mergeInto(spec.getAnnotationsBuilder());
             autoscale.mergeInto(spec.getAnnotationsBuilder());
             log.mergeInto(

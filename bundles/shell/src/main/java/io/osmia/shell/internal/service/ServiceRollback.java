@@ -56,9 +56,10 @@ final class ServiceRollback extends SessionCommand {
         }
         Service rolledBack = OptimisticUpdate.of(() -> session.control().updateService(request.get()).getService());
         output.print(session, rolledBack.getId(), rolledBack.getId(), "service "
-                + rolledBack.getSpec().getAnnotations().getName() + " is as it was before its last update");
+                + rolledBack.getSpec().getAnnotations().getName() 
+                + (revision == null ? " is as it was before its last update" : " has the spec of revision " + revision));
         session.out().flush();
-        wait.await(session, rolledBack, true, session.err());
+        wait.await(session, rolledBack, revision == null, session.err());
     }
 
     private UpdateServiceRequest request(Service found, long number) {

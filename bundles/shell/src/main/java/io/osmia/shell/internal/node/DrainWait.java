@@ -1,0 +1,119 @@
+package io.osmia.shell.internal.node;
+
+import io.osmia.client.NodeName;
+import io.osmia.shell.internal.command.Failure;
+import io.osmia.shell.internal.command.NodeConnection;
+import io.osmia.shell.internal.service.WaitOptions;
+import io.osmia.text.VisibleText;
+import io.osmia.wire.GoDuration;
+import io.osmia.wire.Times;
+import io.osmia.wire.swarmkit.ListTasksRequest;
+import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.NodeStatus;
+import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** {@code node drain --wait}: shows the tasks that are left on drained nodes, and why (rule 3.14.4). */
+final class DrainWait {
+
+    private static final Duration DEFAULT_DEADLINE = Duration.ofMinutes(10);
+    private static final Duration PERIOD = Duration.ofMillis(500);
+
+    @Option(names = "--wait", description = "Wait until the nodes have no tasks. Shows the tasks that are left, and why.")
+    private boolean wait;
+
+    @Option(names = "--deadline", paramLabel = "TIME", converter = WaitOptions.Time.class, description = "How long --wait waits; the drain goes on afterwards. Default: 10m.")
+    private @Nullable Duration deadline;
+
+    /** Also validates the flags; call it before changing anything. */
+    boolean isAsked() {
+        if (deadline != null && !wait) {
+            throw Failure.usage("--deadline says how long --wait waits; give --wait as well");
+        }
+        return wait;
+    }
+
+    void await(NodeConnection session, List<String> nodes) throws InterruptedException {
+        long start = System.nanoTime();
+        Duration limit = deadline == null ? DEFAULT_DEADLINE : deadline;
+        Set<String> shown = Set.of();
+        while (true) {
+            Set<String> left = new LinkedHashSet<>();
+            nodes.forEach(node -> left.addAll(left(session, session.client().nodes().get(node))));
+            if (left.isEmpty()) {
+                return;
+            }
+            for (String line : left) {
+                if (!shown.contains(line)) {
+                    session.err().println(VisibleText.line(line));
+                }
+            }
+            shown = left;
+            if (Duration.ofNanos(System.nanoTime() - start).compareTo(limit) >= 0) {
+                throw Failure.timedOut("the drain has not ended within " + GoDuration.format(Times.of(limit))
+                        + " and goes on: " + String.join("; ", left.stream().limit(3).toList()));
+            }
+            Thread.sleep(PERIOD);
+        }
+    }
+
+    /** A line for each task that is left. A DOWN node reports no ends, so its stopped tasks do not count. */
+    private static List<String> left(NodeConnection session, Node node) {
+        boolean down = node.getStatus().getState() == NodeStatus.State.DOWN;
+        List<Task> tasks = list(session, ListTasksRequest.Filters.newBuilder().addNodeIds(node.getId())).stream()
+                .filter(task -> !task.getServiceId().isEmpty() && task.getStatus().getStateValue() >= TaskState.ASSIGNED_VALUE)
+                .filter(task -> task.getStatus().getStateValue() <= TaskState.RUNNING_VALUE)
+                .filter(task -> !down || isWanted(task))
+                .toList();
+        List<String> services = tasks.stream().filter(DrainWait::isWanted).map(Task::getServiceId).distinct().toList();
+        List<Task> all = services.isEmpty()
+                ? List.of()
+                : list(session, ListTasksRequest.Filters.newBuilder().addAllServiceIds(services));
+        return tasks.stream()
+                .map(task -> task.getServiceAnnotations().getName() + (task.getSlot() == 0 ? "" : "." + task.getSlot())
+                        + " on " + NodeName.of(node) + " " + state(task, all))
+                .toList();
+    }
+
+    private static String state(Task task, List<Task> all) {
+        if (!isWanted(task)) {
+            return "is stopping";
+        }
+        Task next = all.stream()
+                .filter(other -> other.getServiceId().equals(task.getServiceId()) && other.getSlot() == task.getSlot())
+                .filter(other -> task.getSlot() != 0 && !other.getId().equals(task.getId()))
+                .filter(other -> created(other).isAfter(created(task)))
+                .filter(other -> isWanted(other) || !other.getStatus().getErr().isEmpty())
+                .max(Comparator.comparing((Task other) -> !other.getStatus().getErr().isEmpty())
+                        .thenComparing(DrainWait::created))
+                .orElse(null);
+        if (next == null) {
+            return "waits for its turn";
+        }
+        if (next.getStatus().getErr().isEmpty()) {
+            return "runs until its replacement does";
+        }
+        return "stays to keep the minimum of running tasks; its replacement "
+                + (isWanted(next) ? "cannot start: " : "failed: ") + next.getStatus().getErr();
+    }
+
+    private static Instant created(Task task) {
+        return Times.of(task.getMeta().getCreatedAt());
+    }
+
+    private static boolean isWanted(Task task) {
+        return task.getDesiredState().getNumber() <= TaskState.COMPLETE_VALUE;
+    }
+
+    private static List<Task> list(NodeConnection session, ListTasksRequest.Filters.Builder filters) {
+        return session.control().listTasks(ListTasksRequest.newBuilder().setFilters(filters).build()).getTasksList();
+    }
+}

@@ -1,0 +1,107 @@
+package io.osmia.simulation;
+
+import static io.osmia.simulation.Rules.require;
+import io.osmia.store.By;
+import io.osmia.store.Change;
+import io.osmia.store.Commit;
+import io.osmia.store.Table;
+import io.osmia.store.View;
+import io.osmia.wire.MinRunning;
+import io.osmia.wire.NodeLossPolicy;
+import io.osmia.wire.Rejections;
+import io.osmia.wire.RolloutLabels;
+import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.NodeSpec;
+import io.osmia.wire.swarmkit.RestartPolicy;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Invariants of start order, kept tasks and drains, which hold after every commit (rules 3.12 to 3.14). */
+final class RolloutRules {
+
+    private RolloutRules() {}
+
+    static void look(Commit commit) {
+        View view = commit.after();
+        for (Change<?> change : commit.changes()) {
+            if (change.object() instanceof Task task
+                    && change.kind() != Change.Kind.REMOVE
+                    && view.get(Table.SERVICES, task.getServiceId()) instanceof Service service) {
+                Task former = change.former() instanceof Task before ? before : null;
+                startOrder(view, service, former, task);
+                singleTask(view, service, former, task);
+                if (former != null && Rules.wanted(former) && task.getDesiredState() == TaskState.SHUTDOWN) {
+                    stopped(view, service, task);
+                }
+            }
+        }
+    }
+
+    private static void startOrder(View view, Service service, @Nullable Task former, Task task) {
+        require(!RolloutLabels.isHeld(task)
+                || (task.getStatus().getState() == TaskState.NEW && !task.getStatus().getErr().isEmpty()),
+                "a held task is not placed, and has a reason", Rules.slot(task));
+        boolean first = former == null
+                ? slot(view, task).count() == 1 && !RolloutLabels.isHeld(task)
+                : RolloutLabels.isHeld(former) && task.getDesiredState() == TaskState.READY;
+        for (String name : first ? RolloutLabels.dependencies(service.getSpec()) : List.<String>of()) {
+            require(view.find(Table.TASKS, By.service(name)).stream()
+                    .anyMatch(other -> serves(view, other) || other.getStatus().getState() == TaskState.COMPLETE),
+                    "the first task of a slot waits for the dependencies", Rules.slot(task));
+        }
+    }
+
+    private static void singleTask(View view, Service service, @Nullable Task former, Task task) {
+        if (task.getDesiredState() == TaskState.RUNNING
+                && (former == null || former.getDesiredState() != TaskState.RUNNING)
+                && !Rules.startsFirst(service.getSpec())) {
+            require(slot(view, task)
+                    .noneMatch(other -> !other.getId().equals(task.getId()) && isKept(view, service, other)),
+                    "no task starts beside one that is kept on a lost node", Rules.slot(task));
+        }
+    }
+
+    private static void stopped(View view, Service service, Task task) {
+        require(!isKept(view, service, task) || task.getStatus().getState() != TaskState.RUNNING
+                || Rules.startsFirst(service.getSpec()), "a kept task is not stopped", Rules.slot(task));
+        boolean moved = task.getStatus().getState() == TaskState.RUNNING
+                && isDrained(view, task)
+                && !Rules.isOnDownNode(task, view)
+                && task.getSpec().getRestart().getCondition() != RestartPolicy.RestartCondition.NONE;
+        if (moved && slot(view, task).noneMatch(other -> serves(view, other))) {
+            long running = view.find(Table.TASKS, By.service(service.getId())).stream()
+                    .filter(other -> serves(view, other))
+                    .map(Task::getSlot)
+                    .distinct()
+                    .count();
+            require(running >= MinRunning.of(service.getSpec()).orElse(0), "a drain keeps the minimum",
+                    Rules.slot(task));
+        }
+    }
+
+    private static boolean isKept(View view, Service service, Task task) {
+        return NodeLossPolicy.of(service.getSpec()).equals(NodeLossPolicy.KEEP)
+                && Rejections.isOnNode(task)
+                && Rules.isOnDownNode(task, view)
+                && !isDrained(view, task);
+    }
+
+    private static boolean isDrained(View view, Task task) {
+        return view.get(Table.NODES, task.getNodeId()) instanceof Node node
+                && node.getSpec().getAvailability() == NodeSpec.Availability.DRAIN;
+    }
+
+    private static boolean serves(View view, Task task) {
+        return Rules.wanted(task) && task.getStatus().getState() == TaskState.RUNNING
+                && !Rules.isOnDownNode(task, view);
+    }
+
+    private static Stream<Task> slot(View view, Task task) {
+        return view.find(Table.TASKS, By.service(task.getServiceId())).stream()
+                .filter(other -> Rules.sameSlot(other, task));
+    }
+}
