@@ -4,7 +4,6 @@ services:
   app:
     image: ghcr.io/example/blog:5
     networks: [front, back]
-    depends_on: [db]
     environment:
       DB_HOST: db
       DB_PORT: 3306

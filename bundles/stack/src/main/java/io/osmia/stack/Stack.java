@@ -39,7 +39,7 @@ public final class Stack {
         return YamlWriter.write(document);
     }
 
-    /** The services, sorted by name. They refer to networks, secrets and configs by name. */
+    /** The services, sorted by name, but each after its dependencies. They refer to networks, secrets and configs by name. */
     public List<ServiceSpec> services() {
         return specs.services().stream().map(StackSpecs.Declared::spec).toList();
     }

@@ -1,6 +1,7 @@
 package io.osmia.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.wire.RolloutLabels;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,6 +37,30 @@ class ComposeTest {
     void variablesAreExpanded(String written, String expanded) {
         assertThat(folder.container("user: '" + written + "'").getUser()).isEqualTo(expanded);
         assertThat(folder.warnings).isEmpty();
+    }
+
+    @Test
+    void dependenciesBecomeALabelAndComeFirst() {
+        Stack stack = folder.read(folder.write("a.yml", """
+                services:
+                  app: {image: app, depends_on: {migrate: {condition: service_completed_successfully}, store: {}}}
+                  migrate: {image: app, depends_on: [store, missing], deploy: {mode: replicated-job}}
+                  store: {image: db}
+                """));
+
+        assertThat(stack.services())
+                .map(spec -> spec.getAnnotations().getName() + ":" + RolloutLabels.dependencies(spec))
+                .containsExactly("s_store:[]", "s_migrate:[s_store]", "s_app:[s_migrate, s_store]");
+        assertThat(folder.warnings).singleElement().asString().contains("line 3", "'missing' has no effect");
+    }
+
+    @Test
+    void onlyAJobCanBeAwaitedToComplete() {
+        assertThat(folder.problems("""
+                services:
+                  app: {image: app, depends_on: {db: {condition: service_completed_successfully}}}
+                  db: {image: db}
+                """)).isEqualTo("a.yml, line 2: only a job completes; give 'db' the deploy mode replicated-job");
     }
 
     @Test

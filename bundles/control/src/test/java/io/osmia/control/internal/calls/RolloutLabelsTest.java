@@ -35,7 +35,8 @@ class RolloutLabelsTest {
             min-running  | 99                | the minimum is above
             """)
     void aBadLabelIsRefused(String label, String value, String reason) {
-        assertThat(refusalOf(() -> create(labelled("web", label, value)))).startsWith("INVALID_ARGUMENT").contains(reason);
+        assertThat(refusalOf(() -> create(labelled("web", label, value)))).startsWith("INVALID_ARGUMENT")
+                .contains(reason);
     }
 
     @ParameterizedTest

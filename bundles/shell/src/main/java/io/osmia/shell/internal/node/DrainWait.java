@@ -69,7 +69,8 @@ final class DrainWait {
     private static List<String> left(NodeConnection session, Node node) {
         boolean down = node.getStatus().getState() == NodeStatus.State.DOWN;
         List<Task> tasks = list(session, ListTasksRequest.Filters.newBuilder().addNodeIds(node.getId())).stream()
-                .filter(task -> !task.getServiceId().isEmpty() && task.getStatus().getStateValue() >= TaskState.ASSIGNED_VALUE)
+                .filter(task -> !task.getServiceId().isEmpty()
+                        && task.getStatus().getStateValue() >= TaskState.ASSIGNED_VALUE)
                 .filter(task -> task.getStatus().getStateValue() <= TaskState.RUNNING_VALUE)
                 .filter(task -> !down || isWanted(task))
                 .toList();

@@ -69,7 +69,8 @@ abstract class NodeChange extends SessionCommand {
                 return;
             }
             super.change(super.nodes.stream()
-                    .filter(node -> session.client().nodes().get(node).getSpec().getAvailability() != Availability.DRAIN)
+                    .filter(node -> session.client().nodes().get(node).getSpec()
+                            .getAvailability() != Availability.DRAIN)
                     .toList());
             session.out().flush();
             wait.await(session, super.nodes);

@@ -56,8 +56,9 @@ final class ServiceRollback extends SessionCommand {
         }
         Service rolledBack = OptimisticUpdate.of(() -> session.control().updateService(request.get()).getService());
         output.print(session, rolledBack.getId(), rolledBack.getId(), "service "
-                + rolledBack.getSpec().getAnnotations().getName() 
-                + (revision == null ? " is as it was before its last update" : " has the spec of revision " + revision));
+                + rolledBack.getSpec().getAnnotations().getName()
+                + (revision == null ? " is as it was before its last update"
+                        : " has the spec of revision " + revision));
         session.out().flush();
         wait.await(session, rolledBack, revision == null, session.err());
     }

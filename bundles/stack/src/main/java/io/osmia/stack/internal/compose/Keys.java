@@ -24,7 +24,8 @@ final class Keys {
                     "image command entrypoint environment env_file working_dir user group_add hostname labels"
                             + " init tty stdin_open read_only stop_signal stop_grace_period healthcheck logging ports networks dns"
                             + " dns_search dns_opt extra_hosts volumes secrets configs cap_add cap_drop sysctls ulimits"
-                            + " oom_score_adj isolation restart deploy extends profiles"),
+                            + " oom_score_adj isolation restart deploy extends profiles depends_on"),
+            Map.entry(SERVICE + ".depends_on.*", "condition required"),
             Map.entry(SERVICE + ".extends", "file service"),
             Map.entry(SERVICE + ".env_file", "path required"),
             Map.entry(SERVICE + ".healthcheck", "test interval timeout retries start_period start_interval disable"),
@@ -66,10 +67,11 @@ final class Keys {
             Map.entry(SERVICE,
                     "annotations attach blkio_config build cgroup cgroup_parent cgroupns_mode container_name cpu_count"
                             + " cpu_percent cpu_period cpu_quota cpu_rt_period cpu_rt_runtime cpu_shares cpus cpuset credential_spec"
-                            + " depends_on develop device_cgroup_rules devices domainname expose external_links gpus ipc label_file"
+                            + " develop device_cgroup_rules devices domainname expose external_links gpus ipc label_file"
                             + " links mac_address mem_limit mem_reservation mem_swappiness memswap_limit models network_mode"
                             + " oom_kill_disable pid pids_limit platform post_start pre_stop privileged provider pull_policy runtime"
                             + " scale security_opt shm_size storage_opt tmpfs use_api_socket userns_mode uts volume_driver volumes_from"),
+            Map.entry(SERVICE + ".depends_on.*", "restart"),
             Map.entry(SERVICE + ".env_file", "format"),
             Map.entry(SERVICE + ".ports", "host_ip app_protocol"),
             Map.entry(SERVICE + ".volumes", "consistency"),
@@ -84,7 +86,6 @@ final class Keys {
     private static final Map<String, String> ADVICE = Map.ofEntries(
             Map.entry("name", "the command names the stack"),
             Map.entry("build", "build and push the image first"),
-            Map.entry("depends_on", "services start together, and tasks that fail are restarted"),
             Map.entry("links", "services of one network find each other by name"),
             Map.entry("expose", "services of one network reach all ports of each other"),
             Map.entry("network_mode", "for the machine's network, use the external network 'host'"),

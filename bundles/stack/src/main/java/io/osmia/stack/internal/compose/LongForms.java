@@ -49,6 +49,7 @@ final class LongForms {
                         test -> test.isText() ? test.with(List.of(test.with("CMD-SHELL"), test)) : test))
                 .change("extra_hosts", LongForms::hosts)
                 .change("networks", networks -> networks.isList() ? named(networks) : networks)
+                .change("depends_on", services -> services.isList() ? named(services) : services)
                 .change("ports", list -> list.with(list.list().stream().flatMap(this::port).toList()))
                 .change("volumes", list -> list.with(list.list().stream().map(this::mount).toList()));
         for (String key : List.of("dns", "dns_search", "dns_opt")) {

@@ -38,16 +38,18 @@ public record StackSpecs(
     public static StackSpecs of(Namespace namespace, Value document, Map<String, String> variables, Findings findings) {
         Definitions definitions = new Definitions(document);
         ServiceSpecs converter = new ServiceSpecs(namespace, definitions, findings);
+        DependsOn dependsOn = new DependsOn(namespace, document.get("services"), findings);
         List<Declared<ServiceSpec>> services = new ArrayList<>();
         new TreeMap<>(document.get("services").map()).forEach((key, service) -> findings.attempt(
-                () -> services.add(new Declared<>(namespace.scoped(key), converter.of(service), false, service))));
+                () -> services.add(new Declared<>(namespace.scoped(key),
+                        dependsOn.added(converter.of(service), service), false, service))));
         Function<Value, SecretSpec> payload = definition -> payload(namespace, definition, variables);
         StackSpecs specs = new StackSpecs(namespace,
                 declared(namespace, definitions.used("networks"), definition -> network(namespace, definition),
                         findings),
                 declared(namespace, document.get("secrets").map().values(), payload, findings),
                 declared(namespace, document.get("configs").map().values(), payload, findings),
-                services);
+                DependsOn.sorted(services));
         findings.throwIfAny();
         Stream.of("networks", "volumes").flatMap(definitions::unused)
                 .forEach(unused -> findings.warn(unused, "'" + unused.key() + "' has no effect: no service uses it"));
