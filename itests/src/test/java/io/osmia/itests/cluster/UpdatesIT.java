@@ -1,0 +1,48 @@
+package io.osmia.itests.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.itests.harness.Cluster;
+import io.osmia.itests.harness.Distribution.Result;
+import io.osmia.itests.harness.Node;
+import io.osmia.itests.harness.OnDisk;
+import java.nio.file.Path;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands of the manual's page on updates, on one node. The simulation covers several nodes and their failures. */
+class UpdatesIT {
+
+    @TempDir(factory = OnDisk.class)
+    Path dir;
+
+    @Test
+    void aServiceWaitsForItsDependencyKeepsItsMinimumAndGoesBackInItsHistory() throws Exception {
+        try (Cluster cluster = Cluster.in(dir)) {
+            cluster.found("m1");
+            Node node = cluster.leader();
+            succeed(node, "service create --name web --depends-on db --on-node-lost keep osmia/host sleep 1000");
+            Awaitility.await().atMost(Node.SOON).untilAsserted(() -> assertThat(succeed(node, "service ps web").out())
+                    .contains("waiting for service db"));
+            succeed(node, "service create --name db osmia/host sleep 1000");
+            succeed(node, "service update web --min-running 100% --update-monitor 1ms --wait");
+
+            String drain = "node drain " + node.id().orElseThrow() + " --wait --deadline ";
+            Result held = node.cli((drain + "1s").split(" "));
+            assertThat(held.code()).isNotZero();
+            assertThat(held.err()).contains("web.1 on ", "the drain has not ended within 1s");
+
+            succeed(node, "service rollback --to 1 web");
+            succeed(node, drain + "1m");
+            assertThat(succeed(node, "service history web").lines().get(2))
+                    .containsPattern("3 \\(current\\) .* node \\w+ +osmia/host +labels, update");
+            assertThat(node.cli("service", "rollback", "--to", "9", "web").err()).contains("no spec of revision 9");
+        }
+    }
+
+    private static Result succeed(Node node, String command) throws Exception {
+        Result result = node.cli(command.split(" "));
+        assertThat(result.code()).as(result.err()).isZero();
+        return result;
+    }
+}
