@@ -104,9 +104,11 @@ final class RollingUpdate {
      * Takes over the slots in progress of the update that this one replaces, unless they are outdated again. Otherwise
      * a second update could take more slots down at a time than the parallelism allows.
      */
-    void inherit(RollingUpdate former) {
+    void inherit(View view, RollingUpdate former) {
         former.busy.forEach((key, work) -> {
-            if (work.since() == null && !waiting.contains(key)) {
+            // A slot that is being moved is not among the waiting ones even if it is outdated.
+            boolean moved = wanted(view, key).stream().anyMatch(task -> holds.drains().leaves(view, service, task));
+            if (work.since() == null && !waiting.contains(key) && !moved) {
                 busy.put(key, work);
                 failures.watch(work.task());
             }

@@ -63,7 +63,7 @@ final class Updates {
         }
         RollingUpdate update = new RollingUpdate(service, dirty, check, tasks, restarts, holds);
         if (current != null) {
-            update.inherit(current);
+            update.inherit(view, current);
         }
         // Also when an update is replaced: a slot that waited there may be up to date now, but not running yet.
         update.adopt(view, slots);
