@@ -10,10 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,10 @@ public final class UsageMeter {
 
     /** A Docker Engine takes up to a second for each container, but answers for many at once. */
     private static final int THREADS = 64;
+
+    /** A round is slow below 20 tasks in 20 ms. */
+    private static final int STEP_MILLIS = 20;
+    private static final int TASKS_IN_A_STEP = 20;
 
     /** Platform threads, because an executor may spin. */
     private static final ThreadFactory FACTORY = Thread.ofPlatform().daemon().name("executor-usage").factory();
@@ -109,17 +114,32 @@ public final class UsageMeter {
         long end = System.nanoTime() + timeLimit.toNanos();
         if (!taskIds.isEmpty() && round.tryAcquire(timeLimit.toNanos(), TimeUnit.NANOSECONDS)) {
             // The threads end with the round, and with them the thread locals of an executor that is replaced later.
-            ExecutorService threads = Executors.newFixedThreadPool(THREADS, FACTORY);
+            ThreadPoolExecutor threads =
+                    new ThreadPoolExecutor(1, THREADS, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(), FACTORY);
             try {
-                taskIds.forEach(id -> threads.execute(() -> samples.put(id, read(id))));
-                threads.shutdown();
-                threads.awaitTermination(end - System.nanoTime(), TimeUnit.NANOSECONDS);
+                CountDownLatch done = new CountDownLatch(taskIds.size());
+                taskIds.forEach(id -> threads.execute(() -> {
+                    samples.put(id, read(id));
+                    done.countDown();
+                }));
+                await(threads, done, end);
             } finally {
                 threads.shutdownNow();
                 round.release();
             }
         }
         return taskIds.stream().map(id -> samples.containsKey(id) ? samples.get(id) : late(id)).toList();
+    }
+
+    /** Doubles the threads while the round is slow. A fast executor is cheaper with one thread than with many. */
+    private static void await(ThreadPoolExecutor threads, CountDownLatch done, long end) throws InterruptedException {
+        long before = done.getCount();
+        while (!done.await(STEP_MILLIS, TimeUnit.MILLISECONDS) && System.nanoTime() - end < 0) {
+            if (before - done.getCount() < TASKS_IN_A_STEP) {
+                threads.setCorePoolSize(Math.min(THREADS, 2 * threads.getCorePoolSize()));
+            }
+            before = done.getCount();
+        }
     }
 
     private Sample read(String taskId) {

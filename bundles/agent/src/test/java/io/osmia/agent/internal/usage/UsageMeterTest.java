@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -63,6 +64,18 @@ class UsageMeterTest {
 
         assertThat(meter.measure(List.of("ended", "bug", "well"), Set.of())).extracting(TaskUsage::getProblem)
                 .containsExactly("it does not run", "the executor failed: java.lang.IllegalStateException: oops", "");
+    }
+
+    @Test
+    void aSlowExecutorIsAskedForManyTasksAtOnce() throws Exception {
+        CountDownLatch together = new CountDownLatch(8);
+        UsageMeter meter = new UsageMeter(_ -> {
+            together.countDown();
+            together.await();
+            return usage(1);
+        }, _ -> true, WINDOW, PATIENT);
+
+        assertThat(meter.counters(List.of("a", "b", "c", "d", "e", "f", "g", "h"))).allMatch(TaskUsage::hasCpuNanos);
     }
 
     @Test

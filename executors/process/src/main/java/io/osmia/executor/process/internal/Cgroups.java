@@ -244,6 +244,10 @@ final class Cgroups {
     }
 
     private static List<Path> inner(Path group) throws IOException {
+        // A folder without subfolders has two links. This saves a look at each of the group's many files.
+        if (Files.getAttribute(group, "unix:nlink").equals(2)) {
+            return List.of();
+        }
         List<Path> inner = new ArrayList<>();
         try (DirectoryStream<Path> folders = Files.newDirectoryStream(group, Files::isDirectory)) {
             folders.forEach(inner::add);
