@@ -23,21 +23,19 @@
         <artifactId>maven-javadoc-plugin</artifactId>
       </plugin>
       <!-- Compares the API with the released one: see cnf/baseline. The plugin only takes its base from a repository, and the
-           local one also works offline and behind a mirror. -->
+           local one also works offline and behind a mirror. install-file would halt all other modules of a parallel build. -->
       <plugin>
-        <artifactId>maven-install-plugin</artifactId>
+        <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
             <id>released-api</id>
             <phase>post-integration-test</phase>
-            <goals><goal>install-file</goal></goals>
+            <goals><goal>run</goal></goals>
             <configuration>
-              <file>${project.basedir}/../../cnf/baseline/osmia-api.jar</file>
-              <groupId>io.osmia</groupId>
-              <artifactId>osmia-api-released</artifactId>
-              <version>0</version>
-              <packaging>jar</packaging>
-              <generatePom>true</generatePom>
+              <target>
+                <copy file="${project.basedir}/../../cnf/baseline/osmia-api.jar" overwrite="true"
+                      tofile="${settings.localRepository}/io/osmia/osmia-api-released/0/osmia-api-released-0.jar"/>
+              </target>
             </configuration>
           </execution>
         </executions>

@@ -85,8 +85,8 @@ class ClientCertificateServiceTest {
     @Test
     void whatIsMissingOrWrongIsNamed() {
         assertThat(issue(request("anna").setRole(Role.UNKNOWN)).text()).endsWith("is viewer or operator");
-        assertThat(issue(request("anna").setExpires(Times.of(LeadingCa.START))).text()).contains("ended already");
-        assertThat(issue(request("anna").clearExpires()).text()).contains("ended already");
+        assertThat(issue(request("anna").setExpires(Times.of(LeadingCa.START))).text()).contains("expired already");
+        assertThat(issue(request("anna").clearExpires()).text()).contains("expired already");
         assertThat(issue(request("anna").setPublicKey(ByteString.copyFromUtf8("x"))).text())
                 .startsWith("FAILED_PRECONDITION invalid public key");
     }
