@@ -2,7 +2,6 @@ package io.osmia.launcher;
 
 import io.osmia.text.Terminal;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -12,27 +11,24 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.apache.felix.framework.FrameworkFactory;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleException;
 import org.osgi.framework.Constants;
 import org.osgi.framework.launch.Framework;
-import org.osgi.framework.launch.FrameworkFactory;
 
 /**
- * The Felix framework with the bundles of the distribution. The bundles are copied into the node's own cache, so that a
- * new build of the distribution cannot affect a running node.
+ * The Felix framework with the bundles of the distribution. The core bundles stay open and the plugins are copied into
+ * the node's own cache, so that a new build of the distribution cannot affect a running node.
  */
 final class FelixRuntime {
 
     /** System property in which a bundle that stops the framework stores the exit code. */
     static final String EXIT_CODE = "osmia.exit.code";
-
-    private static final String LOCATION = "system:";
 
     /**
      * Bundles that are installed but not started. The node starts the console on demand, which resolves the others. Gogo's
@@ -100,8 +96,9 @@ final class FelixRuntime {
     /** Creates a framework with the bundles of the distribution. A damaged cache is created again. */
     private Framework init(Map<String, Path> jars, Map<String, Path> plugins, BundleCache state)
             throws BundleException, IOException, InterruptedException {
+        CoreBundles core = new CoreBundles(jars);
         if (state.isWhole()) {
-            Framework framework = framework(false);
+            Framework framework = framework(core, false);
             try {
                 framework.init();
                 if (holds(framework.getBundleContext(), jars)) {
@@ -114,7 +111,7 @@ final class FelixRuntime {
                         "osmia node: " + cache + " is damaged, and is created again: " + e.getMessage());
             }
         }
-        Framework framework = framework(true);
+        Framework framework = framework(core, true);
         framework.init();
         // From here on the node uses its own copies, so the distribution can be rebuilt while it runs.
         copy(plugins, shippedPlugins());
@@ -124,10 +121,10 @@ final class FelixRuntime {
     }
 
     private static boolean holds(BundleContext context, Map<String, Path> jars) {
-        return jars.keySet().stream().allMatch(jar -> context.getBundle(LOCATION + jar) != null);
+        return jars.keySet().stream().allMatch(jar -> context.getBundle(CoreBundles.LOCATION + jar) != null);
     }
 
-    private Framework framework(boolean clean) {
+    private Framework framework(CoreBundles core, boolean clean) {
         Map<String, String> config = new HashMap<>(properties);
         config.put(Constants.FRAMEWORK_STORAGE, cache.toString());
         if (clean) {
@@ -139,7 +136,7 @@ final class FelixRuntime {
         config.put(Constants.FRAMEWORK_BSNVERSION, Constants.FRAMEWORK_BSNVERSION_MULTIPLE);
         config.put("felix.log.level", "1");
         config.put("ds.loglevel", "warn");
-        return ServiceLoader.load(FrameworkFactory.class).iterator().next().newFramework(config);
+        return new FrameworkFactory().newFramework(config, core);
     }
 
     private Map<String, Path> jars(String folder) throws IOException {
@@ -175,13 +172,10 @@ final class FelixRuntime {
     }
 
     /** Installs the bundles and marks them as started; the cache keeps both for the next start. */
-    private static void startBundles(BundleContext context, Map<String, Path> jars)
-            throws BundleException, IOException {
+    private static void startBundles(BundleContext context, Map<String, Path> jars) throws BundleException {
         List<Bundle> bundles = new ArrayList<>();
-        for (Map.Entry<String, Path> jar : jars.entrySet()) {
-            try (InputStream in = Files.newInputStream(jar.getValue())) {
-                bundles.add(context.installBundle(LOCATION + jar.getKey(), in));
-            }
+        for (String jar : jars.keySet()) {
+            bundles.add(context.installBundle(CoreBundles.LOCATION + jar));
         }
         for (Bundle bundle : bundles) {
             if (bundle.getHeaders("").get(Constants.FRAGMENT_HOST) == null

@@ -1,3 +1,4 @@
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.classfile.ClassFile;
@@ -12,24 +13,30 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.LocalDateTime;
+import java.util.jar.JarFile;
+import java.util.jar.Manifest;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Converts the classes of a jar that are older than Java 8 to the class file format of Java 8, in place. The JVM's
- * class cache does not support the Java 5 format, so each start would load and verify these classes again. For picocli
- * that is a third of the running time of a command.
- * Needed until picocli is compiled for Java 8 or later.
+ * Rewrites jars in place, so that the JVM's class cache accepts their classes. Otherwise each start would load and verify
+ * them again; for picocli that is a third of the running time of a command. The cache leaves out classes in the format of
+ * Java 5 (picocli), which get that of Java 8, and classes of signed jars (Bouncy Castle), which lose the signature.
  */
-final class NewerClasses {
+final class CacheableJars {
 
     private static final int JAVA_8 = 52;
 
-    private NewerClasses() {}
+    private CacheableJars() {}
 
     public static void main(String[] args) throws IOException {
-        Path jar = Path.of(args[0]);
+        for (String jar : args) {
+            rewrite(Path.of(jar));
+        }
+    }
+
+    private static void rewrite(Path jar) throws IOException {
         Path newer = jar.resolveSibling(jar.getFileName() + ".newer");
         try (URLClassLoader loader = new URLClassLoader(new URL[] {jar.toUri().toURL()});
                 ZipFile in = new ZipFile(jar.toFile());
@@ -37,7 +44,9 @@ final class NewerClasses {
             ClassFile classFile = ClassFile.of(
                     StackMapsOption.GENERATE_STACK_MAPS,
                     ClassHierarchyResolverOption.of(ClassHierarchyResolver.ofClassLoading(loader)));
-            in.stream().forEach(entry -> copy(in, entry, out, classFile));
+            in.stream()
+                    .filter(entry -> !entry.getName().matches("META-INF/[^/]+\\.(SF|RSA|DSA|EC)"))
+                    .forEach(entry -> copy(in, entry, out, classFile));
         }
         Files.move(newer, jar, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
@@ -48,7 +57,14 @@ final class NewerClasses {
             ZipEntry copy = new ZipEntry(entry.getName());
             copy.setTimeLocal(LocalDateTime.of(2026, 1, 1, 0, 0));
             out.putNextEntry(copy);
-            out.write(entry.getName().endsWith(".class") ? newer(bytes, classFile) : bytes);
+            if (entry.getName().equals(JarFile.MANIFEST_NAME)) {
+                // The other sections hold the digests of the signature: a megabyte that each start would parse.
+                Manifest manifest = new Manifest(new ByteArrayInputStream(bytes));
+                manifest.getEntries().clear();
+                manifest.write(out);
+            } else {
+                out.write(entry.getName().endsWith(".class") ? newer(bytes, classFile) : bytes);
+            }
             out.closeEntry();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
