@@ -89,6 +89,8 @@ class ImagesIT {
         osmia("", "service create --name web --log-driver json-file --log-opt max-size=1m --log-opt max-file=3 --image "
                 + app + SLEEPS);
         awaitVersion("web", app + ":latest@" + first, "1");
+        assertThat(osmia("", "service top web").lines().skip(2)).as("the usage with both engines").hasSize(2)
+                .allMatch(line -> line.matches(".* [0-9.]+ % +[0-9.]+ [KM]iB .*"));
 
         registry.images().push("app", busybox, "2");
         List<String> before = manager.running().stream().map(Task::getId).toList();
