@@ -9,6 +9,7 @@ import io.osmia.engines.PrivatePodman;
 import io.osmia.engines.PrivateRegistry;
 import io.osmia.itests.harness.Closing;
 import io.osmia.itests.harness.Cluster;
+import io.osmia.itests.harness.CommandInJvm;
 import io.osmia.itests.harness.Containers;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
@@ -180,6 +181,6 @@ class ImagesIT {
     }
 
     private Distribution.Result run(String input, String line) {
-        return Distribution.inThisJvm(input, manager.socket(), line.split(" "));
+        return CommandInJvm.run(input, manager.socket(), line.split(" "));
     }
 }

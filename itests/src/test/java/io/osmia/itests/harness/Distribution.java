@@ -1,22 +1,14 @@
 package io.osmia.itests.harness;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import io.osmia.client.connect.Connections;
-import io.osmia.shell.Shell;
-import io.osmia.shell.Surroundings;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /** The assembled distribution under test, and its command line. */
 public final class Distribution {
@@ -45,20 +37,6 @@ public final class Distribution {
         List<String> command = new ArrayList<>(List.of(launcher()));
         command.addAll(List.of(words));
         return run(Map.of(), command);
-    }
-
-    /** Runs a command for the node at a socket without starting a JVM for it, which takes twenty times as long as the command. */
-    public static Result inThisJvm(String input, Path socket, String... words) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        ByteArrayOutputStream err = new ByteArrayOutputStream();
-        try (Connections connections = new Connections()) {
-            int code = new Shell(new Surroundings(
-                    new ByteArrayInputStream(input.getBytes(UTF_8)), new PrintStream(out, true, UTF_8),
-                    new PrintStream(err, true, UTF_8), Map.of("SWARM_SOCKET", socket.toString()), HOME.toString(),
-                    InstantSource.system(), pause -> LockSupport.parkNanos(pause.toNanos()), connections))
-                    .run(words);
-            return new Result(code, out.toString(UTF_8), err.toString(UTF_8));
-        }
     }
 
     public static Result run(Map<String, String> env, List<String> command) throws IOException, InterruptedException {

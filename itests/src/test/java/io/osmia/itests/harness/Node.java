@@ -306,7 +306,7 @@ public final class Node implements AutoCloseable {
 
     /** Runs a command for this node in the test's JVM. */
     public Distribution.Result cli(String... words) {
-        return Distribution.inThisJvm("", socket(), words);
+        return CommandInJvm.run("", socket(), words);
     }
 
     /** Runs a command for this node with the installed launcher, in a separate process. */

@@ -26,7 +26,8 @@ final class StateTree {
         try (Stream<Path> paths = Files.walk(stateDir)) {
             for (Path path : paths.toList()) {
                 String name = stateDir.relativize(path).toString();
-                if (!name.startsWith("felix-cache")) {
+                // Even a start that fails replaces the socket that a killed node has left.
+                if (!name.startsWith("felix-cache") && !name.equals("docker.sock")) {
                     tree.put(name, describe(path, !name.equals("node.lock")));
                 }
             }

@@ -1,0 +1,33 @@
+package io.osmia.itests.harness;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import io.osmia.client.connect.Connections;
+import io.osmia.shell.Shell;
+import io.osmia.shell.Surroundings;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+
+/** Runs commands in the test's JVM. Starting a JVM for one takes twenty times as long as the command. */
+public final class CommandInJvm {
+
+    private CommandInJvm() {}
+
+    public static Distribution.Result run(String input, Path socket, String... words) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        try (Connections connections = new Connections()) {
+            int code = new Shell(new Surroundings(
+                    new ByteArrayInputStream(input.getBytes(UTF_8)), new PrintStream(out, true, UTF_8),
+                    new PrintStream(err, true, UTF_8), Map.of("SWARM_SOCKET", socket.toString()),
+                    Distribution.HOME.toString(),
+                    InstantSource.system(), pause -> LockSupport.parkNanos(pause.toNanos()), connections))
+                    .run(words);
+            return new Distribution.Result(code, out.toString(UTF_8), err.toString(UTF_8));
+        }
+    }
+}
