@@ -2,7 +2,6 @@ package io.osmia.archetype;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
-
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -43,7 +42,7 @@ class TemplateTest {
 
     @ParameterizedTest
     @CsvSource({"strategy, RoomiestStrategyTest", "constraint, TierConstraintsTest", "executor, FileExecutorTest",
-            "metric, BacklogMetricTest"})
+        "metric, BacklogMetricTest"})
     void thePluginCompilesAndPassesItsTests(String module, String test) throws Exception {
         Path classes = compile(module);
         try (URLClassLoader loader =
