@@ -35,7 +35,7 @@ class StackFilesIT {
     private static final Path STACKS = Path.of("src/test/resources/stacks").toAbsolutePath();
 
     /** Debian's client, unless the property names another one. */
-    private static final String DOCKER = System.getProperty("osmia.docker", "/usr/bin/docker");
+    private static final String DOCKER = System.getProperty("osmia.docker.command", "/usr/bin/docker");
 
     @TempDir(factory = OnDisk.class)
     static Path dir;

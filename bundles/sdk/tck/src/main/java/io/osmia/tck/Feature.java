@@ -24,7 +24,7 @@ public enum Feature {
     EXEC,
     /** {@link io.osmia.api.executor.TaskSignals}. */
     SIGNALS,
-    /** There was a previous version with other handles. */
+    /** An earlier version of the executor wrote handles in another format. */
     FORMER_HANDLES,
     /** The backend can go away while workloads keep running. */
     BACKEND_AWAY,

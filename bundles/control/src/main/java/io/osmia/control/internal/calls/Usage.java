@@ -12,7 +12,7 @@ final class Usage {
 
     private Usage() {}
 
-    /** Rule 1.7.6. */
+    /** Refuses the removal of a secret or config that services use (rule 1.7.6). */
     static Optional<Refusal> objection(String kind, Annotations object, List<Service> users) {
         if (users.isEmpty()) {
             return Optional.empty();

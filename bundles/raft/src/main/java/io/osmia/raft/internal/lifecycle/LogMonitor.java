@@ -13,8 +13,8 @@ import java.time.Duration;
 final class LogMonitor {
 
     /**
-     * How long a finding must last to count as a failure. Both findings are normal for a moment, while leadership moves
-     * or this manager is removed.
+     * How long the log may look ended or idle before that counts as a failure. Both are normal for a moment, while
+     * leadership moves or this manager is removed.
      */
     private static final Duration TOO_LONG = Duration.ofSeconds(5);
 

@@ -46,7 +46,7 @@ public final class AddressAnnouncer implements AutoCloseable {
                 announce.run();
             }
         } catch (RuntimeException e) {
-            // An exception would cancel the repeated task.
+            // Only logged: the timer would not run this task again after an exception.
             LOG.warn("raft: this manager's addresses were not written to the raft configuration: {}", e.getMessage());
         }
     }

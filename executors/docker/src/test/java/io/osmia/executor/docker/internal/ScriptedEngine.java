@@ -80,7 +80,7 @@ final class ScriptedEngine implements AutoCloseable {
         return this;
     }
 
-    /** Hangs once; the next request is answered. */
+    /** Leaves the next such request unanswered, and answers later ones. */
     ScriptedEngine stickOnce(String request) {
         stuckOnce.add(request);
         return this;
