@@ -44,13 +44,18 @@ abstract class PortCases {
         Set<String> answering = new TreeSet<>();
         for (int host = 1; host <= NetworkIT.MACHINES; host++) {
             String published = hosts.address(host) + ":8080";
+            // A task is RUNNING before its program listens, and before the other nodes have heard of it.
             await("every task answers at " + published, () -> {
                 String answer = hosts.ask(hosts.client(), published);
-                assertThat(answer).isNotEmpty().doesNotContain("no db");
-                answering.add(answer.split(" ")[0]);
+                if (answer.contains("data for")) {
+                    answering.add(answer.split(" ")[0]);
+                }
                 return answering.size() == 3;
             });
             answering.clear();
+            for (int request = 0; request < 6; request++) {
+                assertThat(hosts.ask(hosts.client(), published)).as(published).contains("data for");
+            }
             String packets = hosts.address(host) + ":5353";
             await("a packet is answered at " + packets, () -> hosts.send(hosts.client(), packets).endsWith(" ping"));
         }
