@@ -13,6 +13,7 @@ import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.FeatureLevel;
 import io.osmia.wire.osmia.LoginRequest;
+import io.osmia.wire.osmia.RebalanceRequest;
 import io.osmia.wire.osmia.TrialRequest;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
@@ -36,7 +37,7 @@ import java.util.stream.Stream;
 final class FeatureGate {
 
     private static final Set<String> METHODS =
-            Set.of("CreateService", "UpdateService", "UpdateCluster", "CreateVolume", "Login", "Run");
+            Set.of("CreateService", "UpdateService", "UpdateCluster", "CreateVolume", "Login", "Rebalance", "Run");
 
     private FeatureGate() {}
 
@@ -61,6 +62,7 @@ final class FeatureGate {
     private static Stream<Feature> added(Object request, View view) {
         return switch (request) {
             case LoginRequest login -> Stream.of(Feature.REGISTRY_LOGIN);
+            case RebalanceRequest rebalance -> Stream.of(Feature.REBALANCE);
             case CreateServiceRequest create -> Feature.of(create.getSpec()).stream();
             case CreateVolumeRequest create -> Feature.of(create.getSpec()).stream();
             case TrialRequest trial -> added(trial.getCreateService(), view);

@@ -15,6 +15,7 @@ import io.osmia.wire.osmia.NodesGrpc;
 import io.osmia.wire.osmia.PlacementsGrpc;
 import io.osmia.wire.osmia.PlansGrpc;
 import io.osmia.wire.osmia.PluginsGrpc;
+import io.osmia.wire.osmia.RebalancingGrpc;
 import io.osmia.wire.osmia.RegistriesGrpc;
 import io.osmia.wire.osmia.RevisionsGrpc;
 import io.osmia.wire.osmia.StatisticsGrpc;
@@ -67,6 +68,7 @@ record KnownService(
             led(ManagersGrpc.SERVICE_NAME, ManagersGrpc::getServiceDescriptor, KnownService::unavailable),
             led(NodesGrpc.SERVICE_NAME, NodesGrpc::getServiceDescriptor, KnownService::unavailable),
             led(PlansGrpc.SERVICE_NAME, PlansGrpc::getServiceDescriptor, KnownService::unavailable),
+            led(RebalancingGrpc.SERVICE_NAME, RebalancingGrpc::getServiceDescriptor, KnownService::unavailable),
             led(JobsGrpc.SERVICE_NAME, JobsGrpc::getServiceDescriptor, KnownService::unavailable),
             led(StatisticsGrpc.SERVICE_NAME, StatisticsGrpc::getServiceDescriptor, KnownService::unavailable),
             led(AutoscalingGrpc.SERVICE_NAME, AutoscalingGrpc::getServiceDescriptor, KnownService::unavailable),

@@ -38,7 +38,7 @@ class ClientRightsTest {
     private static final List<String> CHANGES = List.of(
             CONTROL + "CreateService", CONTROL + "UpdateNode", "osmia.v1.Audit/ListAuditRecords",
             "osmia.v1.Plugins/InstallPlugin", "osmia.v1.NodePlugins/RollOut",
-            "osmia.v1.TaskExecs/Exec", "osmia.v1.Managers/TransferLeadership",
+            "osmia.v1.TaskExecs/Exec", "osmia.v1.Managers/TransferLeadership", "osmia.v1.Rebalancing/Rebalance",
             "osmia.v1.Jobs/RunJob", "osmia.v1.Registries/Login", "osmia.v1.Registries/ResolveImage",
             "osmia.v1.Trials/Run");
 

@@ -1,6 +1,7 @@
 package io.osmia.orchestrator;
 
 import io.osmia.wire.DockerSocket;
+import io.osmia.wire.Rebalance;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Placement;
@@ -36,6 +37,9 @@ public final class DirtyCheck {
 
     /** Like {@link #dirty}, but looks up the node only if the answer depends on it. */
     public boolean dirtyOn(Service service, Task task, Supplier<@Nullable Node> place) {
+        if (Rebalance.moves(service, task)) {
+            return true;
+        }
         if (service.hasSpecVersion()
                 && task.hasSpecVersion()
                 && service.getSpecVersion().equals(task.getSpecVersion())) {

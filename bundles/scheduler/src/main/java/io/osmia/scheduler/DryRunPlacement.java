@@ -10,7 +10,7 @@ import java.util.Set;
 public interface DryRunPlacement {
 
     /** A new scheduler that does not log its placements. */
-    Reconciler scheduler();
+    Reconciler scheduler(FormerNodes former);
 
     PlacementRules rules();
 

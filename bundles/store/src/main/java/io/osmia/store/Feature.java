@@ -34,6 +34,7 @@ public enum Feature {
     START_ORDER(3, "a service that depends on another"),
     NODE_LOSS_POLICY(3, "a policy for lost nodes"),
     MIN_RUNNING(3, "a minimum of running tasks"),
+    REBALANCE(3, "a rebalance"),
     REGISTRY_LOGIN(2, "a stored login to a registry"),
     ADOPTED_STORAGE(2, "a volume with existing storage"),
     PREDEFINED_NETWORK(2, "the network host or bridge"),

@@ -14,6 +14,7 @@ import io.osmia.wire.osmia.OptionsProto;
 import io.osmia.wire.osmia.OsmiaProto;
 import io.osmia.wire.osmia.PlacementProto;
 import io.osmia.wire.osmia.PlanProto;
+import io.osmia.wire.osmia.RebalanceProto;
 import io.osmia.wire.osmia.RegistryProto;
 import io.osmia.wire.osmia.RevisionsProto;
 import io.osmia.wire.osmia.ShellProto;
@@ -57,6 +58,7 @@ public record MethodRoles(List<String> roles, boolean insecure, ClientAccess.Rol
             PlacementProto.getDescriptor(),
             ConvergenceProto.getDescriptor(),
             JobsProto.getDescriptor(),
+            RebalanceProto.getDescriptor(),
             PlanProto.getDescriptor(),
             RevisionsProto.getDescriptor(),
             AccessProto.getDescriptor(),

@@ -27,10 +27,13 @@ class UpdatesIT {
             succeed(node, "service create --name db osmia/host sleep 1000");
             succeed(node, "service update web --min-running 100% --update-monitor 1ms --wait");
 
+            assertThat(succeed(node, "service rebalance").err()).contains("no task has to move");
+
             String drain = "node drain " + node.id().orElseThrow() + " --wait --deadline ";
             Result held = node.cli((drain + "1s").split(" "));
             assertThat(held.code()).isNotZero();
-            assertThat(held.err()).contains("web.1 on ", "the drain has not ended within 1s");
+            assertThat(held.err()).contains("web.1 on ", "the drain has not ended within 1s",
+                    "warning: tasks of web cannot move", "the drain will not end");
 
             succeed(node, "service rollback --to 1 web");
             succeed(node, drain + "1m");

@@ -111,4 +111,11 @@ class NetworkIT {
             super(cluster, docker);
         }
     }
+
+    @Nested
+    class ProxyExample extends ProxyExampleCase {
+        ProxyExample() {
+            super(cluster, new Images(docker, dir.resolve("images")));
+        }
+    }
 }

@@ -4,6 +4,7 @@ import io.osmia.orchestrator.Revision;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
+import io.osmia.wire.Rebalance;
 import io.osmia.wire.Rejections;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
@@ -169,6 +170,7 @@ final class RollingUpdate {
      */
     boolean continues(Service newer) {
         return Revision.sameTasks(service.getSpec(), newer.getSpec())
+                && Rebalance.isUnderWay(service) == Rebalance.isUnderWay(newer)
                 && rules.rollback() == UpdateRules.of(newer).rollback();
     }
 

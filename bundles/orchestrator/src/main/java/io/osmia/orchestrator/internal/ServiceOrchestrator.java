@@ -13,6 +13,7 @@ import io.osmia.store.loop.Edit;
 import io.osmia.store.loop.Reconciler;
 import io.osmia.store.loop.Result;
 import io.osmia.wire.NodeLossPolicy;
+import io.osmia.wire.Rebalance;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
@@ -156,7 +157,8 @@ abstract class ServiceOrchestrator implements Reconciler {
     private static boolean needsReconciling(Service former, Service service) {
         return !former.getSpec().equals(service.getSpec())
                 || !former.getSpecVersion().equals(service.getSpecVersion())
-                || (former.hasUpdateStatus() && !service.hasUpdateStatus());
+                || (former.hasUpdateStatus() && !service.hasUpdateStatus())
+                || (Rebalance.isUnderWay(service) && !Rebalance.isUnderWay(former));
     }
 
     private void taskTouched(Change.Kind kind, Task task, View after, Instant now) {

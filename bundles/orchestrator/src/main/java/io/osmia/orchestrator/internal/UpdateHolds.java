@@ -3,6 +3,7 @@ package io.osmia.orchestrator.internal;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
+import io.osmia.wire.Rebalance;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.UpdateStatus;
 import java.time.Instant;
@@ -22,7 +23,7 @@ record UpdateHolds(StartOrder order, LostNodes lost, Drains drains) {
 
     /** Whether the update may not begin with another slot. Adds the edit that shows this in its status (rule 3.12.3). */
     boolean waits(View view, Service service, List<Edit> edits) {
-        if (UpdateRules.of(service).rollback()) {
+        if (UpdateRules.of(service).rollback() || Rebalance.isUnderWay(service)) {
             return false;
         }
         Optional<String> reason = order.reason(view, service);

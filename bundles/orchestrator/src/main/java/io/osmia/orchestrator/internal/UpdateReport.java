@@ -2,6 +2,7 @@ package io.osmia.orchestrator.internal;
 
 import com.google.protobuf.Timestamp;
 import io.osmia.store.loop.Edit;
+import io.osmia.wire.Rebalance;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.UpdateConfig;
 import io.osmia.wire.swarmkit.UpdateStatus;
@@ -21,13 +22,18 @@ final class UpdateReport {
     static Edit completed(Service service, boolean rollback) {
         UpdateStatus.Builder status = rollback
                 ? status(UpdateState.ROLLBACK_COMPLETED, "rollback completed")
-                : status(UpdateState.COMPLETED, "update completed");
+                : status(UpdateState.COMPLETED,
+                        Rebalance.isUnderWay(service) ? Rebalance.COMPLETED : "update completed");
         return progress(service, status);
     }
 
     /** Pauses or rolls back a failed update. A failed rollback is paused, never rolled back itself. */
     static Edit failed(Service service, UpdateRules rules, String task) {
         String reason = " due to failure or early termination of task " + task;
+        if (Rebalance.isUnderWay(service)) {
+            // The spec is not at fault, and a paused update would give new slots the previous spec (rule 3.17.3).
+            return progress(service, status(UpdateState.COMPLETED, Rebalance.STOPPED + reason));
+        }
         boolean rollBack = rules.action() == UpdateConfig.FailureAction.ROLLBACK;
         if (rollBack && !rules.rollback()) {
             UpdateStatus status = status(UpdateState.ROLLBACK_STARTED, "update rolled back" + reason)

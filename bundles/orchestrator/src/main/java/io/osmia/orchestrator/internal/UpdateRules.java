@@ -1,6 +1,8 @@
 package io.osmia.orchestrator.internal;
 
 import io.osmia.wire.HostPorts;
+import io.osmia.wire.MinRunning;
+import io.osmia.wire.Rebalance;
 import io.osmia.wire.ServiceDefaults;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.Service;
@@ -41,7 +43,8 @@ record UpdateRules(
                 config.getFailureAction(),
                 config.hasMonitor() ? Times.of(config.getMonitor()) : ServiceDefaults.MONITOR,
                 config.getMaxFailureRatio(),
-                config.getOrder() == UpdateConfig.UpdateOrder.START_FIRST && !sharesHostPort(service));
+                (config.getOrder() == UpdateConfig.UpdateOrder.START_FIRST && !sharesHostPort(service))
+                        || (Rebalance.isUnderWay(service) && MinRunning.of(service.getSpec()).isPresent()));
     }
 
     /** Whether old and new task need the same host port on the same node, which rules out start-first. */

@@ -4,6 +4,7 @@ import io.osmia.containment.Containment;
 import io.osmia.containment.WatchedAttempts;
 import io.osmia.roles.Clock;
 import io.osmia.scheduler.DryRunPlacement;
+import io.osmia.scheduler.FormerNodes;
 import io.osmia.scheduler.PlacementRules;
 import io.osmia.scheduler.TaskObjections;
 import io.osmia.scheduler.internal.plugin.ConstraintCompiler;
@@ -55,8 +56,8 @@ public final class DryRunPlugins implements DryRunPlacement, AutoCloseable {
     }
 
     @Override
-    public Reconciler scheduler() {
-        return Scheduler.forDryRun(containment, this::current, attempts, steady::now);
+    public Reconciler scheduler(FormerNodes former) {
+        return Scheduler.forDryRun(containment, this::current, attempts, steady::now, former);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.osmia.api.scheduling.PackingStrategy;
 import io.osmia.api.scheduling.SchedulingStrategy;
 import io.osmia.containment.CallTracker;
 import io.osmia.containment.InstalledPlugin;
+import io.osmia.scheduler.FormerNodes;
 import io.osmia.scheduler.internal.cluster.FailureMemory;
 import io.osmia.scheduler.internal.cluster.NodeState;
 import io.osmia.scheduler.internal.cluster.Ranking;
@@ -58,12 +59,14 @@ final class Placer {
     private final FailureMemory failures;
     private final PluginCalls plugins;
     private final Supplier<Instant> time;
+    private final FormerNodes former;
     /** The use of volumes, including the tasks placed in this round; null between rounds. */
     private @Nullable VolumeUse volumes;
     private final RefusalCache refusals = new RefusalCache();
 
     /** @param time clock for the time limits of plugins */
-    Placer(FailureMemory failures, PluginCalls plugins, Supplier<Instant> time) {
+    Placer(FailureMemory failures, PluginCalls plugins, Supplier<Instant> time, FormerNodes former) {
+        this.former = former;
         this.failures = failures;
         this.plugins = plugins;
         this.time = time;
@@ -216,7 +219,8 @@ final class Placer {
         @Nullable ToLongFunction<Candidate> rank = strategy == null
                 ? Candidate::activeTasks
                 : GuardedRank.of(strategy, tracker, time).orElse(null);
-        if (rank == null) {
+        // A shortlist breaks ties by node id, so it could leave out a former node.
+        if (rank == null || !former.equals(FormerNodes.NONE)) {
             return trial.nodes();
         }
         long number = strategy == null ? BUILT_IN : strategy.serviceId();
@@ -294,11 +298,12 @@ final class Placer {
                 (task, node) -> more.apply(TaskStatuses.assigned(task, node, TaskStatuses.ASSIGNED), node);
         boolean chosen = nodes.size() == 1 && trial.nodes().size() > 1; // the shortlist has already chosen by rank
         if (strategy == null || chosen) {
-            return new GroupPlacement(trial, nodes, pipeline, PLAIN, candidates, assigned).place(group.tasks());
+            return new GroupPlacement(trial, nodes, pipeline, PLAIN, candidates, assigned, former).place(group.tasks());
         }
-        GuardedOrder order = GuardedOrder.of(strategy, group.forPlugins(), tracker, time);
+        GuardedOrder order = GuardedOrder.of(strategy, group.forPlugins(), tracker, time, former);
         return order.guard(
-                () -> new GroupPlacement(trial, nodes, pipeline, order, candidates, assigned).place(group.tasks()));
+                () -> new GroupPlacement(trial, nodes, pipeline, order, candidates, assigned, former)
+                        .place(group.tasks()));
     }
 
     private GroupOutcome outcome(

@@ -2,6 +2,7 @@ package io.osmia.scheduler.internal;
 
 import io.osmia.containment.Attempts;
 import io.osmia.containment.Containment;
+import io.osmia.scheduler.FormerNodes;
 import io.osmia.scheduler.internal.cluster.Accounting;
 import io.osmia.scheduler.internal.cluster.FailureMemory;
 import io.osmia.scheduler.internal.cluster.Trial;
@@ -84,22 +85,23 @@ public final class Scheduler implements Reconciler {
      * @param time measures how long plugins take; not used for decisions
      */
     public Scheduler(Supplier<ConstraintCompiler> plugins, Attempts attempts, Supplier<Instant> time) {
-        this(new Containment(), true, plugins, attempts, time);
+        this(new Containment(), true, plugins, attempts, time, FormerNodes.NONE);
     }
 
     /** A scheduler that does not log its placements. */
     static Scheduler forDryRun(
-            Containment containment, Supplier<ConstraintCompiler> plugins, Attempts attempts, Supplier<Instant> time) {
-        return new Scheduler(containment, false, plugins, attempts, time);
+            Containment containment, Supplier<ConstraintCompiler> plugins, Attempts attempts, Supplier<Instant> time,
+            FormerNodes former) {
+        return new Scheduler(containment, false, plugins, attempts, time, former);
     }
 
     private Scheduler(Containment containment, boolean logsPlacements, Supplier<ConstraintCompiler> plugins,
-            Attempts attempts, Supplier<Instant> time) {
+            Attempts attempts, Supplier<Instant> time, FormerNodes former) {
         this.containment = containment;
         this.logsPlacements = logsPlacements;
         PluginCalls calls =
                 new PluginCalls(containment, plugins, attempts, "'osmia plugin ls --all' says why");
-        this.placer = new Placer(failures, calls, time);
+        this.placer = new Placer(failures, calls, time, former);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.osmia.api.scheduling.Candidate;
 import io.osmia.api.scheduling.SchedulingStrategy;
 import io.osmia.containment.CallTracker;
 import io.osmia.containment.InstalledPlugin;
+import io.osmia.scheduler.FormerNodes;
 import io.osmia.scheduler.internal.ShadowRecord.Pair;
 import io.osmia.scheduler.internal.cluster.Accounting;
 import io.osmia.scheduler.internal.cluster.FailureMemory;
@@ -48,7 +49,7 @@ final class ShadowPlacer {
         this.decisions = decisions;
         this.plugins = plugins;
         this.time = time;
-        this.placer = new Placer(failures, plugins, time);
+        this.placer = new Placer(failures, plugins, time, FormerNodes.NONE);
     }
 
     /** Applies a change of a task or node to the accounting. */
@@ -143,7 +144,7 @@ final class ShadowPlacer {
         if (strategy.isEmpty()) {
             return List.of();
         }
-        GuardedOrder order = GuardedOrder.of(strategy.get(), group.forPlugins(), tracker, time);
+        GuardedOrder order = GuardedOrder.of(strategy.get(), group.forPlugins(), tracker, time, FormerNodes.NONE);
         return order.guard(() -> trial.nodes().stream()
                 .filter(pipeline::passes)
                 .map(candidates)

@@ -86,6 +86,15 @@ public class LoopRunner {
         } while (store.view().version() != before || loops.stream().anyMatch(SteppedLoop::hasUndeliveredCommits));
     }
 
+    /** Settles at each deadline until none is left. Does not return while a loop has a periodic timer. */
+    public void runUntilIdle() {
+        settle();
+        for (Optional<Instant> next = deadline(); next.isPresent(); next = deadline()) {
+            clock.advanceTo(next.get());
+            settle();
+        }
+    }
+
     /**
      * Settles, then advances the clock, stopping and settling at each deadline on the way.
      *

@@ -11,6 +11,7 @@ import io.osmia.wire.swarmkit.NodeSpec;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.UpdateServiceRequest;
+import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
 import java.time.Duration;
 import java.util.List;
 
@@ -80,6 +81,11 @@ public final class RandomPlanRun {
             return change.build();
         }
         Service service = found.getFirst();
+        if (service.getSpec().hasReplicated() && service.getUpdateStatus().getState() != UpdateState.UPDATING
+                && service.getUpdateStatus().getState() != UpdateState.ROLLBACK_STARTED && chance.in(4)) {
+            change.getRebalanceBuilder().addServiceIds(service.getId()).setMaxMoves(chance.below(3));
+            return change.build();
+        }
         if (chance.in(10)) {
             change.getRemoveServiceBuilder().setServiceId(service.getId());
             return change.build();

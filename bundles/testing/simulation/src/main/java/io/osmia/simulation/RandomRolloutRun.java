@@ -54,7 +54,7 @@ public final class RandomRolloutRun {
     }
 
     private void something() {
-        switch (chance.below(16)) {
+        switch (chance.below(19)) {
             case 0, 1 -> update(chance.of(SERVICES),
                     "image=" + chance.of(List.of("steady-", "steady-", "slow-", "flaky-")) + ++version);
             case 2 -> update(chance.of(List.of("db", "web")), "replicas=" + (1 + chance.below(5)));
@@ -62,6 +62,7 @@ public final class RandomRolloutRun {
             case 4, 5, 6, 7, 8 -> injector.node();
             case 9, 10, 11, 12 -> injector.machine();
             case 13, 14 -> injector.leader();
+            case 15, 16, 17 -> users.rebalance(List.of(), chance.below(3));
             default -> injector.workload();
         }
     }

@@ -8,6 +8,7 @@ import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.MinRunning;
 import io.osmia.wire.NodeLossPolicy;
+import io.osmia.wire.Rebalance;
 import io.osmia.wire.Rejections;
 import io.osmia.wire.RolloutLabels;
 import io.osmia.wire.swarmkit.Node;
@@ -69,7 +70,7 @@ final class RolloutRules {
         require(!isKept(view, service, task) || task.getStatus().getState() != TaskState.RUNNING
                 || Rules.startsFirst(service.getSpec()), "a kept task is not stopped", Rules.slot(task));
         boolean moved = task.getStatus().getState() == TaskState.RUNNING
-                && isDrained(view, task)
+                && (isDrained(view, task) || Rebalance.moves(service, task))
                 && !Rules.isOnDownNode(task, view)
                 && task.getSpec().getRestart().getCondition() != RestartPolicy.RestartCondition.NONE;
         if (moved && slot(view, task).noneMatch(other -> serves(view, other))) {
@@ -78,7 +79,7 @@ final class RolloutRules {
                     .map(Task::getSlot)
                     .distinct()
                     .count();
-            require(running >= MinRunning.of(service.getSpec()).orElse(0), "a drain keeps the minimum",
+            require(running >= MinRunning.of(service.getSpec()).orElse(0), "a drain or a rebalance keeps the minimum",
                     Rules.slot(task));
         }
     }

@@ -55,6 +55,7 @@ public final class Script {
      * load web 560                     the processor load of all its tasks together, in percent of a core
      * statistics a fails|returns       the node reports no usage
      * update web image=broken ...      change; also: rollback web, remove web
+     * rebalance web max-moves=2        without a name, all services
      * task web.1 fails|completes       its workload ends by itself
      * leader dies                      another one takes over some seconds later
      * clock +2h                        the time of day is set, here forward
@@ -111,6 +112,8 @@ public final class Script {
             case "load" -> cluster.load().set(name, Long.parseLong(more.getFirst()));
             case "statistics" -> cluster.load().silence(name, more.equals(List.of("fails")));
             case "run" -> users.run(name);
+            case "rebalance" -> users.rebalance(name.isEmpty() ? List.of() : List.of(name),
+                    more.isEmpty() ? 0 : Long.parseLong(more.getFirst().replace("max-moves=", "")));
             case "rollback" -> users.rollBack(name);
             case "remove" -> users.removeService(name);
             case "task" -> fate(more, () -> end(name, 1), () -> end(name, 0));
@@ -196,7 +199,7 @@ public final class Script {
         for (Service service : cluster.view().find(Table.SERVICES, By.ALL)) {
             if (service.hasUpdateStatus() && service.getUpdateStatus().getState() != UpdateState.UNKNOWN) {
                 lines.add(service.getId() + ": " + service.getUpdateStatus().getState()
-                        + (service.getUpdateStatus().getMessage().startsWith("waiting")
+                        + (service.getUpdateStatus().getMessage().matches("(waiting|rebalance).*")
                                 ? ", " + service.getUpdateStatus().getMessage()
                                 : ""));
             }

@@ -10,6 +10,7 @@ import io.osmia.store.Tx;
 import io.osmia.wire.Autoscale;
 import io.osmia.wire.Rejections;
 import io.osmia.wire.ScheduleLabels;
+import io.osmia.wire.osmia.PlanChange;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.GlobalService;
 import io.osmia.wire.swarmkit.Network;
@@ -143,6 +144,15 @@ final class Users {
     /** Rule 3.3.11, for a periodic job. */
     void run(String name) {
         write(tx -> PeriodicJob.of(tx, name).ifPresent(PeriodicJob::request));
+    }
+
+    void rebalance(List<String> services, long maxMoves) {
+        cluster.history().add("rebalance %s, at most %s", services, maxMoves);
+        PlanChange.Builder change = PlanChange.newBuilder();
+        change.getRebalanceBuilder().addAllServiceIds(services).setMaxMoves(maxMoves);
+        try (SimulatedPlans plans = new SimulatedPlans(cluster)) {
+            plans.carryOut(change.build());
+        }
     }
 
     void removeService(String name) {

@@ -5,6 +5,7 @@ import io.osmia.control.internal.calls.StoreAccess;
 import io.osmia.orchestrator.Orchestrators;
 import io.osmia.roles.Ids;
 import io.osmia.scheduler.DryRunPlacement;
+import io.osmia.scheduler.FormerNodes;
 import io.osmia.store.ForkedStore;
 import io.osmia.store.View;
 import io.osmia.store.loop.LoopRunner;
@@ -15,7 +16,6 @@ import io.osmia.store.loop.VirtualClock;
 import io.osmia.wire.osmia.PlanChange;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 
 /** Applies changes to a fork of the store, and runs the leader's loops on it until they have nothing left to do. */
 final class DryRun {
@@ -46,7 +46,7 @@ final class DryRun {
         DryRunPlacement placement = changes.placement();
         Orchestrators.create(ids, placement.rules()).forEach(each -> add("orchestrator", scope.orchestrator(each)));
         SteppedLoop allocator = add("allocator", scope.allocator(Allocators.create()));
-        add("scheduler", placement.scheduler());
+        add("scheduler", placement.scheduler(FormerNodes.NONE));
         add("nodes", new HealthyNodes(scope));
         for (int i = 0; i < wanted.size(); i++) {
             timeCheck.run();
@@ -58,17 +58,9 @@ final class DryRun {
         recording.step();
         recorder.changesApplied(store.view());
         if (!wanted.isEmpty()) {
-            runLoops();
+            loops.runUntilIdle();
         }
         loops.stop();
-    }
-
-    private void runLoops() {
-        loops.settle();
-        for (Optional<Instant> next = loops.deadline(); next.isPresent(); next = loops.deadline()) {
-            clock.advanceTo(next.get());
-            loops.settle();
-        }
     }
 
     private SteppedLoop add(String name, Reconciler reconciler) {

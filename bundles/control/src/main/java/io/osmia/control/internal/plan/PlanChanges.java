@@ -52,6 +52,7 @@ public record PlanChanges(DryRunPlacement placement, Function<StoreAccess, NodeC
             case NODE_DOWN -> write(fork, tx -> fail(tx, change.getNodeDown()));
             case ADD_NODES -> write(fork, tx -> add(tx, change.getAddNodes(), fork.ids()));
             case STRATEGY -> write(fork, tx -> choose(tx, change.getStrategy()));
+            case REBALANCE -> new RebalanceCalls(fork, placement).rebalance(change.getRebalance());
             case CHANGE_NOT_SET -> throw Refusal.notYet("this kind of change in a plan").exception();
         }
     }

@@ -3,11 +3,11 @@ package io.osmia.scheduler.internal.placement;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.IdentityHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** The nodes that share the values of the outer preferences (rule 4.4.2): a leaf of nodes, or further branches. */
@@ -16,6 +16,7 @@ final class Branch {
     private final SortedMap<String, Branch> branches = new TreeMap<>();
     private @Nullable BestNodes best;
     private long tasks;
+    private long formerTasks;
 
     /** The branch for one value of the next preference. */
     Branch branch(String value) {
@@ -44,6 +45,15 @@ final class Branch {
 
     void add(long more) {
         tasks += more;
+    }
+
+    /** The tasks that the branch had before a rebalance. */
+    long formerTasks() {
+        return formerTasks;
+    }
+
+    void addFormer(long more) {
+        formerTasks += more;
     }
 
     /**

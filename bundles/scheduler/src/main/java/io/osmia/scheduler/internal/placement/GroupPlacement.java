@@ -1,6 +1,7 @@
 package io.osmia.scheduler.internal.placement;
 
 import io.osmia.api.scheduling.Candidate;
+import io.osmia.scheduler.FormerNodes;
 import io.osmia.scheduler.internal.cluster.Label;
 import io.osmia.scheduler.internal.cluster.NodeState;
 import io.osmia.scheduler.internal.cluster.Trial;
@@ -25,6 +26,7 @@ public final class GroupPlacement {
     private final Comparator<Candidate> order;
     private final Function<NodeState, Candidate> candidates;
     private final BiFunction<Task, NodeState, Task> assigned;
+    private final FormerNodes former;
     private final List<Placed> placed = new ArrayList<>();
 
     /**
@@ -40,7 +42,9 @@ public final class GroupPlacement {
             Pipeline pipeline,
             Comparator<Candidate> order,
             Function<NodeState, Candidate> candidates,
-            BiFunction<Task, NodeState, Task> assigned) {
+            BiFunction<Task, NodeState, Task> assigned,
+            FormerNodes former) {
+        this.former = former;
         this.trial = trial;
         this.nodes = nodes;
         this.pipeline = pipeline;
@@ -78,6 +82,7 @@ public final class GroupPlacement {
             for (Label preference : preferences) {
                 branch = branch.branch(preference.value(node.facts()));
                 branch.add(active);
+                branch.addFormer(former.tasksOn(node.id()));
             }
             @Nullable BestNodes best = branch.best();
             if (best == null) {
@@ -96,6 +101,7 @@ public final class GroupPlacement {
             return placeOnNodes(best.nodes(), tasks, most);
         }
         List<Branch> open = new ArrayList<>(branch.branches());
+        open.sort(Comparator.comparingLong(Branch::formerTasks).reversed());
         long done = 0;
         // Terminates, because a round that leaves tasks over closes at least one full branch.
         while (done < most && !open.isEmpty()) {

@@ -6,6 +6,7 @@ import io.osmia.api.scheduling.TaskGroup;
 import io.osmia.containment.CallTracker;
 import io.osmia.containment.InstalledPlugin;
 import io.osmia.containment.PluginFault;
+import io.osmia.scheduler.FormerNodes;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.function.Supplier;
@@ -23,12 +24,15 @@ public final class GuardedOrder implements Comparator<Candidate> {
     private final Comparator<Candidate> order;
     private final CallTracker tracker;
     private final StrategyBudget budget;
+    private final FormerNodes former;
 
     private GuardedOrder(
             InstalledPlugin<SchedulingStrategy> strategy,
             Comparator<Candidate> order,
             CallTracker tracker,
-            StrategyBudget budget) {
+            StrategyBudget budget,
+            FormerNodes former) {
+        this.former = former;
         this.strategy = strategy;
         this.order = order;
         this.tracker = tracker;
@@ -43,7 +47,7 @@ public final class GuardedOrder implements Comparator<Candidate> {
      */
     public static GuardedOrder of(
             InstalledPlugin<SchedulingStrategy> strategy, TaskGroup group, CallTracker tracker,
-            Supplier<Instant> time) {
+            Supplier<Instant> time, FormerNodes former) {
         StrategyBudget budget = new StrategyBudget(strategy, time);
         @Nullable Comparator<Candidate> order;
         tracker.enter(strategy);
@@ -60,7 +64,7 @@ public final class GuardedOrder implements Comparator<Candidate> {
             throw new PluginFault(strategy, "gave no order", null);
         }
         budget.check();
-        return new GuardedOrder(strategy, order, tracker, budget);
+        return new GuardedOrder(strategy, order, tracker, budget, former);
     }
 
     /**
@@ -89,7 +93,15 @@ public final class GuardedOrder implements Comparator<Candidate> {
                             + other.node().id(),
                     null);
         }
+        if (result == 0) {
+            result = Integer.compare(missing(other), missing(one));
+        }
         return result != 0 ? result : one.node().id().compareTo(other.node().id());
+    }
+
+    /** The number of the node's former tasks that it has not got back yet. */
+    private int missing(Candidate candidate) {
+        return Math.max(0, former.tasksOn(candidate.node().id()) - candidate.serviceTasks());
     }
 
     private int ask(Candidate one, Candidate other) {

@@ -21,6 +21,7 @@ import io.osmia.wire.osmia.NodesGrpc;
 import io.osmia.wire.osmia.PlacementsGrpc;
 import io.osmia.wire.osmia.PlansGrpc;
 import io.osmia.wire.osmia.PluginsGrpc;
+import io.osmia.wire.osmia.RebalancingGrpc;
 import io.osmia.wire.osmia.RegistriesGrpc;
 import io.osmia.wire.osmia.RevisionsGrpc;
 import io.osmia.wire.osmia.ShellsGrpc;
@@ -185,6 +186,10 @@ public final class NodeConnection {
 
     public AutoscalingGrpc.AutoscalingBlockingStub autoscaling() {
         return bounded(AutoscalingGrpc.newBlockingStub(channel()));
+    }
+
+    public RebalancingGrpc.RebalancingBlockingStub rebalancing() {
+        return bounded(RebalancingGrpc.newBlockingStub(channel()));
     }
 
     public JobsGrpc.JobsBlockingStub jobs() {

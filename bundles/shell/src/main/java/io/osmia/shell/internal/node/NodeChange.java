@@ -64,6 +64,7 @@ abstract class NodeChange extends SessionCommand {
                 exitWith(plan.show(session, () -> Changes.drains(session, super.nodes)));
                 return;
             }
+            DrainWarnings.print(session, super.nodes);
             if (!wait.isAsked()) {
                 super.run();
                 return;

@@ -18,6 +18,7 @@ public final class ServiceCommands {
                     Entry.command("rollback", ServiceRollback::new).calling("Control/UpdateService"),
                     Entry.command("history", ServiceHistory::new).calling("Revisions/ListRevisions"),
                     Entry.command("scale", ServiceScale::new).calling("Control/UpdateService"),
+                    Entry.command("rebalance", ServiceRebalance::new).calling("Rebalancing/Rebalance"),
                     Entry.command("autoscaling", ServiceAutoscaling::new).calling("Autoscaling/GetAutoscaling"),
                     Entry.command("run", ServiceRun::new).calling("Jobs/RunJob"),
                     Entry.command("runs", ServiceRuns::new).calling("Jobs/ListJobRuns"),
