@@ -97,7 +97,8 @@ final class ServiceTrace {
 
     /** A stalled update may exchange pending tasks when the plan takes it over; that alone is no effect of the change. */
     boolean isAffected() {
-        return requested || fewest < runningBefore || slots.values().stream().anyMatch(SlotChange::concernsNode);
+        return requested || fewest < runningBefore || slots.values().stream()
+                .anyMatch(slot -> slot.concernsNode() || slot.action() == PlanStep.Action.CREATE);
     }
 
     /** Whether the task is meant to run and has not ended. */
