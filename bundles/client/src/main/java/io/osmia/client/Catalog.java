@@ -12,11 +12,11 @@ import java.util.stream.Stream;
 
 /**
  * The objects of one kind. A reference to an object is its full id, its name, or a prefix of its id that no other object has;
- * they are tried in this order (rule 10.1.4).
+ * they are tried in this order (rule 10.1.4). Thread-safe.
  *
  * @param <T> the message of the kind, such as {@code Service}
  */
-public final class Catalog<T> {
+public class Catalog<T> {
 
     private static final int IDS_IN_MESSAGE = 3;
 
@@ -27,17 +27,21 @@ public final class Catalog<T> {
      * @param names all names, to suggest a correction
      */
     record Calls<T>(
-            Function<T, String> id,
+            String kind,
             Function<String, T> get,
             BiFunction<List<String>, List<String>, List<T>> list,
             Function<Catalog<T>, Stream<String>> names) {}
 
+    private final OsmiaClient client;
     private final String kind;
+    private final Function<OsmiaClient, Calls<T>> source;
     private final Calls<T> calls;
 
-    Catalog(String kind, Calls<T> calls) {
-        this.kind = kind;
-        this.calls = calls;
+    Catalog(OsmiaClient client, Function<OsmiaClient, Calls<T>> source) {
+        this.client = client;
+        this.source = source;
+        this.calls = source.apply(client);
+        this.kind = calls.kind();
     }
 
     /** The kind of object in lower case, such as {@code service}. */
@@ -45,11 +49,33 @@ public final class Catalog<T> {
         return kind;
     }
 
+    /** {@return all objects of the kind} */
     public List<T> list() {
-        return calls.list().apply(List.of(), List.of());
+        return list(List.of(), List.of());
     }
 
-    /** @throws LookupException if no object or more than one matches the reference */
+    /**
+     * The objects that exist, as {@link Event.Action#CREATED}, and then each change. The stream has no end: it blocks until the
+     * next change, and goes on over changes of the leader and the loss of a manager. After a long interruption it may skip
+     * intermediate states, but never the last state of an object. Any thread may close the stream, which ends it.
+     *
+     * {@snippet :
+     * try (Stream<Event<Service>> events = client.services().watch()) {
+     *     events.forEach(event -> IO.println(event.action() + " " + event.object().getId()));
+     * }
+     * }
+     */
+    public Stream<Event<T>> watch() {
+        Calls<T> latest = source.apply(client.linearizable());
+        return BackgroundStream.of(events -> new ObjectWatch<>(
+                client, kind, () -> latest.list().apply(List.of(), List.of()), events).run());
+    }
+
+    /**
+     * The object with this id, name or prefix of an id.
+     *
+     * @throws LookupException if no object or more than one matches the reference
+     */
     public T get(String reference) {
         return find(reference).orElseThrow(() -> new LookupException(
                 LookupException.Reason.NOT_FOUND,
@@ -58,7 +84,11 @@ public final class Catalog<T> {
                 Nearest.question(reference, calls.names().apply(this).toList())));
     }
 
-    /** @throws LookupException if the reference is empty, or more than one object matches it */
+    /**
+     * Like {@link #get}, but empty if no object matches.
+     *
+     * @throws LookupException if the reference is empty, or more than one object matches it
+     */
     public Optional<T> find(String reference) {
         if (reference.isEmpty()) {
             throw new LookupException(LookupException.Reason.EMPTY, kind, "an empty word is no " + kind, "");
@@ -67,12 +97,12 @@ public final class Catalog<T> {
         if (exact.isPresent()) {
             return exact;
         }
-        List<T> found = calls.list().apply(List.of(reference), List.of());
+        List<T> found = named(reference);
         if (found.isEmpty()) {
-            found = calls.list().apply(List.of(), List.of(reference));
+            found = list(List.of(), List.of(reference));
         }
         if (found.size() > 1) {
-            String ids = found.stream().limit(IDS_IN_MESSAGE).map(calls.id()).collect(Collectors.joining(", "));
+            String ids = found.stream().limit(IDS_IN_MESSAGE).map(StoredObjects::id).collect(Collectors.joining(", "));
             throw new LookupException(LookupException.Reason.AMBIGUOUS, kind,
                     kind + " " + reference + " is ambiguous (" + found.size() + " matches found: " + ids
                             + (found.size() > IDS_IN_MESSAGE ? ", ..." : "") + "); give the id of one",
@@ -81,9 +111,17 @@ public final class Catalog<T> {
         return found.stream().findFirst();
     }
 
+    List<T> named(String name) {
+        return list(List.of(name), List.of());
+    }
+
+    private List<T> list(List<String> names, List<String> idPrefixes) {
+        return client.retry(() -> calls.list().apply(names, idPrefixes));
+    }
+
     private Optional<T> byId(String id) {
         try {
-            return Optional.of(calls.get().apply(id));
+            return Optional.of(client.retry(() -> calls.get().apply(id)));
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() == Status.Code.NOT_FOUND
                     || e.getStatus().getCode() == Status.Code.INVALID_ARGUMENT) {

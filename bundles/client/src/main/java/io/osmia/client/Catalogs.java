@@ -27,79 +27,79 @@ final class Catalogs {
 
     private Catalogs() {}
 
-    static Catalog<Service> services(OsmiaClient client) {
-        return new Catalog<>("service", new Catalog.Calls<>(
-                Service::getId,
+    static Catalog.Calls<Service> services(OsmiaClient client) {
+        return new Catalog.Calls<>(
+                "service",
                 id -> client.control().getService(GetServiceRequest.newBuilder().setServiceId(id).build()).getService(),
                 (names, prefixes) -> client.control().listServices(ListServicesRequest.newBuilder()
                         .setFilters(
                                 ListServicesRequest.Filters.newBuilder().addAllNames(names).addAllIdPrefixes(prefixes))
                         .build()).getServicesList(),
-                all -> all.list().stream().map(service -> service.getSpec().getAnnotations().getName())));
+                all -> all.list().stream().map(service -> service.getSpec().getAnnotations().getName()));
     }
 
-    static Catalog<Node> nodes(OsmiaClient client) {
-        return new Catalog<>("node", new Catalog.Calls<>(
-                Node::getId,
+    static Catalog.Calls<Node> nodes(OsmiaClient client) {
+        return new Catalog.Calls<>(
+                "node",
                 id -> client.control().getNode(GetNodeRequest.newBuilder().setNodeId(id).build()).getNode(),
                 (names, prefixes) -> client.control().listNodes(ListNodesRequest.newBuilder()
                         .setFilters(ListNodesRequest.Filters.newBuilder().addAllNames(names).addAllIdPrefixes(prefixes))
                         .build()).getNodesList(),
-                all -> all.list().stream().map(NodeName::of)));
+                all -> all.list().stream().map(NodeName::of));
     }
 
-    static Catalog<Network> networks(OsmiaClient client) {
-        return new Catalog<>("network", new Catalog.Calls<>(
-                Network::getId,
+    static Catalog.Calls<Network> networks(OsmiaClient client) {
+        return new Catalog.Calls<>(
+                "network",
                 id -> client.control().getNetwork(GetNetworkRequest.newBuilder().setNetworkId(id).build()).getNetwork(),
                 (names, prefixes) -> client.control().listNetworks(ListNetworksRequest.newBuilder()
                         .setFilters(
                                 ListNetworksRequest.Filters.newBuilder().addAllNames(names).addAllIdPrefixes(prefixes))
                         .build()).getNetworksList(),
-                all -> all.list().stream().map(network -> network.getSpec().getAnnotations().getName())));
+                all -> all.list().stream().map(network -> network.getSpec().getAnnotations().getName()));
     }
 
-    static Catalog<Volume> volumes(OsmiaClient client) {
-        return new Catalog<>("volume", new Catalog.Calls<>(
-                Volume::getId,
+    static Catalog.Calls<Volume> volumes(OsmiaClient client) {
+        return new Catalog.Calls<>(
+                "volume",
                 id -> client.control().getVolume(GetVolumeRequest.newBuilder().setVolumeId(id).build()).getVolume(),
                 (names, prefixes) -> client.control().listVolumes(ListVolumesRequest.newBuilder()
                         .setFilters(
                                 ListVolumesRequest.Filters.newBuilder().addAllNames(names).addAllIdPrefixes(prefixes))
                         .build()).getVolumesList(),
-                all -> all.list().stream().map(volume -> volume.getSpec().getAnnotations().getName())));
+                all -> all.list().stream().map(volume -> volume.getSpec().getAnnotations().getName()));
     }
 
-    static Catalog<Secret> secrets(OsmiaClient client) {
-        return new Catalog<>("secret", new Catalog.Calls<>(
-                Secret::getId,
+    static Catalog.Calls<Secret> secrets(OsmiaClient client) {
+        return new Catalog.Calls<>(
+                "secret",
                 id -> client.control().getSecret(GetSecretRequest.newBuilder().setSecretId(id).build()).getSecret(),
                 (names, prefixes) -> client.control().listSecrets(ListSecretsRequest.newBuilder()
                         .setFilters(
                                 ListSecretsRequest.Filters.newBuilder().addAllNames(names).addAllIdPrefixes(prefixes))
                         .build()).getSecretsList(),
-                all -> all.list().stream().map(secret -> secret.getSpec().getAnnotations().getName())));
+                all -> all.list().stream().map(secret -> secret.getSpec().getAnnotations().getName()));
     }
 
-    static Catalog<Config> configs(OsmiaClient client) {
-        return new Catalog<>("config", new Catalog.Calls<>(
-                Config::getId,
+    static Catalog.Calls<Config> configs(OsmiaClient client) {
+        return new Catalog.Calls<>(
+                "config",
                 id -> client.control().getConfig(GetConfigRequest.newBuilder().setConfigId(id).build()).getConfig(),
                 (names, prefixes) -> client.control().listConfigs(ListConfigsRequest.newBuilder()
                         .setFilters(
                                 ListConfigsRequest.Filters.newBuilder().addAllNames(names).addAllIdPrefixes(prefixes))
                         .build()).getConfigsList(),
-                all -> all.list().stream().map(config -> config.getSpec().getAnnotations().getName())));
+                all -> all.list().stream().map(config -> config.getSpec().getAnnotations().getName()));
     }
 
-    static Catalog<Cluster> clusters(OsmiaClient client) {
-        return new Catalog<>("cluster", new Catalog.Calls<>(
-                Cluster::getId,
+    static Catalog.Calls<Cluster> clusters(OsmiaClient client) {
+        return new Catalog.Calls<>(
+                "cluster",
                 id -> client.control().getCluster(GetClusterRequest.newBuilder().setClusterId(id).build()).getCluster(),
                 (names, prefixes) -> client.control().listClusters(ListClustersRequest.newBuilder()
                         .setFilters(
                                 ListClustersRequest.Filters.newBuilder().addAllNames(names).addAllIdPrefixes(prefixes))
                         .build()).getClustersList(),
-                all -> all.list().stream().map(cluster -> cluster.getSpec().getAnnotations().getName())));
+                all -> all.list().stream().map(cluster -> cluster.getSpec().getAnnotations().getName()));
     }
 }

@@ -65,7 +65,7 @@ final class ClusterLogs {
     /** Whether the leader has a log broker; older releases have none. The probe selects no tasks, which a broker refuses. */
     boolean isAvailable() {
         try {
-            return broker.subscribeLogs(SubscribeLogsRequest.getDefaultInstance()).hasNext();
+            return client.retry(() -> broker.subscribeLogs(SubscribeLogsRequest.getDefaultInstance()).hasNext());
         } catch (StatusRuntimeException e) {
             return e.getStatus().getCode() == Status.Code.INVALID_ARGUMENT;
         }
@@ -217,7 +217,7 @@ final class ClusterLogs {
         ListNodesRequest known = ListNodesRequest.newBuilder()
                 .setFilters(ListNodesRequest.Filters.newBuilder().addAllIdPrefixes(nodes))
                 .build();
-        client.control().listNodes(known).getNodesList().stream()
+        client.retry(() -> client.control().listNodes(known)).getNodesList().stream()
                 .filter(node -> node.getStatus().getState() == NodeStatus.State.DOWN)
                 .forEach(node -> query.listener().gap(new LogGap.NodeDown(node.getId())));
     }

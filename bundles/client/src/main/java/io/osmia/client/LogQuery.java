@@ -13,11 +13,11 @@ record LogQuery(OsmiaClient client, ReadLogsRequest request, Instant since, LogL
 
     /** Lists the selected tasks, and passes them to the listener. */
     List<Task> tasks() {
-        List<Task> tasks = client.control().listTasks(ListTasksRequest.newBuilder()
+        List<Task> tasks = client.retry(() -> client.control().listTasks(ListTasksRequest.newBuilder()
                 .setFilters(ListTasksRequest.Filters.newBuilder()
                         .addAllServiceIds(request.getServiceIdsList())
                         .addAllIdPrefixes(request.getTaskIdsList()))
-                .build()).getTasksList();
+                .build()).getTasksList());
         listener.tasks(tasks);
         return tasks;
     }

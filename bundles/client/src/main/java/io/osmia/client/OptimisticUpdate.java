@@ -17,11 +17,15 @@ public final class OptimisticUpdate {
             try {
                 return attempt.get();
             } catch (StatusRuntimeException e) {
-                if (!STALE_VERSION.equals(e.getStatus().getDescription())) {
+                if (!isStale(e)) {
                     throw e;
                 }
             }
         }
         return attempt.get();
+    }
+
+    static boolean isStale(StatusRuntimeException refusal) {
+        return STALE_VERSION.equals(refusal.getStatus().getDescription());
     }
 }

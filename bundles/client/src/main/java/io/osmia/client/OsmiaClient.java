@@ -13,70 +13,107 @@ import io.osmia.client.connect.NotReachableException;
 import io.osmia.wire.osmia.ReadLogsRequest;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Config;
+import io.osmia.wire.swarmkit.ConfigSpec;
 import io.osmia.wire.swarmkit.ControlGrpc;
-import io.osmia.wire.swarmkit.Network;
-import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Secret;
+import io.osmia.wire.swarmkit.SecretSpec;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.Volume;
+import io.osmia.wire.swarmkit.VolumeSpec;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
- * A client of one manager of a cluster. Thread-safe.
+ * A client of a cluster. Thread-safe.
  *
  * {@snippet :
- * try (OsmiaClient client = OsmiaClient.connect(new ManagerAddress.Socket(socket, false))) {
- *     Service web = client.services().get("web");
- *     ConvergenceWait.Result result = client.waitFor(web).timeout(Duration.ofSeconds(30)).await();
+ * try (OsmiaClient client = OsmiaClient.connect(Path.of("certificate-folder"))) {
+ *     client.services().create(spec).awaitConverged(Duration.ofSeconds(30));
  * }
  * }
  *
- * Methods block, and throw {@link StatusRuntimeException} when a call fails. For calls that have no method here, use
- * {@link #control()} or make a stub on {@link #channel()}.
+ * Methods block, and throw {@link StatusRuntimeException} when a call fails. While the cluster elects a leader or the manager is
+ * unreachable, the catalogs repeat their calls: see {@link #retryingFor}. For calls that have no method here, use
+ * {@link #control()} or make a stub on {@link #channel()}; those are not repeated.
  */
-public final class OsmiaClient implements AutoCloseable {
+public final class OsmiaClient implements AutoCloseable, FormerSignatures {
 
     /** The deadline of a call that has one answer. */
     public static final Duration CALL_TIMEOUT = Duration.ofSeconds(30);
+
+    /** How long a client that has connected itself repeats calls; an election takes a few seconds. */
+    public static final Duration RETRY_TIME = Duration.ofMinutes(1);
 
     private static final Metadata.Key<String> READ = Metadata.Key.of("osmia-read", Metadata.ASCII_STRING_MARSHALLER);
 
     private final Channel channel;
     private final InstantSource clock;
     private final Consumer<Duration> sleep;
+    private final Duration retryTime;
     private final Runnable disconnect;
 
-    private OsmiaClient(Channel channel, InstantSource clock, Consumer<Duration> sleep, Runnable disconnect) {
+    private OsmiaClient(Channel channel, InstantSource clock, Consumer<Duration> sleep, Duration retryTime,
+            Runnable disconnect) {
         this.channel = channel;
         this.clock = clock;
         this.sleep = sleep;
+        this.retryTime = retryTime;
         this.disconnect = disconnect;
     }
 
     /**
-     * Opens a connection, which {@link #close()} closes.
+     * Connects to the cluster that has issued a certificate. The client uses one of the managers in the folder's file
+     * {@code managers}, and changes to the next one when that fails.
+     *
+     * @param certificates a folder that {@code osmia cluster certificate} has written
+     * @throws NotReachableException if the folder is unusable, or none of its managers answers and admits the certificate
+     */
+    public static OsmiaClient connect(Path certificates) {
+        return open(connections -> connections.connectToCluster(certificates));
+    }
+
+    /**
+     * Opens a connection to one manager, which {@link #close()} closes.
      *
      * @throws NotReachableException if no manager answers at the address, or the manager does not admit this user
      */
     public static OsmiaClient connect(ManagerAddress address) {
+        return open(connections -> connections.connect(address));
+    }
+
+    private static OsmiaClient open(Function<Connections, Channel> connect) {
         Connections connections = new Connections();
         try {
             return new OsmiaClient(
-                    connections.connect(address), InstantSource.system(), OsmiaClient::park, connections::close);
+                    connect.apply(connections), InstantSource.system(), OsmiaClient::park, RETRY_TIME,
+                    connections::close);
         } catch (NotReachableException e) {
             connections.close();
             throw e;
         }
     }
 
-    /** A client on a channel that the caller owns: {@link #close()} leaves the channel open. */
+    /** A client on a channel that the caller owns: {@link #close()} leaves the channel open. It repeats no calls. */
     public static OsmiaClient over(Channel channel) {
-        return new OsmiaClient(channel, InstantSource.system(), OsmiaClient::park, () -> {});
+        return new OsmiaClient(channel, InstantSource.system(), OsmiaClient::park, Duration.ZERO, () -> {});
+    }
+
+    /**
+     * A client on the same connection that repeats a call for the given time, counted from its first failure, while there is no
+     * leader or no manager answers. A repeated write takes effect once. The last failure is thrown; a write may then still have
+     * been committed.
+     *
+     * @param time zero for no repetition
+     */
+    public OsmiaClient retryingFor(Duration time) {
+        return new OsmiaClient(channel, clock, sleep, time, disconnect);
     }
 
     /**
@@ -88,14 +125,15 @@ public final class OsmiaClient implements AutoCloseable {
         headers.put(READ, "linearizable");
         return new OsmiaClient(
                 ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(headers)),
-                clock, sleep, disconnect);
+                clock, sleep, retryTime, disconnect);
     }
 
     /** A client on the same connection that measures and spends its waiting time with the given clock, as tests need it. */
     public OsmiaClient withClock(InstantSource clock, Consumer<Duration> sleep) {
-        return new OsmiaClient(channel, clock, sleep, disconnect);
+        return new OsmiaClient(channel, clock, sleep, retryTime, disconnect);
     }
 
+    /** {@return the channel, for stubs of other gRPC services} */
     public Channel channel() {
         return channel;
     }
@@ -105,37 +143,60 @@ public final class OsmiaClient implements AutoCloseable {
         return ControlGrpc.newBlockingStub(channel).withDeadlineAfter(CALL_TIMEOUT);
     }
 
-    public Catalog<Service> services() {
-        return Catalogs.services(this);
+    /** {@return the services} */
+    @Override
+    public ServiceCatalog services() {
+        return new ServiceCatalog(this);
     }
 
-    /** The name of a task is {@code service.slot} or {@code service.node}, and stands for the current task there. */
+    /** The tasks. The name of a task is {@code service.slot} or {@code service.node}, and stands for the current task there. */
     public Catalog<Task> tasks() {
-        return new TaskCatalog(this).catalog();
+        return new Catalog<>(this, client -> new TaskCatalog(client).calls());
     }
 
-    public Catalog<Node> nodes() {
-        return Catalogs.nodes(this);
+    /** {@return the nodes} */
+    @Override
+    public NodeCatalog nodes() {
+        return new NodeCatalog(this);
     }
 
-    public Catalog<Network> networks() {
-        return Catalogs.networks(this);
+    /** {@return the networks} */
+    @Override
+    public NetworkCatalog networks() {
+        return new NetworkCatalog(this);
     }
 
-    public Catalog<Volume> volumes() {
-        return Catalogs.volumes(this);
+    /** {@return the volumes} */
+    @Override
+    public WritableCatalog<Volume, VolumeSpec> volumes() {
+        return WritableCatalogs.volumes(this);
     }
 
-    public Catalog<Secret> secrets() {
-        return Catalogs.secrets(this);
+    /** {@return the secrets, without their data} */
+    @Override
+    public WritableCatalog<Secret, SecretSpec> secrets() {
+        return WritableCatalogs.secrets(this);
     }
 
-    public Catalog<Config> configs() {
-        return Catalogs.configs(this);
+    /** {@return the configs} */
+    @Override
+    public WritableCatalog<Config, ConfigSpec> configs() {
+        return WritableCatalogs.configs(this);
     }
 
+    /** {@return the cluster, as a catalog with one object} */
     public Catalog<Cluster> clusters() {
-        return Catalogs.clusters(this);
+        return new Catalog<>(this, Catalogs::clusters);
+    }
+
+    /**
+     * The objects of a kind that a program defines.
+     *
+     * @param kind a name of the program's choice, such as {@code example.website}
+     * @throws IllegalArgumentException if the name is empty or that of a built-in kind
+     */
+    public ResourceCatalog resources(String kind) {
+        return new ResourceCatalog(this, kind);
     }
 
     /** Prepares to wait until the service has converged, or the job has completed. */
@@ -165,6 +226,14 @@ public final class OsmiaClient implements AutoCloseable {
         }
     }
 
+    <T> T retry(Supplier<T> read) {
+        return new Retries(this).run(read);
+    }
+
+    Duration retryTime() {
+        return retryTime;
+    }
+
     Instant now() {
         return clock.instant();
     }
@@ -181,6 +250,7 @@ public final class OsmiaClient implements AutoCloseable {
         LockSupport.parkNanos(time.toNanos());
     }
 
+    /** Closes the connection, also for the clients that share it. */
     @Override
     public void close() {
         disconnect.run();

@@ -20,14 +20,14 @@ final class TaskCatalog {
         this.client = client;
     }
 
-    Catalog<Task> catalog() {
-        return new Catalog<>("task", new Catalog.Calls<>(
-                Task::getId,
+    Catalog.Calls<Task> calls() {
+        return new Catalog.Calls<>(
+                "task",
                 id -> client.control().getTask(GetTaskRequest.newBuilder().setTaskId(id).build()).getTask(),
                 (names, prefixes) -> names.isEmpty()
                         ? list(ListTasksRequest.Filters.newBuilder().addAllIdPrefixes(prefixes))
                         : named(names.getFirst()),
-                all -> Stream.empty()));
+                all -> Stream.empty());
     }
 
     private List<Task> list(ListTasksRequest.Filters.Builder filters) {

@@ -1,6 +1,7 @@
 package io.osmia.client.connect;
 
 import io.grpc.Channel;
+import java.nio.file.Path;
 
 /** Opens channels that share one event loop thread, and closes them together. Thread-safe. */
 public final class Connections implements Connector, AutoCloseable {
@@ -13,6 +14,16 @@ public final class Connections implements Connector, AutoCloseable {
             case ManagerAddress.Socket socket -> new SocketConnector(dialer).connect(socket);
             case ManagerAddress.Remote remote -> new RemoteConnector(dialer).connect(remote);
         };
+    }
+
+    /**
+     * Opens a channel to the managers in the file {@code managers} of a certificate folder. Calls go to one manager; after a
+     * call that finds it unavailable, they go to the next.
+     *
+     * @throws NotReachableException if the folder is unusable, or none of its managers answers and admits the certificate
+     */
+    public Channel connectToCluster(Path certificates) {
+        return new RemoteConnector(dialer).connectToCluster(certificates);
     }
 
     /** Closes all channels and ends the thread. */

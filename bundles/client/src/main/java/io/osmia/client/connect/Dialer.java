@@ -27,18 +27,25 @@ final class Dialer implements AutoCloseable {
 
     /** The connected channel; empty if nothing answers, or the peer closes the connection. */
     synchronized Optional<ManagedChannel> dial(NettyChannelBuilder builder) {
+        ManagedChannel channel = open(builder);
+        if (becomesReady(channel)) {
+            return Optional.of(channel);
+        }
+        channel.shutdownNow();
+        open.remove(channel);
+        return Optional.empty();
+    }
+
+    /** A channel that connects at its first call. */
+    synchronized ManagedChannel open(NettyChannelBuilder builder) {
         ManagedChannel channel = builder.eventLoopGroup(loop())
                 .directExecutor()
                 .disableRetry()
                 .maxInboundMessageSize(LARGEST_ANSWER)
                 .intercept(new LongLists(LARGEST_PART))
                 .build();
-        if (becomesReady(channel)) {
-            open.add(channel);
-            return Optional.of(channel);
-        }
-        channel.shutdownNow();
-        return Optional.empty();
+        open.add(channel);
+        return channel;
     }
 
     private MultiThreadIoEventLoopGroup loop() {
@@ -51,7 +58,8 @@ final class Dialer implements AutoCloseable {
         return group;
     }
 
-    private static boolean becomesReady(ManagedChannel channel) {
+    /** Connects the channel. Returns false if that fails or takes too long. */
+    static boolean becomesReady(ManagedChannel channel) {
         CountDownLatch decided = new CountDownLatch(1);
         watch(channel, channel.getState(true), decided);
         try {

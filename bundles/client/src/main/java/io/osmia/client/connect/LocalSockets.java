@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Finds the control sockets of this machine. */
-final class LocalSockets {
+public final class LocalSockets {
 
     private static final Path TABLE = Path.of("/proc/net/unix");
     /** The flags of a listening socket in that table; below, the indexes of the columns for flags and path. */
@@ -40,8 +40,13 @@ final class LocalSockets {
         }
     }
 
+    /** Whether the Debian package is installed, whose node systemd starts. */
+    public static boolean hasUnit() {
+        return Files.exists(Path.of("/usr/lib/systemd/system/osmia.service"));
+    }
+
     /** The control sockets of all running nodes of this machine, of any user. */
-    static List<Path> listening() {
+    public static List<Path> listening() {
         try {
             return listening(Files.readAllLines(TABLE, StandardCharsets.ISO_8859_1));
         } catch (IOException e) {

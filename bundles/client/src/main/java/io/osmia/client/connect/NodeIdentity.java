@@ -88,8 +88,7 @@ record NodeIdentity(PrivateKey key, List<X509Certificate> chain, List<X509Certif
     }
 
     private static NotReachableException unreadable(Path file, IOException e) {
-        return new NotReachableException(FileErrors.text(file, e)
-                + "; --certificates names the folder 'certificates' of a manager's state directory");
+        return new NotReachableException(NotReachableException.Reason.NO_CERTIFICATE, FileErrors.text(file, e));
     }
 
     private static NotReachableException unusable(Path file, String why) {

@@ -6,10 +6,15 @@ import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslContext;
+import io.osmia.client.connect.NotReachableException.Reason;
 import io.osmia.text.HostPort;
 import io.osmia.transport.OptionalAlpn;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import javax.net.ssl.SSLException;
 
 /** Opens channels to a manager's remote API, with mutual TLS (rule 7.8). */
@@ -18,6 +23,9 @@ final class RemoteConnector {
     /** The name that every manager's certificate has. */
     private static final String MANAGER = "swarm-manager";
 
+    /** Pings find a manager whose machine has gone while a stream is silent. Managers refuse much shorter periods. */
+    private static final int KEEP_ALIVE_SECONDS = 15;
+
     private final Dialer dialer;
 
     RemoteConnector(Dialer dialer) {
@@ -25,10 +33,9 @@ final class RemoteConnector {
     }
 
     Channel connect(ManagerAddress.Remote place) {
-        NettyChannelBuilder builder = NettyChannelBuilder.forAddress(address(place.address()))
-                .channelType(NioSocketChannel.class)
-                .overrideAuthority(MANAGER)
-                .sslContext(context(NodeIdentity.read(place.certificates())));
+        NettyChannelBuilder builder = secured(
+                NettyChannelBuilder.forAddress(address(place.address())),
+                context(NodeIdentity.read(place.certificates())));
         long start = System.nanoTime();
         Optional<ManagedChannel> channel = dialer.dial(builder);
         if (channel.isEmpty() && System.nanoTime() - start >= Dialer.CONNECT_BOUND.toNanos()) {
@@ -36,10 +43,34 @@ final class RemoteConnector {
                     + Dialer.CONNECT_BOUND.toSeconds()
                     + " s; see whether a firewall drops the packets or the manager is overloaded, then try again");
         }
-        return channel.orElseThrow(() -> new NotReachableException("no manager at " + place.address()
-                + " that takes the certificate in " + place.certificates()
+        return channel.orElseThrow(() -> noManager(place.address(), place.certificates()));
+    }
+
+    Channel connectToCluster(Path certificates) {
+        SslContext tls = context(NodeIdentity.read(certificates));
+        List<HostPort> managers = ManagersFile.read(certificates);
+        // gRPC resolves the names at each connection, so an unknown name only makes its manager unavailable.
+        List<ManagedChannel> channels = managers.stream()
+                .map(manager -> dialer.open(secured(NettyChannelBuilder.forAddress(manager.host(), manager.port()), tls)
+                        .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
+                        .keepAliveTimeout(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)))
+                .toList();
+        for (int i = 0; i < channels.size(); i++) {
+            if (Dialer.becomesReady(channels.get(i))) {
+                return new FailoverChannel(channels, i);
+            }
+        }
+        throw noManager(managers.stream().map(HostPort::toString).collect(Collectors.joining(" or ")), certificates);
+    }
+
+    private static NettyChannelBuilder secured(NettyChannelBuilder builder, SslContext tls) {
+        return builder.channelType(NioSocketChannel.class).overrideAuthority(MANAGER).sslContext(tls);
+    }
+
+    private static NotReachableException noManager(String address, Path certificates) {
+        return new NotReachableException("no manager at " + address + " that takes the certificate in " + certificates
                 + "; see whether it runs, is a manager of the same cluster, and whether the certificate has ended"
-                + " or is older than a rotation of the root"));
+                + " or is older than a rotation of the root");
     }
 
     private static InetSocketAddress address(String text) {
@@ -51,10 +82,11 @@ final class RemoteConnector {
             }
         } catch (IllegalArgumentException notAnAddress) {
             if (!text.contains(":")) {
-                throw new NotReachableException("--host needs a port too, such as " + text + ":4242");
+                throw new NotReachableException(Reason.NO_PORT,
+                        "the address needs a port too, such as " + text + ":4242");
             }
         }
-        throw new NotReachableException("no machine is known as '" + text + "'; --host takes a manager's HOST:PORT");
+        throw new NotReachableException(Reason.UNKNOWN_HOST, "no machine is known as '" + text + "'");
     }
 
     private static SslContext context(NodeIdentity identity) {

@@ -8,6 +8,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.nio.NioDomainSocketChannel;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import io.osmia.client.connect.NotReachableException.Reason;
 import io.osmia.transport.OptionalAlpn;
 import io.osmia.transport.UnixSockets;
 import java.io.IOException;
@@ -20,9 +21,7 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -35,8 +34,6 @@ final class SocketConnector {
 
     /** Tolerance for comparing a file's time with the start time of a process. */
     private static final Duration ROUNDED = Duration.ofSeconds(1);
-
-    private static final int NAMED_AT_MOST = 3;
 
     private final Dialer dialer;
 
@@ -58,8 +55,9 @@ final class SocketConnector {
 
     private static void check(Path socket) {
         if (UnixSockets.isTooLong(socket)) {
-            throw new NotReachableException("socket path " + socket + " has " + UnixSockets.length(socket)
-                    + " bytes, a unix socket takes " + UnixSockets.LONGEST_PATH + "; name a shorter one with --socket");
+            throw new NotReachableException(Reason.UNUSABLE_SOCKET,
+                    "socket path " + socket + " has " + UnixSockets.length(socket)
+                            + " bytes, a unix socket takes " + UnixSockets.LONGEST_PATH + "; name a shorter one");
         }
         if (Files.exists(socket) ? !Files.isWritable(socket) : !mayLookInto(socket.getParent())) {
             throw forbidden(socket);
@@ -68,7 +66,7 @@ final class SocketConnector {
             throw new NotReachableException("the node of " + socket + " runs without this socket: " + (isWorker(socket)
                     ? "it is a worker, which has none; ask a manager"
                     : "it is still starting, try again in a few seconds; if this lasts, its log says why"
-                            + (hasUnit() ? " ('journalctl -u osmia')" : "")));
+                            + (LocalSockets.hasUnit() ? " ('journalctl -u osmia')" : "")));
         }
         if (!Files.exists(socket)) {
             throw unreachable(socket, "no such socket; a worker has none");
@@ -83,11 +81,6 @@ final class SocketConnector {
         } catch (IOException | CertificateException e) {
             return false;
         }
-    }
-
-    /** Whether the Debian package is installed. */
-    private static boolean hasUnit() {
-        return Files.exists(Path.of("/usr/lib/systemd/system/osmia.service"));
     }
 
     /**
@@ -120,32 +113,16 @@ final class SocketConnector {
     }
 
     private static NotReachableException unreachable(Path socket, String why) {
-        List<Path> others = LocalSockets.listening().stream().filter(path -> !path.equals(socket)).toList();
-        return new NotReachableException(message(socket, why, others) + (others.isEmpty() && hasUnit()
-                ? ". The package's node starts with 'systemctl enable --now osmia', and logs to 'journalctl -u osmia'"
-                : ""));
-    }
-
-    /** @param others the sockets of other nodes on this machine */
-    static String message(Path socket, String why, List<Path> others) {
-        String text = "no node at " + socket + " (" + why + "); is one running? Start one with 'osmia quickstart' or"
-                + " 'osmia node --state-dir DIR', or name its socket with --socket";
-        if (others.isEmpty()) {
-            return text;
-        }
-        String more = others.size() > NAMED_AT_MOST ? " and " + (others.size() - NAMED_AT_MOST) + " more" : "";
-        return text + " (on this machine, nodes listen at "
-                + others.stream().limit(NAMED_AT_MOST).map(Path::toString).collect(Collectors.joining(", ")) + more
-                + ")";
+        return new NotReachableException(Reason.NO_NODE, "no node at " + socket + " (" + why + "); is one running?");
     }
 
     private static NotReachableException forbidden(Path socket) {
-        return new NotReachableException("no access to the node at " + socket
-                + " (permission denied); become the user that runs it, or name another socket with --socket");
+        return new NotReachableException(Reason.UNUSABLE_SOCKET, "no access to the node at " + socket
+                + " (permission denied); become the user that runs it, or name another socket");
     }
 
     private static NettyChannelBuilder channel(Path socket) {
-        return NettyChannelBuilder.forTarget(SocketResolver.target(socket))
+        return SocketResolver.channel(socket)
                 .channelType(NioDomainSocketChannel.class, UnixDomainSocketAddress.class)
                 // gRPC sets this option, which unix sockets lack; netty would warn at each connection.
                 .withOption(ChannelOption.SO_KEEPALIVE, null)

@@ -3,44 +3,36 @@ package io.osmia.client.connect;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.NameResolver;
 import io.grpc.NameResolverProvider;
-import io.grpc.NameResolverRegistry;
 import io.grpc.StatusOr;
+import io.grpc.netty.NettyChannelBuilder;
 import java.net.SocketAddress;
 import java.net.URI;
-import java.net.URLDecoder;
-import java.net.URLEncoder;
 import java.net.UnixDomainSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
-/** Resolves gRPC targets to unix sockets with any path; gRPC's own scheme only takes characters that are valid in a URI. */
+/** Gives one channel a unix socket with any path; gRPC's own scheme only takes characters that are valid in a URI. */
 final class SocketResolver extends NameResolverProvider {
 
     private static final String SCHEME = "osmia-socket";
     private static final int PRIORITY = 5;
 
-    static {
-        NameResolverRegistry.getDefaultRegistry().register(new SocketResolver());
+    private final SocketAddress address;
+
+    private SocketResolver(Path socket) {
+        address = UnixDomainSocketAddress.of(socket);
     }
 
-    private SocketResolver() {}
-
-    /** The gRPC target for the socket. */
-    static String target(Path socket) {
-        return SCHEME + ":///" + URLEncoder.encode(socket.toString(), StandardCharsets.UTF_8);
+    @SuppressWarnings("deprecation") // the alternative is a registration for the whole process
+    static NettyChannelBuilder channel(Path socket) {
+        return NettyChannelBuilder.forTarget(SCHEME + ":///socket").nameResolverFactory(new SocketResolver(socket));
     }
 
     @Override
-    public @Nullable NameResolver newNameResolver(URI target, NameResolver.Args args) {
-        if (!SCHEME.equals(target.getScheme())) {
-            return null;
-        }
-        String path = URLDecoder.decode(target.getRawPath().substring(1), StandardCharsets.UTF_8);
-        return new Resolved(UnixDomainSocketAddress.of(path));
+    public NameResolver newNameResolver(URI target, NameResolver.Args args) {
+        return new Resolved(address);
     }
 
     @Override

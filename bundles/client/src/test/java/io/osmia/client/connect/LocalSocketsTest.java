@@ -79,13 +79,4 @@ class LocalSocketsTest {
                 "0000000000000000: 00000002 00000000 00010000 0001 01 21735")))
                 .containsExactly(Path.of("/srv/osm\u00ec a/osmia.sock"));
     }
-
-    @Test
-    void anErrorNamesTheNodesThatRun() {
-        Path tried = Path.of("/a/osmia.sock");
-        String alone = SocketConnector.message(tried, "no such socket", List.of());
-        assertThat(alone).startsWith("no node at /a/osmia.sock (no such socket); is one running?");
-        assertThat(SocketConnector.message(tried, "no such socket", List.of(Path.of("/b"), Path.of("/c"))))
-                .isEqualTo(alone + " (on this machine, nodes listen at /b, /c)");
-    }
 }

@@ -149,6 +149,7 @@ final class ClusterCertificate extends SessionCommand {
         write(made, "swarm-node.key", "key.pem", pem(pair.getPrivate().getEncoded()));
         write(made, "swarm-node.crt", "cert.pem", issued.getCertificate().toByteArray());
         write(made, "swarm-root-ca.crt", "ca.pem", issued.getRoot().toByteArray());
+        Files.write(made.resolve("managers"), ManagerNodes.addresses(ManagerNodes.ask(session)));
         Words.print(session.out(), "",
                 name + " has a certificate as " + role.name().toLowerCase(Locale.ROOT) + " until " + end
                         + ". To use it:");

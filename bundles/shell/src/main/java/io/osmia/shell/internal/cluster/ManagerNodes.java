@@ -26,11 +26,14 @@ final class ManagerNodes {
 
     /** The {@code HOST:PORT} of the first reachable manager. */
     static Optional<String> address(NodeConnection session) {
-        return ask(session).stream()
-                .filter(ManagerNodes::isReachable)
+        return addresses(ask(session).stream().filter(ManagerNodes::isReachable).toList()).stream().findFirst();
+    }
+
+    static List<String> addresses(List<Node> managers) {
+        return managers.stream()
                 .map(node -> node.getManagerStatus().getAddr())
                 .filter(address -> !address.isEmpty())
-                .findFirst();
+                .toList();
     }
 
     static boolean isLeader(Node node) {

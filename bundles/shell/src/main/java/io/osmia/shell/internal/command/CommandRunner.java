@@ -82,7 +82,7 @@ public final class CommandRunner {
         return switch (e) {
             case Failure failure -> failed(failure, session);
             case NotReachableException unreachable ->
-                say(String.valueOf(unreachable.getMessage()), ExitCode.UNREACHABLE);
+                say(UnreachableText.of(unreachable, session), ExitCode.UNREACHABLE);
             case StatusRuntimeException status -> failed(Failure.of(status), session);
             case InvalidPathException path -> say("this locale has no letters for '" + path.getInput()
                     + "'; set LC_ALL=C.UTF-8", ExitCode.USAGE);
