@@ -5,6 +5,7 @@ import io.grpc.ServiceDescriptor;
 import io.grpc.Status;
 import io.osmia.wire.osmia.AutoscalingGrpc;
 import io.osmia.wire.osmia.ClientCertificatesGrpc;
+import io.osmia.wire.osmia.ContainerNetworksGrpc;
 import io.osmia.wire.osmia.ConvergenceGrpc;
 import io.osmia.wire.osmia.JobsGrpc;
 import io.osmia.wire.osmia.ManagerStateGrpc;
@@ -64,6 +65,9 @@ record KnownService(
             led(LogBrokerGrpc.SERVICE_NAME, LogBrokerGrpc::getServiceDescriptor, aborted("broker is not running")),
             led(
                     ResourceAllocatorGrpc.SERVICE_NAME, ResourceAllocatorGrpc::getServiceDescriptor,
+                    KnownService::unavailable),
+            led(
+                    ContainerNetworksGrpc.SERVICE_NAME, ContainerNetworksGrpc::getServiceDescriptor,
                     KnownService::unavailable),
             led(ManagersGrpc.SERVICE_NAME, ManagersGrpc::getServiceDescriptor, KnownService::unavailable),
             led(NodesGrpc.SERVICE_NAME, NodesGrpc::getServiceDescriptor, KnownService::unavailable),

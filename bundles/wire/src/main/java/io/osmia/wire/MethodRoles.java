@@ -4,6 +4,7 @@ import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
 import io.osmia.wire.osmia.AccessProto;
+import io.osmia.wire.osmia.AttachmentsProto;
 import io.osmia.wire.osmia.AuditProto;
 import io.osmia.wire.osmia.AutoscalingProto;
 import io.osmia.wire.osmia.ClientAccess;
@@ -65,6 +66,7 @@ public record MethodRoles(List<String> roles, boolean insecure, ClientAccess.Rol
             RegistryProto.getDescriptor(),
             TrialProto.getDescriptor(),
             AuditProto.getDescriptor(),
+            AttachmentsProto.getDescriptor(),
             ShellProto.getDescriptor(),
             StatisticsProto.getDescriptor(),
             AutoscalingProto.getDescriptor(),

@@ -3,6 +3,7 @@ package io.osmia.itests.network;
 import static io.osmia.itests.network.HostCluster.await;
 import static io.osmia.itests.network.HostCluster.inside;
 import static org.assertj.core.api.Assertions.assertThat;
+import com.google.gson.JsonParser;
 import io.osmia.engines.PrivateDocker;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
@@ -18,8 +19,10 @@ abstract class ContainerCases {
     private final HostCluster cluster;
     private final Hosts hosts;
     private final PrivateDocker docker;
+    private final PrivateDocker workerDocker;
 
-    ContainerCases(HostCluster cluster, PrivateDocker docker) {
+    ContainerCases(HostCluster cluster, PrivateDocker docker, PrivateDocker workerDocker) {
+        this.workerDocker = workerDocker;
         this.docker = docker;
         this.cluster = cluster;
         this.hosts = cluster.hosts();
@@ -54,6 +57,28 @@ abstract class ContainerCases {
         assertThat(docker.get(pause)).contains("running");
         cluster.osmia("service", "update", "traefik", "--constraint-add", "node.hostname!=n1");
         await("the pause container ends with its task", () -> docker.get(pause).strip().equals("[]"));
+    }
+
+    @Test
+    void aWorkerConnectsAContainerOfItsMachine() throws Exception {
+        cluster.osmia("network", "create", "--attachable", "--subnet", "10.77.0.0/24", "visited");
+        container("host", 80, "--network", "visited", "--hostname", "host", "--constraint", "node.hostname==n3");
+        cluster.awaitRunning("host", 1);
+        workerDocker.post("/v1.40/containers/create?name=guest",
+                "{\"Image\": \"" + workerDocker.image() + "\", \"Cmd\": [\"sleep\", \"600\"]}");
+        workerDocker.post("/v1.40/containers/guest/start", "");
+        String pid = JsonParser.parseString(workerDocker.get("/v1.40/containers/guest/json")).getAsJsonObject()
+                .getAsJsonObject("State").get("Pid").getAsString();
+        Node worker = cluster.on(2);
+
+        assertThat(worker.cli("network", "connect", "visited", "nobody").err())
+                .contains("no container nobody runs on this node");
+        assertThat(worker.cli("network", "connect", "visited", "guest", "--ip", "10.77.0.99").out())
+                .isEqualTo("10.77.0.99\n");
+        await("the service answers", () -> Distribution.run(Map.of(),
+                List.of("nsenter", "--mount", "--net", "--target", pid, "nc", "host", "80")).out().equals("host\n"));
+        assertThat(worker.cli("network", "disconnect", "visited", "guest").code()).isZero();
+        assertThat(worker.cli("network", "disconnect", "visited", "guest").err()).contains("is not in network visited");
     }
 
     private static String in(Task task, String... words) throws Exception {

@@ -33,6 +33,7 @@ class NetworkIT {
 
     private static HostCluster cluster;
     private static PrivateDocker docker;
+    private static PrivateDocker workerDocker;
 
     @BeforeAll
     static void threeMachines() throws Exception {
@@ -49,7 +50,7 @@ class NetworkIT {
                     "drain.timeout = 120\nwireguard.port = " + (51_820 + host / 3) + "\n");
         }
         docker = docker(1);
-        docker(2);
+        workerDocker = docker(2);
         PrivatePodman podman = cluster.own(PrivatePodman.startOn(hosts.node(3)));
         cluster.with(3, "io.osmia.executor.podman.cfg", "socket = " + podman.socket() + "\n")
                 .start(JoinTokens::getWorker);
@@ -108,7 +109,7 @@ class NetworkIT {
     @Nested
     class Containers extends ContainerCases {
         Containers() {
-            super(cluster, docker);
+            super(cluster, docker, workerDocker);
         }
     }
 

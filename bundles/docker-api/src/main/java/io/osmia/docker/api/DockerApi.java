@@ -6,6 +6,7 @@ import io.osmia.listener.http.HttpException;
 import io.osmia.listener.http.HttpExchange;
 import io.osmia.listener.http.HttpFront;
 import io.osmia.roles.Credentials;
+import io.osmia.roles.LocalAttachments;
 import io.osmia.roles.NodeSettings;
 import java.io.IOException;
 import java.util.Objects;
@@ -32,6 +33,9 @@ public final class DockerApi implements HttpFront {
     /** Absent while the node joins. */
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable Credentials credentials;
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable LocalAttachments attachments;
+
     private final Routes routes = new Routes();
 
     @Activate
@@ -45,6 +49,7 @@ public final class DockerApi implements HttpFront {
         ServiceRoutes.addTo(routes);
         TaskRoutes.addTo(routes);
         NetworkRoutes.addTo(routes);
+        new MemberRoutes(() -> Optional.ofNullable(attachments)).addTo(routes);
         SecretRoutes.addTo(routes);
         ConfigRoutes.addTo(routes);
         VolumeRoutes.addTo(routes);

@@ -15,8 +15,6 @@ final class EngineRoutes {
                 .add("POST /auth", Routes.refusal(501, "log in with the engine of your machine (unset DOCKER_HOST) and"
                         + " use --with-registry-auth, or store the credentials in the cluster: 'osmia registry login'"))
                 .add("POST /(containers|images|plugins|volumes)/.+", NO_ENGINE)
-                .add("POST /(build(/.+)?|commit)", NO_ENGINE)
-                .add("POST /networks/.+/(dis)?connect", Routes.refusal(501, "this socket has no containers; on the node"
-                        + " of the container, run 'osmia network connect' or 'osmia network disconnect'"));
+                .add("POST /(build(/.+)?|commit)", NO_ENGINE);
     }
 }

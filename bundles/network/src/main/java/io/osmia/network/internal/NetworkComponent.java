@@ -6,10 +6,14 @@ import io.osmia.agent.TaskNetworks;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.TaskNetwork;
 import io.osmia.network.Finding;
+import io.osmia.roles.LocalAttachments;
 import io.osmia.roles.ManagerLink;
 import io.osmia.roles.NodeSettings;
 import io.osmia.roles.WorkerRole;
 import io.osmia.wire.NetworkLabels;
+import io.osmia.wire.osmia.ConnectContainerRequest;
+import io.osmia.wire.osmia.ContainerNetworksGrpc;
+import io.osmia.wire.osmia.DisconnectContainerRequest;
 import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
@@ -33,9 +37,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The networks of this node. Stopping it touches no interface, table or connection. */
-@Component(service = {TaskNetworks.class, ManagerLink.class}, configurationPid = "io.osmia.network")
+@Component(service = {TaskNetworks.class, ManagerLink.class,
+    LocalAttachments.class}, configurationPid = "io.osmia.network")
 @Designate(ocd = NetworkComponent.Config.class)
-public final class NetworkComponent implements TaskNetworks, ManagerLink {
+public final class NetworkComponent implements TaskNetworks, ManagerLink, LocalAttachments {
 
     private static final Logger LOG = LoggerFactory.getLogger(NetworkComponent.class);
 
@@ -194,6 +199,28 @@ public final class NetworkComponent implements TaskNetworks, ManagerLink {
         if (objection().isEmpty()) {
             connector.disconnect(taskId);
         }
+    }
+
+    @Override
+    public String connect(String network, String container, String address) {
+        return attachments().connect(ConnectContainerRequest.newBuilder()
+                .setNetwork(network).setContainer(container).setAddress(address).build()).getAddress();
+    }
+
+    @Override
+    public boolean disconnect(String network, String container) {
+        return attachments().disconnect(DisconnectContainerRequest.newBuilder()
+                .setNetwork(network).setContainer(container).build()).getWasConnected();
+    }
+
+    private ContainerNetworksGrpc.ContainerNetworksBlockingStub attachments() {
+        NetworkLeaderCalls calls = leader;
+        if (calls == null) {
+            throw Status.UNAVAILABLE.withDescription(objection().isEmpty()
+                    ? "this node has no connection to a manager; try again"
+                    : "this node has no networks: " + objection()).asRuntimeException();
+        }
+        return calls.attachments();
     }
 
     @Override

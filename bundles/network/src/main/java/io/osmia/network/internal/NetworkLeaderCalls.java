@@ -7,6 +7,7 @@ import io.osmia.transport.StandingCall;
 import io.osmia.transport.StandingCall.Pauses;
 import io.osmia.wire.osmia.AwaitWithdrawalRequest;
 import io.osmia.wire.osmia.ConfirmNetworksRequest;
+import io.osmia.wire.osmia.ContainerNetworksGrpc;
 import io.osmia.wire.osmia.FollowNetworksRequest;
 import io.osmia.wire.osmia.NetworkNews;
 import io.osmia.wire.osmia.NodeNetworksGrpc;
@@ -98,6 +99,10 @@ final class NetworkLeaderCalls implements AutoCloseable {
             }
             return e.getStatus();
         }
+    }
+
+    ContainerNetworksGrpc.ContainerNetworksBlockingStub attachments() {
+        return ContainerNetworksGrpc.newBlockingStub(manager).withDeadlineAfter(Duration.ofMinutes(1));
     }
 
     @Override

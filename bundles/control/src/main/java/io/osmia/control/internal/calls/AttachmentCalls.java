@@ -4,6 +4,7 @@ import io.osmia.control.internal.rules.Refusal;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
+import io.osmia.store.View;
 import io.osmia.wire.ExecutorClaims;
 import io.osmia.wire.ExecutorNeed;
 import io.osmia.wire.Subnet;
@@ -45,7 +46,7 @@ public final class AttachmentCalls {
         }
         String id = store.ids().next();
         Task attachment = store.write(tx -> {
-            Network network = network(tx, config.getTarget());
+            Network network = attachable(tx, config.getTarget());
             able(tx, nodeId);
             TaskSpec.Builder spec = TaskSpec.newBuilder()
                     .addNetworks(config.toBuilder().setTarget(network.getId()));
@@ -66,10 +67,14 @@ public final class AttachmentCalls {
         return task.build();
     }
 
-    private static Network network(Tx tx, String target) {
-        Network network = Optional.ofNullable(tx.get(Table.NETWORKS, target))
-                .or(() -> tx.find(Table.NETWORKS, By.name(target)).stream().findFirst())
-                .orElseThrow(() -> Refusal.notFound("network", target).exception());
+    /** @param target its name or id */
+    static Optional<Network> network(View view, String target) {
+        return Optional.ofNullable(view.get(Table.NETWORKS, target))
+                .or(() -> view.find(Table.NETWORKS, By.name(target)).stream().findFirst());
+    }
+
+    static Network attachable(View view, String target) {
+        Network network = network(view, target).orElseThrow(() -> Refusal.notFound("network", target).exception());
         if (!network.getSpec().getAttachable()) {
             throw Refusal.denied("network " + target + " not manually attachable").exception();
         }

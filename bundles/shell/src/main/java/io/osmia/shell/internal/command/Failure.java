@@ -35,6 +35,10 @@ public final class Failure extends RuntimeException {
         return new Failure(ExitCode.USAGE, message);
     }
 
+    public static Failure unreachable(String message) {
+        return new Failure(ExitCode.UNREACHABLE, message);
+    }
+
     public static Failure timedOut(String message) {
         return new Failure(ExitCode.TIMED_OUT, message);
     }

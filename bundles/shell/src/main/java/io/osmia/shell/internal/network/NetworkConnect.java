@@ -42,6 +42,13 @@ final class NetworkConnect extends SessionCommand {
 
     @Override
     protected void run() {
+        session.out().println(WorkerSocket.of(session)
+                .map(worker -> worker.connect(network, container, address))
+                .orElseGet(this::connectOnManager));
+    }
+
+    /** Uses SwarmKit's calls, which older managers have too. */
+    private String connectOnManager() {
         Network found = session.client().networks().get(network);
         AttachNetworkRequest.Builder request = AttachNetworkRequest.newBuilder().setContainerId(container);
         request.getConfigBuilder().setTarget(found.getId());
@@ -63,7 +70,7 @@ final class NetworkConnect extends SessionCommand {
             session.surroundings().pause().accept(POLL);
             task = task(id);
         }
-        session.out().println(NetworkTexts.address(found.getId(), task));
+        return NetworkTexts.address(found.getId(), task);
     }
 
     private Task task(String id) {

@@ -31,6 +31,14 @@ final class NetworkDisconnect extends SessionCommand {
 
     @Override
     protected void run() {
+        WorkerSocket.of(session).ifPresentOrElse(worker -> worker.disconnect(network, container),
+                this::disconnectOnManager);
+        if (AtTerminal.is(session.out())) {
+            Words.print(session.out(), "", VisibleText.line("container " + container + " has left network " + network));
+        }
+    }
+
+    private void disconnectOnManager() {
         Network found = session.client().networks().get(network);
         List<Task> connected = connected(found.getId());
         if (connected.isEmpty()) {
@@ -48,9 +56,6 @@ final class NetworkDisconnect extends SessionCommand {
                         + "; it leaves when the agent of this node has time for it");
             }
             session.surroundings().pause().accept(NetworkConnect.POLL);
-        }
-        if (AtTerminal.is(session.out())) {
-            Words.print(session.out(), "", VisibleText.line("container " + container + " has left network " + network));
         }
     }
 

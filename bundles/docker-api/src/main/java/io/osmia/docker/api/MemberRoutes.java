@@ -1,0 +1,47 @@
+package io.osmia.docker.api;
+
+import com.google.gson.JsonObject;
+import io.osmia.docker.api.json.Json;
+import io.osmia.listener.http.HttpException;
+import io.osmia.roles.LocalAttachments;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Connects containers to networks. On a worker these are the containers of its machine's engine. */
+final class MemberRoutes {
+
+    private final Supplier<Optional<LocalAttachments>> local;
+
+    MemberRoutes(Supplier<Optional<LocalAttachments>> local) {
+        this.local = local;
+    }
+
+    void addTo(Routes routes) {
+        routes.add("POST /networks/{}/connect", this::connect).add("POST /networks/{}/disconnect", this::disconnect);
+    }
+
+    private void connect(Request request) throws IOException {
+        JsonObject body = request.body();
+        String address = worker(request).connect(request.argument(), Json.textAt(body, "Container"),
+                Json.textAt(body, "EndpointConfig", "IPAMConfig", "IPv4Address"));
+        request.response().json(200, out -> out.beginObject().name("IPAddress").value(address).endObject());
+    }
+
+    private void disconnect(Request request) throws IOException {
+        String container = Json.textAt(request.body(), "Container");
+        if (!worker(request).disconnect(request.argument(), container)) {
+            throw new HttpException(400, "container " + container + " of this machine is not in network "
+                    + request.argument());
+        }
+        request.response().json("{}");
+    }
+
+    private LocalAttachments worker(Request request) throws HttpException {
+        if (request.exchange().api().isPresent()) {
+            throw new HttpException(501, "this socket has no containers; on the node"
+                    + " of the container, run 'osmia network connect' or 'osmia network disconnect'");
+        }
+        return local.get().orElseThrow(() -> new HttpException(503, "this node is still starting; try again"));
+    }
+}
