@@ -12,6 +12,7 @@ import io.osmia.store.Feature;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.FeatureLevel;
+import io.osmia.wire.osmia.CreateContainerRequest;
 import io.osmia.wire.osmia.LoginRequest;
 import io.osmia.wire.osmia.RebalanceRequest;
 import io.osmia.wire.osmia.TrialRequest;
@@ -37,7 +38,8 @@ import java.util.stream.Stream;
 final class FeatureGate {
 
     private static final Set<String> METHODS =
-            Set.of("CreateService", "UpdateService", "UpdateCluster", "CreateVolume", "Login", "Rebalance", "Run");
+            Set.of("CreateService", "UpdateService", "UpdateCluster", "CreateVolume", "CreateContainer", "Login",
+                    "Rebalance", "Run");
 
     private FeatureGate() {}
 
@@ -63,6 +65,7 @@ final class FeatureGate {
         return switch (request) {
             case LoginRequest login -> Stream.of(Feature.REGISTRY_LOGIN);
             case RebalanceRequest rebalance -> Stream.of(Feature.REBALANCE);
+            case CreateContainerRequest create -> Stream.of(Feature.CONTAINERS);
             case CreateServiceRequest create -> Feature.of(create.getSpec()).stream();
             case CreateVolumeRequest create -> Feature.of(create.getSpec()).stream();
             case TrialRequest trial -> added(trial.getCreateService(), view);

@@ -6,6 +6,7 @@ import io.grpc.Status;
 import io.osmia.wire.osmia.AutoscalingGrpc;
 import io.osmia.wire.osmia.ClientCertificatesGrpc;
 import io.osmia.wire.osmia.ContainerNetworksGrpc;
+import io.osmia.wire.osmia.ContainersGrpc;
 import io.osmia.wire.osmia.ConvergenceGrpc;
 import io.osmia.wire.osmia.JobsGrpc;
 import io.osmia.wire.osmia.ManagerStateGrpc;
@@ -73,6 +74,7 @@ record KnownService(
             led(NodesGrpc.SERVICE_NAME, NodesGrpc::getServiceDescriptor, KnownService::unavailable),
             led(PlansGrpc.SERVICE_NAME, PlansGrpc::getServiceDescriptor, KnownService::unavailable),
             led(RebalancingGrpc.SERVICE_NAME, RebalancingGrpc::getServiceDescriptor, KnownService::unavailable),
+            led(ContainersGrpc.SERVICE_NAME, ContainersGrpc::getServiceDescriptor, KnownService::unavailable),
             led(JobsGrpc.SERVICE_NAME, JobsGrpc::getServiceDescriptor, KnownService::unavailable),
             led(StatisticsGrpc.SERVICE_NAME, StatisticsGrpc::getServiceDescriptor, KnownService::unavailable),
             led(AutoscalingGrpc.SERVICE_NAME, AutoscalingGrpc::getServiceDescriptor, KnownService::unavailable),

@@ -33,12 +33,16 @@ class ClientRightsTest {
             "osmia.v1.Statistics/ListUsage", "osmia.v1.Autoscaling/GetAutoscaling",
             "osmia.v1.Jobs/ListJobRuns", "osmia.v1.ManagerState/GetManagerStatus", "grpc.health.v1.Health/Check",
             "osmia.v1.Revisions/ListRevisions",
+            "osmia.v1.Containers/GetContainer", "osmia.v1.Containers/ListContainers",
+            "osmia.v1.Containers/WatchContainers",
             "osmia.v1.Plans/GetPlan", "osmia.v1.Convergence/WatchConvergence");
 
     private static final List<String> CHANGES = List.of(
             CONTROL + "CreateService", CONTROL + "UpdateNode", "osmia.v1.Audit/ListAuditRecords",
             "osmia.v1.Plugins/InstallPlugin", "osmia.v1.NodePlugins/RollOut",
             "osmia.v1.TaskExecs/Exec", "osmia.v1.Managers/TransferLeadership", "osmia.v1.Rebalancing/Rebalance",
+            "osmia.v1.Containers/CreateContainer", "osmia.v1.Containers/RenameContainer",
+            "osmia.v1.Containers/RemoveContainer", "osmia.v1.Containers/RefreshContainer",
             "osmia.v1.Jobs/RunJob", "osmia.v1.Registries/Login", "osmia.v1.Registries/ResolveImage",
             "osmia.v1.Trials/Run");
 
@@ -48,6 +52,7 @@ class ClientRightsTest {
             "osmia.v1.ManagerState/InstallLogKey", "osmia.v1.ManagerState/Backup", "osmia.v1.NodePlugins/Attend",
             "osmia.v1.NodePlugins/ReadPlugin", "osmia.v1.TaskExecs/Attend", "osmia.v1.TaskExecs/Answer",
             "osmia.v1.NodeNetworks/Follow", "osmia.v1.ClientCertificates/IssueClientCertificate",
+            "osmia.v1.Containers/Report",
             "osmia.v1.Shells/Open", "docker.swarmkit.v1.CA/GetUnlockKey", "docker.swarmkit.v1.Dispatcher/Session",
             "docker.swarmkit.v1.Raft/ProcessRaftMessage", "docker.swarmkit.v1.RaftMembership/Join",
             "nowhere.Unknown/Method");

@@ -1,6 +1,7 @@
 package io.osmia.store;
 
 import io.osmia.wire.Autoscale;
+import io.osmia.wire.ContainerTasks;
 import io.osmia.wire.DockerSocket;
 import io.osmia.wire.HostAccessLabels;
 import io.osmia.wire.NetworkLabels;
@@ -28,6 +29,7 @@ import java.util.Set;
  */
 public enum Feature {
     DOCKER_SOCKET(3, "a Docker socket with swarm routes in a task"),
+    CONTAINERS(3, "a container without a service"),
     HOST_ACCESS(3, "a device or privilege of the machine"),
     AUTOSCALING(3, "autoscaling"),
     PERIODIC_JOB(3, "a job with a schedule"),
@@ -102,6 +104,9 @@ public enum Feature {
      */
     public static Set<Feature> of(Task task) {
         Set<Feature> used = EnumSet.noneOf(Feature.class);
+        if (ContainerTasks.is(task)) {
+            used.add(CONTAINERS);
+        }
         if (DockerSocket.of(task).isServed()) {
             used.add(DOCKER_SOCKET);
         }
@@ -145,6 +150,9 @@ public enum Feature {
         view.find(Table.VOLUMES, By.ALL).forEach(volume -> used.addAll(of(volume.getSpec())));
         if (!view.find(Table.SECRETS, By.namePrefix(RegistryAuth.SECRET_PREFIX)).isEmpty()) {
             used.add(REGISTRY_LOGIN);
+        }
+        if (!view.find(Table.TASKS, new By.Runtime(ContainerTasks.KIND)).isEmpty()) {
+            used.add(CONTAINERS);
         }
         return used.stream().findFirst();
     }

@@ -27,6 +27,9 @@ public record ExecutorNeed(boolean generic, String name) {
         if (task.hasAttachment()) {
             return new ExecutorNeed(true, ATTACHMENT);
         }
+        if (ContainerTasks.is(task)) {
+            return new ExecutorNeed(false, ExecutorClaims.ANY_IMAGE);
+        }
         if (task.hasGeneric()) {
             return new ExecutorNeed(true, task.getGeneric().getKind().toLowerCase(Locale.ROOT));
         }

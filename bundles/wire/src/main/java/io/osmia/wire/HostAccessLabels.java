@@ -151,10 +151,9 @@ public record HostAccessLabels(List<String> devices, boolean privileged, long sh
      * @param resources the generic resources of the node, or those assigned to the task
      */
     public Optional<String> refusal(List<String> permissions, List<GenericResource> resources) {
-        List<String> missing =
-                needed().filter(need -> permissions.stream().noneMatch(given -> covers(given, need))).toList();
-        if (!missing.isEmpty()) {
-            return Optional.of("host access not allowed (" + String.join(", ", missing) + ")");
+        Optional<String> missing = refusalOf(needed().toList(), permissions);
+        if (missing.isPresent()) {
+            return missing;
         }
         if (!permissions.contains(CDI) && devices(resources).stream().anyMatch(HostAccessLabels::isCdiName)) {
             return Optional.of("no support for CDI devices");
@@ -163,6 +162,15 @@ public record HostAccessLabels(List<String> devices, boolean privileged, long sh
                 .filter(entry -> entry.startsWith(RESOURCE) && names(entry, resources).isEmpty())
                 .findFirst()
                 .map(entry -> "no device names for " + entry);
+    }
+
+    /** Why a node with these permissions does not grant the needed ones, if so. */
+    public static Optional<String> refusalOf(List<String> needed, List<String> permissions) {
+        List<String> missing =
+                needed.stream().filter(need -> permissions.stream().noneMatch(given -> covers(given, need))).toList();
+        return missing.isEmpty()
+                ? Optional.empty()
+                : Optional.of("host access not allowed (" + String.join(", ", missing) + ")");
     }
 
     private Stream<String> needed() {

@@ -8,6 +8,7 @@ import io.osmia.wire.osmia.AttachmentsProto;
 import io.osmia.wire.osmia.AuditProto;
 import io.osmia.wire.osmia.AutoscalingProto;
 import io.osmia.wire.osmia.ClientAccess;
+import io.osmia.wire.osmia.ContainersProto;
 import io.osmia.wire.osmia.ConvergenceProto;
 import io.osmia.wire.osmia.ExecProto;
 import io.osmia.wire.osmia.JobsProto;
@@ -58,6 +59,7 @@ public record MethodRoles(List<String> roles, boolean insecure, ClientAccess.Rol
             OsmiaProto.getDescriptor(),
             PlacementProto.getDescriptor(),
             ConvergenceProto.getDescriptor(),
+            ContainersProto.getDescriptor(),
             JobsProto.getDescriptor(),
             RebalanceProto.getDescriptor(),
             PlanProto.getDescriptor(),

@@ -32,6 +32,9 @@ public final class TaskFacts {
         if (task.getSpec().hasAttachment()) {
             return task.getSpec().getAttachment().getContainerId();
         }
+        if (ContainerTasks.is(task)) {
+            return ContainerTasks.name(task);
+        }
         String service = task.getServiceAnnotations().getName();
         String owner = service.isEmpty() ? task.getServiceId() : service;
         boolean hasSlot = task.getSlot() != 0 || node.isEmpty();

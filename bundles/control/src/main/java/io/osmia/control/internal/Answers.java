@@ -8,12 +8,12 @@ import io.osmia.store.StoreException;
 import java.util.function.Function;
 
 /** Converts results and refusals to gRPC responses. */
-final class Answers {
+public final class Answers {
 
     private Answers() {}
 
     /** Runs a call and sends its result. Other exceptions than refusals are defects, which gRPC reports as UNKNOWN. */
-    static <Q, A> void unary(Q request, Function<Q, A> call, StreamObserver<A> answer) {
+    public static <Q, A> void unary(Q request, Function<Q, A> call, StreamObserver<A> answer) {
         A result;
         try {
             result = call.apply(request);

@@ -5,6 +5,7 @@ import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.wire.ContainerTasks;
 import io.osmia.wire.swarmkit.Assignment;
 import io.osmia.wire.swarmkit.AssignmentChange;
 import io.osmia.wire.swarmkit.AssignmentChange.AssignmentAction;
@@ -198,7 +199,7 @@ final class AssignmentSet implements DriverSecrets.Receiver {
 
     private void addOrUpdate(Task task, View view) {
         int state = task.getStatus().getStateValue();
-        if (state < TaskState.ASSIGNED_VALUE) {
+        if (state < TaskState.ASSIGNED_VALUE || ContainerTasks.is(task)) {
             return;
         }
         Task former = known.put(task.getId(), task);

@@ -4,6 +4,7 @@ import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.wire.ContainerTasks;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TasksMessage;
@@ -30,7 +31,7 @@ final class TaskListStream extends NodeStream {
     private TasksMessage list(View view) {
         TasksMessage.Builder message = TasksMessage.newBuilder();
         for (Task task : view.find(Table.TASKS, By.node(nodeId()))) {
-            if (task.getStatus().getStateValue() >= TaskState.ASSIGNED_VALUE) {
+            if (task.getStatus().getStateValue() >= TaskState.ASSIGNED_VALUE && !ContainerTasks.is(task)) {
                 message.addTasks(PullCredentials.addedTo(task, view));
             }
         }

@@ -10,6 +10,7 @@ import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
 import io.osmia.store.loop.Reconciler;
 import io.osmia.store.loop.Result;
+import io.osmia.wire.ContainerTasks;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeSpec;
 import io.osmia.wire.swarmkit.Placement;
@@ -92,6 +93,9 @@ public final class ConstraintEnforcer implements Reconciler {
         for (Task task : view.find(Table.TASKS, By.node(node.getId()))) {
             if (!holdsResources(task)) {
                 continue;
+            }
+            if (ContainerTasks.is(task)) {
+                continue; // a container stays on its node, because its files are there
             }
             if (!suits(view, task, node, former) || !remaining.take(task)) {
                 edits.add(new TaskEdits.Reject(task.getId()));

@@ -4,6 +4,7 @@ import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
+import io.osmia.wire.ContainerTasks;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
@@ -29,7 +30,7 @@ final class ReaperRules {
         TaskState state = task.getStatus().getState();
         return task.getSpec().hasAttachment()
                 ? TaskStates.observed(task) >= TaskState.COMPLETE_VALUE && state != TaskState.REJECTED
-                : task.getServiceId().isEmpty() && state == TaskState.ORPHANED;
+                : task.getServiceId().isEmpty() && state == TaskState.ORPHANED && !ContainerTasks.is(task);
     }
 
     /**

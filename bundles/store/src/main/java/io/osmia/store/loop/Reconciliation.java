@@ -59,13 +59,14 @@ public final class Reconciliation implements Reactor {
         do {
             result = reconciler.decide(store.view(), now);
             if (!result.edits().isEmpty()) {
-                write(result.edits());
+                write(store, term, result.edits());
                 reconciler.written(store.view(), now);
             }
         } while (result.more());
     }
 
-    private void write(List<? extends Edit> edits) {
+    /** Writes edits for a reactor that has inputs apart from the store. */
+    public static void write(Store store, long term, List<? extends Edit> edits) {
         List<Consumer<Tx>> steps = edits.stream().<Consumer<Tx>>map(edit -> edit::apply).toList();
         List<@Nullable StoreException> refusals = store.batch(term, steps);
         for (int i = 0; i < refusals.size(); i++) {

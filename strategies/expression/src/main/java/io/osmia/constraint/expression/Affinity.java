@@ -17,12 +17,25 @@ record Affinity(Operator operator, String wanted, Function<NodeTasks, Stream<Str
         implements AffinityPredicate {
 
     static Affinity service(Operator operator, String value, TextPattern pattern) {
-        return new Affinity(operator, "service " + value, tasks -> tasks.services().stream(), pattern);
+        return new Affinity(operator, "task of service " + value, tasks -> tasks.services().stream(), pattern);
     }
 
     static Affinity image(Operator operator, String value, TextPattern pattern) {
         return new Affinity(
-                operator, "image " + value, tasks -> tasks.images().stream().flatMap(Affinity::forms), pattern);
+                operator, "task of image " + value, tasks -> tasks.images().stream().flatMap(Affinity::forms), pattern);
+    }
+
+    static Affinity container(Operator operator, String value, TextPattern pattern) {
+        return new Affinity(operator, "container " + value, tasks -> tasks.containers().stream(), pattern);
+    }
+
+    static Affinity label(String key, Operator operator, String value, TextPattern pattern) {
+        String prefix = key + "=";
+        return new Affinity(operator, "container with the label " + prefix + value,
+                tasks -> tasks.containerLabels().stream()
+                        .filter(label -> label.startsWith(prefix))
+                        .map(label -> label.substring(prefix.length())),
+                pattern);
     }
 
     /** The image reference as written, without its digest, and without its tag. */
@@ -38,7 +51,7 @@ record Affinity(Operator operator, String wanted, Function<NodeTasks, Stream<Str
 
     @Override
     public String explain(NodeFacts node, NodeTasks tasks) {
-        return "it has " + (has(tasks) ? "a" : "no") + " task of " + wanted;
+        return "it has " + (has(tasks) ? "a" : "no") + " " + wanted;
     }
 
     private boolean has(NodeTasks tasks) {

@@ -14,6 +14,7 @@ public final class ClassicConstraints implements ConstraintEvaluator {
 
     private static final String CONSTRAINT = "constraint:";
     private static final String AFFINITY = "affinity:";
+    private static final String LABEL = "label.";
 
     @Override
     public Set<String> keys() {
@@ -30,8 +31,11 @@ public final class ClassicConstraints implements ConstraintEvaluator {
         return switch (kind.toLowerCase(Locale.ROOT)) {
             case "service" -> Affinity.service(operator, value, pattern);
             case "image" -> Affinity.image(operator, value, pattern);
-            default -> throw new IllegalArgumentException(
-                    "there is no affinity to '" + kind + "', only to a service or an image");
+            case "container" -> Affinity.container(operator, value, pattern);
+            case String label when label.startsWith(LABEL) ->
+                Affinity.label(kind.substring(LABEL.length()), operator, value, pattern);
+            default -> throw new IllegalArgumentException("there is no affinity to '" + kind
+                    + "', only to a service, an image, a container or a container's label.KEY");
         };
     }
 
@@ -39,6 +43,7 @@ public final class ClassicConstraints implements ConstraintEvaluator {
     private static Function<NodeFacts, String> property(String name) {
         return switch (name.toLowerCase(Locale.ROOT)) {
             case "node" -> NodeFacts::hostname;
+            case "node.id" -> NodeFacts::id;
             case "ostype" -> NodeFacts::os;
             case "architecture" -> NodeFacts::architecture;
             default -> node -> node.engineLabels()

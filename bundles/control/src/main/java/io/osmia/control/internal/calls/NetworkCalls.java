@@ -9,6 +9,7 @@ import io.osmia.store.NetworkUse;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
+import io.osmia.wire.ContainerTasks;
 import io.osmia.wire.PredefinedNetworks;
 import io.osmia.wire.Subnet;
 import io.osmia.wire.swarmkit.CreateNetworkRequest;
@@ -144,7 +145,9 @@ public final class NetworkCalls {
         return tx.find(Table.TASKS, By.network(id)).stream()
                 .filter(NetworkCalls::runs)
                 .findFirst()
-                .map(task -> Refusal.precondition("network " + id + " is in use by task " + task.getId()));
+                .map(task -> Refusal.precondition("network " + id + " is in use by "
+                        + (ContainerTasks.is(task) ? "container " + ContainerTasks.name(task)
+                                : "task " + task.getId())));
     }
 
     private static boolean runs(Task task) {

@@ -6,6 +6,7 @@ import io.osmia.store.By;
 import io.osmia.store.Names;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.wire.ContainerTasks;
 import io.osmia.wire.swarmkit.GetTaskRequest;
 import io.osmia.wire.swarmkit.GetTaskResponse;
 import io.osmia.wire.swarmkit.ListTasksRequest;
@@ -58,6 +59,9 @@ public final class TaskCalls {
                 .labels(
                         filters.getLabelsMap(),
                         task -> task.getServiceAnnotations().getLabelsMap());
+        if (filters.getRuntimesCount() == 0) {
+            selection.and(task -> !ContainerTasks.is(task));
+        }
         if (filters.getUpToDate()) {
             selection.and(task -> isUpToDate(view, task));
         }

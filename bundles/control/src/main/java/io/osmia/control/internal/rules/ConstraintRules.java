@@ -39,6 +39,14 @@ public final class ConstraintRules {
                 .findFirst();
     }
 
+    /** Whether the installed evaluators accept the constraints of a container. Must not be used within a transaction. */
+    public static Optional<Refusal> check(List<String> constraints, PlacementRules placement) {
+        return constraints.stream()
+                .flatMap(expression -> check(expression)
+                        .or(() -> placement.objection(expression).map(reason -> refusal(expression, reason))).stream())
+                .findFirst();
+    }
+
     private static List<String> constraints(ServiceSpec spec) {
         return spec.getTask().getPlacement().getConstraintsList();
     }

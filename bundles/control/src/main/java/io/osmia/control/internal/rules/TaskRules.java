@@ -1,6 +1,7 @@
 package io.osmia.control.internal.rules;
 
 import com.google.protobuf.Any;
+import io.osmia.wire.ContainerTasks;
 import io.osmia.wire.ExecutorNeed;
 import io.osmia.wire.HostAccessLabels;
 import io.osmia.wire.swarmkit.Annotations;
@@ -111,6 +112,7 @@ final class TaskRules {
     }
 
     private static boolean isReserved(String kind) {
-        return kind.equalsIgnoreCase("container") || kind.equalsIgnoreCase("attachment");
+        return kind.equalsIgnoreCase("container") || kind.equalsIgnoreCase("attachment")
+                || kind.equalsIgnoreCase(ContainerTasks.KIND);
     }
 }

@@ -1,10 +1,13 @@
 package io.osmia.scheduler.internal.cluster;
 
 import io.osmia.api.scheduling.NodeTasks;
+import io.osmia.wire.ContainerTasks;
 import io.osmia.wire.swarmkit.Task;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * starts with the first query. Used by one thread at a time.
  */
 final class TaskNamesByNode {
+
+    private static final int SHORT_ID = 12;
 
     private final Collection<Task> placed;
     /** By node id; null before the first query. */
@@ -22,6 +27,8 @@ final class TaskNamesByNode {
     private static final class Names {
         final Tally<String> services = new Tally<>();
         final Tally<String> images = new Tally<>();
+        final Tally<String> containers = new Tally<>();
+        final Tally<String> labels = new Tally<>();
         @Nullable
         NodeTasks tasks;
     }
@@ -46,10 +53,23 @@ final class TaskNamesByNode {
         Names names = nodes.computeIfAbsent(task.getNodeId(), node -> new Names());
         names.services.add(task.getServiceAnnotations().getName(), sign);
         names.images.add(task.getSpec().getContainer().getImage(), sign);
+        if (ContainerTasks.is(task)) {
+            names(task).forEach(name -> names.containers.add(name, sign));
+            task.getServiceAnnotations().getLabelsMap()
+                    .forEach((key, value) -> names.labels.add(key + "=" + value, sign));
+        }
         names.tasks = null;
         if (names.services.isEmpty()) {
             nodes.remove(task.getNodeId());
         }
+    }
+
+    /** The name, the id and the short id of a container, as far as it has them. */
+    static List<String> names(Task container) {
+        String id = ContainerTasks.containerId(container);
+        return Stream.of(ContainerTasks.name(container), id, id.substring(0, Math.min(id.length(), SHORT_ID)))
+                .filter(name -> !name.isEmpty())
+                .toList();
     }
 
     /** The service names and images of the node's active tasks. */
@@ -64,7 +84,8 @@ final class TaskNamesByNode {
             return NodeTasks.NONE;
         }
         if (names.tasks == null) {
-            names.tasks = new NodeTasks(names.services.counts().keySet(), names.images.counts().keySet());
+            names.tasks = new NodeTasks(names.services.counts().keySet(), names.images.counts().keySet(),
+                    names.containers.counts().keySet(), names.labels.counts().keySet());
         }
         return names.tasks;
     }

@@ -1,6 +1,7 @@
 package io.osmia.scheduler.internal.filter;
 
 import io.osmia.scheduler.internal.cluster.NodeState;
+import io.osmia.wire.ContainerTasks;
 import io.osmia.wire.ExecutorNeed;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskSpec;
@@ -23,6 +24,9 @@ record ExecutorFilter(String what, ExecutorNeed need) implements Filter {
 
     static Optional<Filter> of(Task task, ExecutorNeed need) {
         TaskSpec spec = task.getSpec();
+        if (ContainerTasks.is(task)) {
+            return Optional.of(new EngineFilter(ContainerTasks.record(task).getPermissionsList()));
+        }
         return switch (spec.getRuntimeCase()) {
             case CONTAINER -> Optional.of(new ExecutorFilter(spec.getContainer().getImage(), need));
             case GENERIC -> Optional.of(new ExecutorFilter(spec.getGeneric().getKind(), need));

@@ -2,6 +2,7 @@ package io.osmia.scheduler.internal.filter;
 
 import io.osmia.scheduler.internal.cluster.NodeState;
 import io.osmia.scheduler.internal.cluster.TakenPort;
+import io.osmia.wire.ContainerTasks;
 import io.osmia.wire.swarmkit.Task;
 import java.util.List;
 import java.util.Locale;
@@ -36,7 +37,9 @@ record HostPortFilter(List<TakenPort> ports) implements Filter {
                 .flatMap(other -> TakenPort.of(other).stream()
                         .filter(ports::contains)
                         .map(port -> "port " + port.port() + "/" + port.protocol().name().toLowerCase(Locale.ROOT)
-                                + " is taken by a task of " + other.getServiceAnnotations().getName()))
+                                + " is taken by " + (ContainerTasks.is(other)
+                                        ? "container " + ContainerTasks.name(other)
+                                        : "a task of " + other.getServiceAnnotations().getName())))
                 .toList();
     }
 
