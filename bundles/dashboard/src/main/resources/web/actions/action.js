@@ -1,0 +1,126 @@
+// A button whose dialog shows the plan of a change before it offers to make the change.
+import { call } from '../api.js';
+import { html, useEffect, useLayoutEffect, useRef, useState } from '../lib/preact.js';
+import { useOperator } from '../ui/live.js';
+import { Notice } from '../ui/state.js';
+import { Text } from '../ui/text.js';
+import { Plan } from './plan.js';
+
+/**
+ * @typedef {object} Change
+ * @property {import('../api.js').Message} planned a PlanChange
+ * @property {() => Promise<unknown>} apply rejects with {@link Outdated} if the object is no longer the planned one
+ * @property {string} [warning]
+ *
+ * @typedef {object} Field
+ * @property {string} label
+ * @property {string} initial
+ * @property {Record<string, unknown>} attributes of the input element
+ * @property {boolean} [planOnSubmit] for values that must not leave the browser half typed
+ *
+ * @typedef {object} Props
+ * @property {string} label of the button, and of the confirmation
+ * @property {string} subject the name of the object
+ * @property {string} [explanation]
+ * @property {Field} [field]
+ * @property {(value: string) => Promise<Change>} prepare
+ * @property {boolean} [offered] false hides the button, but leaves an open dialog
+ * @property {boolean} [primary]
+ */
+
+const TYPING_MILLIS = 250;
+
+export class Outdated extends Error {}
+
+/** A viewer gets nothing. @param {Props} props */
+export function Action(props) {
+  const [open, setOpen] = useState(false);
+  const { label, offered = true, primary } = props;
+  if (!useOperator()) return null;
+  return html`
+    ${offered && html`<button class=${primary ? 'primary' : ''} aria-haspopup="dialog" onClick=${() => setOpen(true)}>${label}</button>`}
+    ${open && html`<${Dialog} ...${props} onClose=${() => setOpen(false)} />`}`;
+}
+
+/** @param {Props & {onClose: () => void}} props */
+function Dialog({ label, subject, explanation, field, prepare, onClose }) {
+  const dialog = useRef(/** @type {HTMLDialogElement | null} */ (null));
+  const [value, setValue] = useState(field?.initial ?? '');
+  // The value to plan for; each new object makes a new plan.
+  const [asked, setAsked] = useState(field?.planOnSubmit ? null : { value });
+  const [failure, setFailure] = useState('');
+  const [applying, setApplying] = useState(false);
+  const { change, plan, error } = usePlan(asked, prepare, field && !field.planOnSubmit ? TYPING_MILLIS : 0);
+  useLayoutEffect(() => {
+    dialog.current?.showModal();
+    dialog.current?.querySelector('input')?.select();
+  }, []);
+
+  function typed(/** @type {{currentTarget: HTMLInputElement}} */ { currentTarget: input }) {
+    setValue(input.value);
+    setFailure('');
+    setAsked(input.validity.valid && !field?.planOnSubmit ? { value: input.value } : null);
+  }
+
+  async function submit(/** @type {Event} */ event) {
+    event.preventDefault();
+    if (!change) return setAsked({ value });
+    setApplying(true);
+    try {
+      await change.apply();
+      dialog.current?.close();
+    } catch (problem) {
+      setFailure(problem instanceof Outdated ? `${subject} has changed meanwhile. This is the new plan.` : /** @type {Error} */ (problem).message);
+      setAsked({ value });
+      setApplying(false);
+    }
+  }
+
+  const planning = Boolean(asked && !plan && !error);
+  const short = plan?.outcome === 'WOULD_NOT_CONVERGE';
+  return html`
+    <dialog ref=${dialog} aria-labelledby="action-title" onClose=${onClose}>
+      <form onSubmit=${submit}>
+        <div>
+          <h2 id="action-title">${label}: <${Text} value=${subject} limit=${120} /></h2>
+          ${explanation && html`<p class="muted">${explanation}</p>`}
+        </div>
+        ${field && html`<label class="field">${field.label}<input required value=${value} onInput=${typed} ...${field.attributes} /></label>`}
+        <div class="plan stack" aria-live="polite" aria-busy=${planning}>
+          ${[failure, error?.message].map((text) => text && html`<${Notice} tone="bad"><${Text} value=${text} limit=${1000} /><//>`)}
+          ${change?.warning && html`<${Notice} tone="warn"><${Text} value=${change.warning} limit=${1000} /><//>`}
+          ${planning && html`<p class="muted">Computing the plan…</p>`}
+          ${plan && html`<${Plan} plan=${plan} />`}
+        </div>
+        <footer>
+          <button type="button" onClick=${() => dialog.current?.close()}>Cancel</button>
+          <button class=${short ? 'danger' : 'primary'} disabled=${planning || applying || plan?.outcome === 'NO_CHANGE'}>
+            ${short ? `${label} anyway` : plan || planning ? label : 'Show the plan'}
+          </button>
+        </footer>
+      </form>
+    </dialog>`;
+}
+
+/**
+ * @param {{value: string} | null} asked @param {Props['prepare']} prepare @param {number} delay
+ * @returns {{change?: Change, plan?: import('./plan.js').PlanResponse, error?: Error}} empty until the plan for `asked` has arrived
+ */
+function usePlan(asked, prepare, delay) {
+  const [answer, setAnswer] = useState({ asked: /** @type {unknown} */ (undefined), result: {} });
+  useEffect(() => {
+    if (!asked) return undefined;
+    let wanted = true;
+    const timer = setTimeout(async () => {
+      const result = await prepare(asked.value)
+        .then(async (change) => ({ change, plan: await call('Plans/GetPlan', { changes: [change.planned] }) }))
+        .catch((error) => ({ error }));
+      if (wanted) setAnswer({ asked, result });
+    }, delay);
+    return () => {
+      wanted = false;
+      clearTimeout(timer);
+    };
+  }, [asked]);
+  return answer.asked === asked ? answer.result : {};
+}

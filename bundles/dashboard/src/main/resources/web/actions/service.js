@@ -1,0 +1,50 @@
+import { html } from '../lib/preact.js';
+import { imageName } from '../ui/format.js';
+import { Action } from './action.js';
+import { registry, setImage } from './image.js';
+import { update } from './update.js';
+
+/** @typedef {import('../api.js').Message} Message */
+/** @typedef {import('../ui/overview.js').ServiceSummary} ServiceSummary */
+
+// As on the command line, a guard against a mistyped number.
+const MOST_REPLICAS = 100_000;
+
+/** @param {{service: ServiceSummary, stored: Message}} props stored: the Service of the control API */
+export function ServiceActions({ service: { id, name }, stored }) {
+  const { replicated, task } = stored.spec;
+  const scale = (/** @type {string} */ replicas) => update('Service', id, (spec) => Object.assign(spec.replicated, { replicas: Number(replicas) }));
+  const restart = () => update('Service', id, (spec) => Object.assign(spec.task, { forceUpdate: `${BigInt(spec.task.forceUpdate) + 1n}` }));
+  const rollBack = () => update('Service', id, () => {}, { rollback: 'PREVIOUS' });
+  async function changeImage(/** @type {string} */ image) {
+    let warning = '';
+    const change = await update('Service', id, async (spec) => {
+      warning = await setImage(spec.task, image.trim());
+    });
+    return { ...change, warning };
+  }
+  return html`
+    <${Action} label="Scale" subject=${name} offered=${Boolean(replicated)} prepare=${scale}
+      field=${{ label: 'Replicas', initial: replicated?.replicas, attributes: { type: 'number', min: 0, max: MOST_REPLICAS } }} />
+    <${Action} label="Change image" subject=${name} offered=${Boolean(task.container)} prepare=${changeImage}
+      field=${{ label: 'Image', initial: imageName(task.container?.image), planOnSubmit: true, attributes: { spellcheck: false, autocapitalize: 'off' } }} />
+    <${Action} label="Restart" subject=${name} prepare=${restart} explanation="Replaces each task, with the update settings of the service." />
+    <${Action} label="Roll back" subject=${name} offered=${Boolean(stored.previousSpec)} prepare=${rollBack}
+      explanation="Takes back the last change of the service." />`;
+}
+
+/** As `osmia service rollback --to`. @param {{service: ServiceSummary, number: string, spec: Message}} props */
+export function RestoreAction({ service, number, spec: former }) {
+  const restore = () => update('Service', service.id, (spec) => {
+    const { replicated, task: { container } } = spec;
+    for (const field of Object.keys(spec)) delete spec[field];
+    Object.assign(spec, structuredClone(former), replicated && { replicated });
+    // The history holds no credentials.
+    if (container && spec.task.container && registry(container.image) === registry(spec.task.container.image)) {
+      spec.task.container.pullOptions = container.pullOptions;
+    }
+  });
+  return html`
+    <${Action} label="Roll back to ${number}" subject=${service.name} prepare=${restore}
+      explanation="Updates the service to the spec of this revision. The number of replicas stays." />`;
+}

@@ -1,0 +1,24 @@
+import { html } from '../lib/preact.js';
+import { span } from './format.js';
+
+/**
+ * A figure over time. The axis grows with the samples, from one minute.
+ * @param {{name: string, samples: {time: number, value: number}[], least: number, format: (value: number) => string}} props
+ *   least: the lowest top of the scale, so that noise stays flat
+ */
+export function Chart({ name, samples, least, format }) {
+  const [first, last] = [samples[0], samples.at(-1)];
+  const length = Math.max(1, Math.ceil(((last?.time ?? 0) - (first?.time ?? 0)) / 60_000)) * 60_000;
+  const peak = Math.max(0, ...samples.map((sample) => sample.value));
+  const top = Math.max(least, peak * 1.15);
+  const x = (/** @type {number} */ time) => 100 - (100 * ((last?.time ?? 0) - time)) / length;
+  const points = samples.map((sample) => `${x(sample.time)},${100 - (100 * sample.value) / top}`).join('L');
+  return html`
+    <figure class="chart">
+      <figcaption><span class="muted">${name}</span><strong>${last ? format(last.value) : 'measuring…'}</strong></figcaption>
+      <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
+        ${first && html`<path class="area" d="M${points}V100H${x(first.time)}z" /><path class="curve" d="M${points}h0" />`}
+      </svg>
+      <div class="axis"><span>${span(length)} ago</span><span>${last && `peak ${format(peak)}`}</span><span>now</span></div>
+    </figure>`;
+}

@@ -1,0 +1,90 @@
+// The navigation, the session and the state of the connection.
+import { signOut } from '../api.js';
+import { html, useEffect } from '../lib/preact.js';
+import { Icon } from './icon.js';
+import { useConnection } from './live.js';
+import { Empty } from './page.js';
+import { href } from './route.js';
+import { Notice, State } from './state.js';
+import { Text } from './text.js';
+
+const SECTIONS = ['Cluster', 'Services', 'Nodes', 'Networks', 'Secrets', 'Configs', 'Volumes', 'Plugins', 'Events'];
+const THEME = 'osmia-theme';
+
+document.documentElement.dataset.theme = localStorage.getItem(THEME) ?? '';
+
+/** Choosing the theme of the system again also follows its later changes. */
+function switchTheme() {
+  const { dataset } = document.documentElement;
+  const system = matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light';
+  const next = (dataset.theme || system) === 'dark' ? 'light' : 'dark';
+  dataset.theme = next === system ? '' : next;
+  localStorage.setItem(THEME, dataset.theme);
+}
+
+/** @param {KeyboardEvent} event */
+function focusSearch(event) {
+  const search = document.querySelector('input[type=search]');
+  if (event.key !== '/' || event.target instanceof HTMLInputElement || !(search instanceof HTMLElement)) return;
+  event.preventDefault();
+  search.focus();
+}
+
+const Brand = () => html`<a class="brand" href=${href()}><img src="logo.svg" alt="" width="22" height="22" />Osmia</a>`;
+
+/** @param {{section: string, summary?: import('./overview.js').ClusterSummary, children: unknown}} props */
+export function Frame({ section, summary, children }) {
+  const { state, user } = useConnection();
+  useEffect(() => {
+    addEventListener('keydown', focusSearch);
+    return () => removeEventListener('keydown', focusSearch);
+  }, []);
+  const current = section === 'stacks' || section === 'tasks' ? 'services' : section;
+  const lost = state === 'lost';
+  return html`
+    <div class="frame ${lost ? 'stale' : ''}">
+      <button class="skip" onClick=${() => document.querySelector('main')?.focus()}>Skip to the content</button>
+      <header class="side">
+        <${Brand} />
+        <nav aria-label="Main">
+          ${SECTIONS.map((title) => {
+            const name = title.toLowerCase();
+            return html`
+              <a href=${href(name)} aria-current=${name === current ? 'page' : undefined}>
+                <${Icon} name=${name} />${title}${name === 'cluster' && summary && html`<${ConcernCount} summary=${summary} />`}
+              </a>`;
+          })}
+        </nav>
+        <div class="session">
+          <div>
+            ${user && html`<span class="clip muted"><${Text} value=${user.name} /> · ${user.role}</span>`}
+            <${State} tone=${state === 'open' ? 'good' : 'warn'}>${state === 'open' ? 'live' : lost ? 'offline' : 'connecting'}<//>
+          </div>
+          <button title="Light or dark" aria-label="Light or dark" onClick=${switchTheme}><${Icon} name="theme" /></button>
+          <button title="Sign out" aria-label="Sign out" onClick=${signOut}><${Icon} name="leave" /></button>
+        </div>
+      </header>
+      <div>
+        <div class="connection" aria-live="assertive">
+          ${lost && html`
+            <${Notice} tone="warn"><strong>The connection to the manager is lost.</strong> This page shows the last known state, and reconnects by itself.<//>`}
+          ${!lost && summary?.leaderId === '' && html`
+            <${Notice} tone="warn"><strong>The cluster has no leader.</strong> Tasks keep running, but nothing can be changed.<//>`}
+        </div>
+        <main tabindex="-1">${children}</main>
+      </div>
+    </div>`;
+}
+
+/** @param {{summary: import('./overview.js').ClusterSummary}} props */
+const ConcernCount = ({ summary }) => summary.concernsTotal > 0 && html`
+  <span class="badge ${summary.concerns[0]?.severity === 'CRITICAL' ? 'bad' : 'warn'}">
+    ${summary.concernsTotal}<span class="unseen"> to attend to</span>
+  </span>`;
+
+/** @param {{reason: string}} props */
+export const SignedOut = ({ reason }) => html`
+  <main class="signed-out">
+    <${Brand} />
+    <${Empty} title="This page needs a new link" command="osmia dashboard"><${Text} value=${reason} /><//>
+  </main>`;

@@ -1,0 +1,100 @@
+// The API as hooks. Each keeps its last data while the connection is lost, and resumes by itself.
+import { call, connection, onConnection, watch } from '../api.js';
+import { useEffect, useMemo, useState } from '../lib/preact.js';
+import { byName } from './format.js';
+
+/** @typedef {import('../api.js').Message} Message */
+/** @template T @typedef {{data?: T, error?: import('../api.js').ApiError}} Live */
+
+const RETRY_MILLIS = 1000;
+
+export function useConnection() {
+  const [current, setCurrent] = useState(connection);
+  useEffect(() => {
+    setCurrent(connection());
+    return onConnection(setCurrent);
+  }, []);
+  return current;
+}
+
+export const useOperator = () => useConnection().user?.role === 'operator';
+
+/**
+ * The last message of a stream, or what `reduce` makes of all messages. After a change of the request, the old data stays until
+ * the new data arrives.
+ * @template [T=any]
+ * @param {string} method @param {Message} request
+ * @param {(data: T | undefined, message: any) => T} reduce gets no data with the first message of each attempt
+ * @returns {Live<T>}
+ */
+export function useStream(method, request, reduce = (_, message) => message) {
+  const [live, setLive] = useState(/** @type {Live<T>} */ ({}));
+  useEffect(() => watch(
+    method,
+    request,
+    (message, first) => setLive((old) => ({ data: reduce(first ? undefined : old.data, message) })),
+    (error) => error && setLive({ error }),
+  ), [method, JSON.stringify(request)]);
+  return live;
+}
+
+/**
+ * @template {{id: string}} T
+ * @param {string} method @param {Message} request @param {(item: T) => string} name
+ * @returns {Live<T[]>}
+ */
+function useSummaries(method, request, name) {
+  const live = useStream(method, request, (/** @type {Map<string, T> | undefined} */ old, message) => {
+    const items = new Map(old);
+    for (const item of message.changed) items.set(item.id, item);
+    for (const id of message.removed) items.delete(id);
+    return items;
+  });
+  return useMemo(() => ({ ...live, data: live.data && [...live.data.values()].sort((a, b) => byName(name(a), name(b))) }), [live]);
+}
+
+/** By name. @param {Message} request @returns {Live<import('./overview.js').NodeSummary[]>} */
+export const useNodes = (request = {}) => useSummaries('Overviews/WatchNodes', request, (node) => node.hostname);
+
+/** By name. @param {Message} request @returns {Live<import('./overview.js').ServiceSummary[]>} */
+export const useServices = (request = {}) => useSummaries('Overviews/WatchServices', request, (service) => service.name);
+
+/**
+ * The answer to a call, which is made again when `trigger` changes, and every `period` milliseconds while the page is visible.
+ * @param {string} method @param {Message} request @param {unknown} [trigger] @param {number} [period]
+ * @returns {Live<any>}
+ */
+export function useCall(method, request, trigger, period) {
+  const [live, setLive] = useState(/** @type {Live<any>} */ ({}));
+  useEffect(() => {
+    let timer = 0;
+    let wanted = true;
+    async function ask() {
+      /** @type {Live<any>} */
+      const answer = await call(method, request).then((data) => ({ data }), (error) => ({ error }));
+      if (!wanted) return;
+      const transient = answer.error?.code === 'UNAVAILABLE';
+      setLive((old) => (transient && old.data ? old : answer));
+      if (transient || period) timer = setTimeout(repeat, period ?? RETRY_MILLIS);
+    }
+    function repeat() {
+      if (document.hidden) timer = setTimeout(repeat, RETRY_MILLIS);
+      else ask();
+    }
+    ask();
+    return () => {
+      wanted = false;
+      clearTimeout(timer);
+    };
+  }, [method, JSON.stringify(request), trigger]);
+  return live;
+}
+
+/** A trigger for `useCall` that changes with each event of a kind, and after a lost connection. @param {string} kind */
+export function useChanges(kind) {
+  const [changes, setChanges] = useState(0);
+  useEffect(() => watch('Overviews/WatchEvents', {}, (/** @type {{events: {kind: string}[]}} */ { events }, first) => {
+    if (first || events.some((event) => event.kind === kind)) setChanges((old) => old + 1);
+  }), [kind]);
+  return changes;
+}

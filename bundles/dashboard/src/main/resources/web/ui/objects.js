@@ -1,0 +1,91 @@
+// The list and the page of a kind of object that services use: networks, secrets, configs and volumes.
+import { html, useMemo } from '../lib/preact.js';
+import { byName, count } from './format.js';
+import { link, listed } from './links.js';
+import { useCall, useChanges, useServices } from './live.js';
+import { Empty, Facts, Gone, Page, Pending, Search, Section, useFound } from './page.js';
+import { href } from './route.js';
+import { ServiceTable } from './service-table.js';
+import { Table } from './table.js';
+import { labelTags, Time } from './text.js';
+
+/** @typedef {import('../api.js').Message} Message */
+/** @typedef {import('./overview.js').ServiceSummary} ServiceSummary */
+/**
+ * @typedef {object} Kind
+ * @property {string} title such as "Networks"; the call that lists them is named after it
+ * @property {string} name such as "network"
+ * @property {string} purpose a sentence for the empty list
+ * @property {string} create a command that creates one
+ * @property {(name: string) => string} attach the flags of `service update` that add one to a service
+ * @property {(service: ServiceSummary) => string[]} references
+ * @property {(object: Message) => string[]} [keys] the references that mean this object; by default its id
+ * @property {import('./table.js').Column<Message>[]} columns they are also the first facts of its page
+ * @property {(props: {object: Message}) => unknown} [Details]
+ */
+
+const NAMED_USERS = 3;
+
+/** @param {Message} object @returns {string} */
+const nameOf = (object) => object.spec.annotations.name;
+
+/** @param {{kind: Kind, id?: string}} props */
+export function Objects({ kind, id }) {
+  const { data, error } = useCall(`Control/List${kind.title}`, id ? { filters: { idPrefixes: [id] } } : {}, useChanges(kind.name));
+  const services = useServices().data;
+  const users = useMemo(() => Map.groupBy(
+    (services ?? []).flatMap((service) => kind.references(service).map((key) => ({ key, service }))),
+    (use) => use.key,
+  ), [services]);
+  if (!data || !services) return html`<${Pending} error=${error} />`;
+  /** @type {Message[]} */
+  const objects = data[`${kind.name}s`].toSorted((/** @type {Message} */ a, /** @type {Message} */ b) => byName(nameOf(a), nameOf(b)));
+  const usersOf = (/** @type {Message} */ object) =>
+    [...new Set((kind.keys?.(object) ?? [object.id]).flatMap((key) => users.get(key) ?? []).map((use) => use.service))];
+  if (!id) return html`<${List} kind=${kind} objects=${objects} usersOf=${usersOf} />`;
+  const object = objects.find((each) => each.id === id);
+  return object ? html`<${One} kind=${kind} object=${object} users=${usersOf(object)} />` : html`<${Gone} kind=${kind.name} id=${id} />`;
+}
+
+/** @param {{kind: Kind, objects: Message[], usersOf: (object: Message) => ServiceSummary[]}} props */
+function List({ kind, objects, usersOf }) {
+  const found = useFound(objects, (object) => [nameOf(object), object.spec.group]);
+  if (!objects.length) {
+    return html`<${Page} title=${kind.title}><${Empty} title="No ${kind.name}s yet" command=${kind.create}>${kind.purpose}<//><//>`;
+  }
+  /** @type {import('./table.js').Column<Message>[]} */
+  const columns = [
+    { name: 'Name', cell: (object) => link(kind.name, object.id, nameOf(object)) },
+    ...kind.columns,
+    { name: 'Used by', cell: (object) => usedBy(usersOf(object)) },
+    { name: 'Created', from: 'wide', width: '7.5rem', cell: (object) => html`<span class="muted"><${Time} value=${object.meta.createdAt} /></span>` },
+  ];
+  return html`
+    <${Page} title=${kind.title} actions=${html`<${Search} label="Find a ${kind.name}" />`}>
+      ${found.length ? html`<${Table} label=${kind.title} columns=${columns} rows=${found} />` : html`<${Empty} title="No ${kind.name} matches" />`}
+    <//>`;
+}
+
+/** @param {ServiceSummary[]} users */
+function usedBy(users) {
+  const named = listed(users.slice(0, NAMED_USERS).map((service) => link('service', service.id, service.name)));
+  if (!named) return html`<span class="muted">no service</span>`;
+  return html`${named}${users.length > NAMED_USERS && ` and ${count(users.length - NAMED_USERS)} more`}`;
+}
+
+/** @param {{kind: Kind, object: Message, users: ServiceSummary[]}} props */
+const One = ({ kind, object, users }) => html`
+  <${Page} title=${nameOf(object)} crumbs=${[[kind.title, href(`${kind.name}s`)]]}>
+    <${Facts} facts=${{
+      ...Object.fromEntries(kind.columns.map((column) => [column.name, column.cell(object)])),
+      Labels: labelTags(object.spec.annotations.labels),
+      Created: html`<${Time} value=${object.meta.createdAt} />`,
+      Id: html`<code>${object.id}</code>`,
+    }} />
+    ${kind.Details && html`<${kind.Details} object=${object} />`}
+    <${Section} title="Used by">
+      ${users.length
+        ? html`<${ServiceTable} services=${users} />`
+        : html`<${Empty} title="No service uses this ${kind.name}" command="osmia service update SERVICE ${kind.attach(nameOf(object))}" />`}
+    <//>
+  <//>`;

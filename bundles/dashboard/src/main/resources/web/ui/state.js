@@ -1,0 +1,38 @@
+import { html } from '../lib/preact.js';
+import { words } from './format.js';
+import { Icon } from './icon.js';
+
+/** @typedef {'good' | 'busy' | 'warn' | 'bad' | 'idle'} Tone */
+
+/** @type {Record<string, Tone>} */
+const TASK_TONES = {
+  NEW: 'warn',
+  PENDING: 'warn',
+  RUNNING: 'good',
+  COMPLETE: 'idle',
+  SHUTDOWN: 'idle',
+  REMOVE: 'idle',
+  FAILED: 'bad',
+  REJECTED: 'bad',
+  ORPHANED: 'bad',
+};
+
+/** A state as a shape, a colour and a word. @param {{tone: Tone, children: unknown}} props */
+export const State = ({ tone, children }) => html`<span class="state ${tone}"><${Icon} name=${tone} /><span class="clip">${children}</span></span>`;
+
+/** @param {string} state a TaskState @returns {Tone} */
+export const taskTone = (state) => TASK_TONES[state] ?? 'busy';
+
+/** @param {{state?: string}} props */
+export const TaskState = ({ state = 'NEW' }) => html`<${State} tone=${taskTone(state)}>${words(state)}<//>`;
+
+/** @param {{state?: string, availability?: string}} props */
+export function NodeState({ state = 'UNKNOWN', availability = 'ACTIVE' }) {
+  if (state !== 'READY') return html`<${State} tone=${state === 'DOWN' ? 'bad' : 'warn'}>${words(state)}<//>`;
+  if (availability === 'ACTIVE') return html`<${State} tone="good">ready<//>`;
+  return html`<${State} tone="idle">${availability === 'DRAIN' ? 'drained' : 'paused'}<//>`;
+}
+
+/** A message in a coloured box. @param {{tone: Tone, children: unknown}} props */
+export const Notice = ({ tone, children }) => html`
+  <div class="notice ${tone}" role=${tone === 'bad' ? 'alert' : 'status'}><${Icon} name=${tone} /><div>${children}</div></div>`;

@@ -1,0 +1,59 @@
+import { html, useEffect } from '../lib/preact.js';
+import { Text, visible } from './text.js';
+import { useWindow } from './window.js';
+
+// As the height of a cell in parts.css.
+const ROW_HEIGHT = 34;
+
+/**
+ * @template T
+ * @typedef {object} Column
+ * @property {string} name
+ * @property {(row: T) => unknown} cell a string counts as users' text
+ * @property {string} [width] such as "20%"; the other columns share the rest
+ * @property {'medium' | 'wide'} [from] the narrowest screen that shows the column
+ * @property {boolean} [number]
+ */
+
+/** @param {{from?: string, number?: boolean}} column */
+const classes = (column) => `${column.from ? `from-${column.from}` : ''} ${column.number ? 'number' : ''}`;
+
+/**
+ * A table that draws only the rows near the screen. If the manager has the rows, `rows` are those from `offset` on, of `total`,
+ * and `onRange` asks for others.
+ * @template {object} T
+ * @param {{label: string, columns: Column<T>[], rows: T[], offset?: number, total?: number,
+ *   onRange?: (range: {offset: number, limit: number}) => void}} props
+ */
+export function Table({ label, columns, rows, offset = 0, total = rows.length, onRange }) {
+  const { ref, from, to } = useWindow();
+  const wanted = { offset: Math.floor(from / ROW_HEIGHT), limit: Math.ceil((to - from) / ROW_HEIGHT) };
+  useEffect(() => onRange?.(wanted), [wanted.offset, wanted.limit]);
+  const first = Math.min(total, Math.max(offset, wanted.offset));
+  const shown = rows.slice(first - offset, Math.max(0, wanted.offset + wanted.limit - offset));
+  const gap = (/** @type {number} */ size) => size > 0 && html`<tr class="gap" aria-hidden="true" style=${{ height: `${size * ROW_HEIGHT}px` }}><td /></tr>`;
+  return html`
+    <div class="table" ref=${ref}>
+      <table aria-label=${label} aria-rowcount=${total + 1}>
+        <thead>
+          <tr aria-rowindex="1">
+            ${columns.map((column) => html`<th scope="col" class=${classes(column)} style=${{ width: column.width }}>${column.name}</th>`)}
+          </tr>
+        </thead>
+        <tbody>
+          ${gap(first)}
+          ${shown.map((row, index) => html`
+            <tr key=${'id' in row ? row.id : first + index} aria-rowindex=${first + index + 2}>${columns.map((column) => cell(column, row))}</tr>`)}
+          ${gap(total - first - shown.length)}
+        </tbody>
+      </table>
+    </div>`;
+}
+
+/** @template T @param {Column<T>} column @param {T} row */
+function cell(column, row) {
+  const value = column.cell(row);
+  return typeof value === 'string'
+    ? html`<td class=${classes(column)} title=${value.length > 20 ? visible(value) : undefined}><${Text} value=${value} /></td>`
+    : html`<td class=${classes(column)}>${value}</td>`;
+}

@@ -1,0 +1,100 @@
+import { html } from '../lib/preact.js';
+import { Concerns } from '../ui/concerns.js';
+import { byName, bytes, cores, count, percent } from '../ui/format.js';
+import { useNodes } from '../ui/live.js';
+import { ReservedMeter } from '../ui/meter.js';
+import { CELL_STATES, NodeBoxes } from '../ui/node-boxes.js';
+import { nodeRole, nodeTexts } from '../ui/overview.js';
+import { Empty, Page, Pending, Search, Section, useFound } from '../ui/page.js';
+import { useParameter } from '../ui/route.js';
+import { NoServices } from '../ui/service-table.js';
+import { State } from '../ui/state.js';
+import { visible } from '../ui/text.js';
+
+/** @typedef {import('../ui/overview.js').NodeSummary} NodeSummary */
+/** @typedef {import('../ui/overview.js').ClusterSummary} ClusterSummary */
+
+const NODE_LABEL = 'node.labels.';
+const ENGINE_LABEL = 'engine.labels.';
+
+/** @param {{summary: ClusterSummary}} props */
+export function Cluster({ summary }) {
+  const { data: nodes, error } = useNodes();
+  const [key, setKey] = useParameter('group');
+  const found = useFound(nodes ?? [], nodeTexts);
+  if (!nodes) return html`<${Pending} error=${error} />`;
+  const tools = html`
+    <ul class="legend row muted" aria-label="Shapes of tasks">
+      ${CELL_STATES.toReversed().map((state) => html`<li><span class="cell ${state}" />${state}</li>`)}
+    </ul>
+    <label>
+      Group by
+      <select value=${key} onChange=${(/** @type {{currentTarget: HTMLSelectElement}} */ event) => setKey(event.currentTarget.value)}>
+        <option value="">nothing</option>
+        <option value="node.role">role</option>
+        <${Keys} title="Node labels" prefix=${NODE_LABEL} labels=${nodes.map((node) => node.labels)} />
+        <${Keys} title="Engine labels" prefix=${ENGINE_LABEL} labels=${nodes.map((node) => node.engineLabels)} />
+      </select>
+    </label>
+    <${Search} label="Find a node" />`;
+  return html`
+    <${Page} title="Cluster" state=${!summary.concernsTotal && html`<${State} tone="good">nothing needs attention<//>`}>
+      <${Figures} summary=${summary} nodes=${nodes} />
+      ${summary.concernsTotal > 0 && html`
+        <${Section} title="Needs attention"><${Concerns} concerns=${summary.concerns} total=${summary.concernsTotal} /><//>`}
+      <${Section} title="Nodes" tools=${tools}>
+        ${found.length ? html`<${NodeBoxes} groups=${grouped(found, key)} />` : html`<${Empty} title="No node matches" />`}
+      <//>
+      ${!summary.services && html`<${NoServices} />`}
+    <//>`;
+}
+
+/** @param {{title: string, prefix: string, labels: Record<string, string>[]}} props */
+function Keys({ title, prefix, labels }) {
+  const keys = [...new Set(labels.flatMap((each) => Object.keys(each)))].sort(byName);
+  return keys.length > 0 && html`
+    <optgroup label=${title}>${keys.map((key) => html`<option value=${prefix + key}>${visible(key, 40)}</option>`)}</optgroup>`;
+}
+
+/** @param {NodeSummary[]} nodes @param {string} key as in a constraint @returns {import('../ui/node-boxes.js').Group[]} */
+function grouped(nodes, key) {
+  if (!key) return [{ name: '', nodes }];
+  const engine = key.startsWith(ENGINE_LABEL);
+  const label = key.slice((engine ? ENGINE_LABEL : NODE_LABEL).length);
+  const without = `without ${label}`;
+  const groups = Map.groupBy(nodes, (node) => {
+    if (key === 'node.role') return nodeRole(node) === 'worker' ? 'Workers' : 'Managers';
+    const labels = engine ? node.engineLabels : node.labels;
+    return Object.hasOwn(labels, label) ? `${label} = ${labels[label]}` : without;
+  });
+  return [...groups]
+    .map(([name, members]) => ({ name, nodes: members }))
+    .sort((a, b) => Number(a.name === without) - Number(b.name === without) || byName(a.name, b.name));
+}
+
+/** @param {{summary: ClusterSummary, nodes: NodeSummary[]}} props */
+function Figures({ summary, nodes }) {
+  const usable = nodes.filter((node) => node.state === 'READY' && node.availability !== 'DRAIN');
+  const sum = (/** @type {keyof NodeSummary} */ field) => usable.reduce((total, node) => total + Number(node[field]), 0);
+  const { waiting, starting, failed, running } = summary.tasks;
+  const others = Object.entries({ waiting, starting, failed }).filter(([, tasks]) => tasks).map(([state, tasks]) => `${count(tasks)} ${state}`);
+  return html`
+    <dl class="figures card">
+      <div><dt>Nodes ready</dt><dd><strong>${count(summary.readyNodes)} of ${count(summary.nodes)}</strong></dd></div>
+      <div><dt>Managers reachable</dt><dd><strong>${summary.reachableManagers} of ${summary.managers}</strong></dd></div>
+      <div><dt>Services</dt><dd><strong>${count(summary.services)}</strong></dd></div>
+      <div><dt>Tasks running</dt><dd><strong>${count(running)}</strong>${others.join(', ')}</dd></div>
+      <${Reserved} name="CPU" reserved=${sum('reservedNanoCpus')} capacity=${sum('nanoCpus')} format=${cores} />
+      <${Reserved} name="Memory" reserved=${sum('reservedMemoryBytes')} capacity=${sum('memoryBytes')} format=${bytes} />
+    </dl>`;
+}
+
+/** @param {{name: string, reserved: number, capacity: number, format: (amount: number) => string}} props */
+const Reserved = ({ name, reserved, capacity, format }) => html`
+  <div>
+    <dt>${name} reserved</dt>
+    <dd>
+      <span class="row"><strong>${percent(reserved, capacity)}</strong>of ${format(capacity)}</span>
+      <${ReservedMeter} reserved=${reserved} capacity=${capacity} />
+    </dd>
+  </div>`;

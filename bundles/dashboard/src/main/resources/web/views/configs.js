@@ -1,0 +1,29 @@
+import { toBytes } from '../api.js';
+import { html } from '../lib/preact.js';
+import { bytes } from '../ui/format.js';
+import { Objects } from '../ui/objects.js';
+import { Section } from '../ui/page.js';
+import { visible } from '../ui/text.js';
+
+const SHOWN_CHARACTERS = 20_000;
+
+/** @type {import('../ui/objects.js').Kind} */
+const CONFIGS = {
+  title: 'Configs',
+  name: 'config',
+  purpose: 'A config is a file that the cluster gives to the tasks of a service.',
+  create: 'osmia config create web.conf ./web.conf',
+  attach: (name) => `--config-add ${name}`,
+  references: (service) => service.configIds,
+  columns: [
+    { name: 'Size', width: '6rem', number: true, cell: (config) => bytes(atob(config.spec.data).length) },
+    { name: 'Template', from: 'medium', width: '7rem', cell: (config) => config.spec.templating?.name },
+  ],
+  Details: ({ object }) => html`
+    <${Section} title="Content">
+      <pre class="content card" tabindex="0">${visible(new TextDecoder().decode(toBytes(object.spec.data)).replaceAll('\r\n', '\n'), SHOWN_CHARACTERS)}</pre>
+    <//>`,
+};
+
+/** @param {{id?: string}} props */
+export const Configs = ({ id }) => html`<${Objects} kind=${CONFIGS} id=${id} />`;

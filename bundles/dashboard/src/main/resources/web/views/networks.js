@@ -1,0 +1,27 @@
+import { html } from '../lib/preact.js';
+import { Objects } from '../ui/objects.js';
+
+/** @param {import('../api.js').Message} network */
+function traits({ spec }) {
+  const { ingress, internal, attachable } = spec;
+  const encrypted = 'encrypted' in (spec.driverConfig?.options ?? {});
+  return Object.entries({ ingress, internal, attachable, encrypted }).filter(([, set]) => set).map(([trait]) => trait).join(', ');
+}
+
+/** @type {import('../ui/objects.js').Kind} */
+const NETWORKS = {
+  title: 'Networks',
+  name: 'network',
+  purpose: 'Services on one network find each other by name.',
+  create: 'osmia network create backend',
+  attach: (name) => `--network-add ${name}`,
+  references: (service) => service.networkIds,
+  columns: [
+    { name: 'Driver', from: 'wide', width: '7rem', cell: (network) => network.driverState?.name || network.spec.driverConfig?.name },
+    { name: 'Subnet', width: '8.5rem', cell: (network) => network.ipam?.configs.map((/** @type {{subnet: string}} */ config) => config.subnet).join(', ') },
+    { name: 'Options', from: 'medium', cell: traits },
+  ],
+};
+
+/** @param {{id?: string}} props */
+export const Networks = ({ id }) => html`<${Objects} kind=${NETWORKS} id=${id} />`;

@@ -1,0 +1,68 @@
+import { NodeActions } from '../actions/node.js';
+import { html } from '../lib/preact.js';
+import { Concerns } from '../ui/concerns.js';
+import { EventTable } from '../ui/event-table.js';
+import { bytes, cores, number } from '../ui/format.js';
+import { useCall, useNodes } from '../ui/live.js';
+import { ReservedMeter } from '../ui/meter.js';
+import { nodeName, nodeRole } from '../ui/overview.js';
+import { Facts, Gone, Page, Pending, Section, Tabs } from '../ui/page.js';
+import { href } from '../ui/route.js';
+import { NodeState } from '../ui/state.js';
+import { TaskTable } from '../ui/task-table.js';
+import { labelTags, Time, tags } from '../ui/text.js';
+import { Usage } from '../ui/usage.js';
+
+/** @typedef {import('../ui/overview.js').NodeSummary} NodeSummary */
+
+const EVIDENCE_MILLIS = 5000;
+
+/** @param {{id: string, tab?: string, summary: import('../ui/overview.js').ClusterSummary}} props */
+export function Node({ id, tab, summary }) {
+  const { data, error } = useNodes({ nodeIds: [id] });
+  const node = data?.[0];
+  if (!data) return html`<${Pending} error=${error} />`;
+  if (!node) return html`<${Gone} kind="node" id=${id} />`;
+  return html`
+    <${Page} title=${nodeName(node)} crumbs=${[['Nodes', href('nodes')]]}
+      state=${html`<${NodeState} state=${node.state} availability=${node.availability} />`} actions=${html`<${NodeActions} node=${node} />`}>
+      <${Concerns} concerns=${summary.concerns.filter((concern) => concern.id === id)} />
+      <${Tabs} base=${['nodes', id]} names=${['Overview', 'Events']} current=${tab} />
+      ${tab === 'events' ? html`<${EventTable} id=${id} />` : html`<${Overview} node=${node} />`}
+    <//>`;
+}
+
+/** @param {{node: NodeSummary}} props */
+function Overview({ node }) {
+  const description = useCall('Control/GetNode', { nodeId: node.id }, node.state).data?.node.description;
+  const evidence = useCall('Nodes/ListEvidence', { nodeIds: [node.id] }, node.state, EVIDENCE_MILLIS).data?.nodes[0];
+  /** @type {{type: string, name: string}[] | undefined} */
+  const plugins = description?.engine?.plugins;
+  return html`
+    <div class="columns">
+      <${Section} title="Details">
+        <${Facts} facts=${{
+          Role: nodeRole(node),
+          Address: node.address,
+          Status: node.message,
+          Heartbeat: evidence?.lastHeartbeat && html`<${Time} value=${evidence.lastHeartbeat} />`,
+          'Last error': evidence?.lastError,
+          Platform: description?.platform && `${description.platform.os}/${description.platform.architecture}`,
+          Version: description?.engine?.engineVersion,
+          'CPU reserved': reserved(node.reservedNanoCpus, node.nanoCpus, cores),
+          'Memory reserved': reserved(node.reservedMemoryBytes, node.memoryBytes, bytes),
+          Labels: labelTags(node.labels),
+          'Engine labels': labelTags(node.engineLabels),
+          Drivers: tags(plugins?.map((plugin) => `${plugin.type.toLowerCase()}: ${plugin.name}`)),
+          Id: html`<code>${node.id}</code>`,
+        }} />
+      <//>
+      <${Usage} selector=${{ nodeIds: [node.id] }} running=${node.tasks.running} command="osmia node top ${node.id}" />
+    </div>
+    <${TaskTable} owner=${{ nodeId: node.id }} title="Tasks" />`;
+}
+
+/** @param {string} amount @param {string} capacity @param {(amount: string | number) => string} format */
+const reserved = (amount, capacity, format) => html`
+  ${format(amount)} <span class="muted">of ${format(capacity)}, ${format(Math.max(0, number(capacity) - number(amount)))} free</span>
+  <${ReservedMeter} reserved=${amount} capacity=${capacity} />`;

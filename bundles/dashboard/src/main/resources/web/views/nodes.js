@@ -1,0 +1,39 @@
+import { html } from '../lib/preact.js';
+import { bytes, cores, count } from '../ui/format.js';
+import { link } from '../ui/links.js';
+import { useNodes } from '../ui/live.js';
+import { Gauge } from '../ui/meter.js';
+import { active, nodeName, nodeRole, nodeTexts } from '../ui/overview.js';
+import { Empty, Page, Pending, Search, useFound } from '../ui/page.js';
+import { NodeState } from '../ui/state.js';
+import { Table } from '../ui/table.js';
+
+/** @type {import('../ui/table.js').Column<import('../ui/overview.js').NodeSummary>[]} */
+const COLUMNS = [
+  { name: 'Node', cell: (node) => link('node', node.id, nodeName(node)) },
+  { name: 'State', width: '7.5rem', cell: (node) => html`<${NodeState} state=${node.state} availability=${node.availability} />` },
+  { name: 'Role', width: '6rem', cell: nodeRole },
+  { name: 'Address', from: 'wide', width: '9rem', cell: (node) => node.address },
+  { name: 'Labels', from: 'wide', cell: (node) => Object.entries(node.labels).map(([key, value]) => `${key}=${value}`).sort().join(', ') },
+  { name: 'Tasks', width: '4.25rem', number: true, cell: (node) => count(active(node.tasks)) },
+  {
+    name: 'CPU reserved', from: 'medium', width: '9rem',
+    cell: (node) => html`<${Gauge} reserved=${node.reservedNanoCpus} capacity=${node.nanoCpus} format=${cores} />`,
+  },
+  {
+    name: 'Memory reserved', from: 'medium', width: '9rem',
+    cell: (node) => html`<${Gauge} reserved=${node.reservedMemoryBytes} capacity=${node.memoryBytes} format=${bytes} />`,
+  },
+];
+
+export function Nodes() {
+  const { data: nodes, error } = useNodes();
+  const found = useFound(nodes ?? [], nodeTexts);
+  if (!nodes) return html`<${Pending} error=${error} />`;
+  return html`
+    <${Page} title="Nodes" actions=${html`<${Search} label="Find a node" />`}>
+      ${found.length ? html`<${Table} label="Nodes" columns=${COLUMNS} rows=${found} />` : html`<${Empty} title="No node matches" />`}
+      ${nodes.length === 1 && html`
+        <${Empty} title="The cluster has one node" command="osmia cluster join-token worker">This command prints how another machine joins.<//>`}
+    <//>`;
+}

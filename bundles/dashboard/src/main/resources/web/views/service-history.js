@@ -1,0 +1,38 @@
+// The revisions of a service, each with its differences from the one before.
+import { RestoreAction } from '../actions/service.js';
+import { html } from '../lib/preact.js';
+import { Changes, differences } from '../ui/changes.js';
+import { useCall } from '../ui/live.js';
+import { Pending } from '../ui/page.js';
+import { Text, Time } from '../ui/text.js';
+
+/** @typedef {{number: string, time?: string, author: string, spec?: import('../api.js').Message}} Revision */
+
+/** @param {{service: import('../ui/overview.js').ServiceSummary}} props */
+export function History({ service }) {
+  const { data, error } = useCall('Revisions/ListRevisions', { serviceId: service.id }, service.version);
+  if (!data) return html`<${Pending} error=${error} />`;
+  /** @type {Revision[]} */
+  const revisions = data.revisions.toReversed();
+  return html`
+    <ol class="stack" aria-label="Revisions">
+      ${revisions.map((revision, index) => html`
+        <li key=${revision.number} class="revision card stack">
+          <div class="row">
+            <h2>Revision ${revision.number}</h2>
+            ${index === 0 && html`<span class="badge good">current</span>`}
+            <span class="muted"><${Time} value=${revision.time} />${revision.author && html` by <${Text} value=${revision.author} />`}</span>
+            ${index > 0 && revision.spec && html`<${RestoreAction} service=${service} number=${revision.number} spec=${revision.spec} />`}
+          </div>
+          <${Difference} revision=${revision} former=${revisions[index + 1]} />
+        </li>`)}
+    </ol>`;
+}
+
+/** @param {{revision: Revision, former?: Revision}} props */
+function Difference({ revision, former }) {
+  if (!former) return html`<p class="muted">${revision.number === '1' ? 'The service was created.' : 'Earlier revisions are not kept.'}</p>`;
+  if (!revision.spec || !former.spec) return html`<p class="muted">A spec was too large to keep, so the differences are unknown.</p>`;
+  // Scaling makes no revision, so a difference of the replicas does not belong to this one.
+  return html`<${Changes} fields=${differences(former.spec, { ...revision.spec, replicated: former.spec.replicated })} />`;
+}

@@ -1,0 +1,82 @@
+import { ServiceActions } from '../actions/service.js';
+import { html } from '../lib/preact.js';
+import { Concerns } from '../ui/concerns.js';
+import { EventTable } from '../ui/event-table.js';
+import { bytes, cores, number } from '../ui/format.js';
+import { useCall, useServices } from '../ui/live.js';
+import { Logs } from '../ui/logs.js';
+import { active } from '../ui/overview.js';
+import { Facts, Gone, Page, Pending, Section, Tabs } from '../ui/page.js';
+import { href } from '../ui/route.js';
+import { ServiceProgress, ServiceState } from '../ui/service-table.js';
+import { uses } from '../ui/service-uses.js';
+import { TaskTable } from '../ui/task-table.js';
+import { labelTags, Text, Time, tags } from '../ui/text.js';
+import { Usage } from '../ui/usage.js';
+import { History } from './service-history.js';
+import { Runs } from './service-runs.js';
+import { Update, updateSettings } from './service-update.js';
+
+/** @typedef {import('../ui/overview.js').ServiceSummary} ServiceSummary */
+/** @typedef {import('../api.js').Message} Message */
+
+/** @param {{id: string, tab?: string, summary: import('../ui/overview.js').ClusterSummary}} props */
+export function Service({ id, tab, summary }) {
+  const { data, error } = useServices({ serviceId: id });
+  const service = data?.[0];
+  const stored = useCall('Control/GetService', { serviceId: id }, service?.version).data?.service;
+  if (!data) return html`<${Pending} error=${error} />`;
+  if (!service) return html`<${Gone} kind="service" id=${id} />`;
+  const crumbs = [['Services', href('services')], ...(service.stack ? [[service.stack, href('stacks', service.stack)]] : [])];
+  return html`
+    <${Page} title=${service.name} crumbs=${crumbs} state=${html`<${ServiceState} service=${service} />`}
+      actions=${stored && html`<${ServiceActions} service=${service} stored=${stored} />`}>
+      <${Concerns} concerns=${summary.concerns.filter((concern) => concern.id === id)} />
+      <${Tabs} base=${['services', id]} names=${['Overview', 'Logs', 'History', 'Events']} current=${tab} />
+      <${Tab} tab=${tab} service=${service} stored=${stored} />
+    <//>`;
+}
+
+/** @param {{tab?: string, service: ServiceSummary, stored?: Message}} props stored: the Service of the control API; absent without a leader */
+function Tab({ tab, service, stored }) {
+  const selector = { serviceIds: [service.id] };
+  if (tab === 'logs') return html`<${Logs} selector=${selector} tasks=${active(service.tasks)} command="osmia service logs ${service.name}" />`;
+  if (tab === 'history') return html`<${History} service=${service} />`;
+  if (tab === 'events') return html`<${EventTable} id=${service.id} />`;
+  return html`
+    ${stored && html`<${Update} service=${service} spec=${stored.spec} />`}
+    <div class="columns">
+      <${Section} title="Details"><${Details} service=${service} stored=${stored} /><//>
+      ${stored?.spec.annotations.labels['osmia.schedule']
+        ? html`<${Runs} service=${service} />`
+        : html`<${Usage} selector=${selector} running=${service.tasks.running} command="osmia service top ${service.name}" />`}
+    </div>
+    <${TaskTable} owner=${{ serviceId: service.id }} title=${service.mode === 'replicated' ? 'Slots' : 'Tasks'} />`;
+}
+
+/** @param {{service: ServiceSummary, stored?: Message}} props */
+function Details({ service, stored }) {
+  const task = stored?.spec.task;
+  const command = [...(task?.container?.command ?? []), ...(task?.container?.args ?? [])].join(' ');
+  return html`
+    <${Facts} facts=${{
+      Tasks: html`<${ServiceProgress} service=${service} />`,
+      Mode: service.mode.replace('-', ' '),
+      Image: service.image,
+      Command: command && html`<code><${Text} value=${command} /></code>`,
+      ...uses([service]),
+      Reserved: amounts(task?.resources?.reservations),
+      Limits: amounts(task?.resources?.limits),
+      Constraints: tags(task?.placement?.constraints),
+      Updates: stored?.spec.update && updateSettings(stored.spec.update),
+      Labels: labelTags(stored?.spec.annotations.labels),
+      Changed: stored && html`<${Time} value=${stored.meta.updatedAt} />`,
+      Id: html`<code>${service.id}</code>`,
+    }} />`;
+}
+
+/** @param {{nanoCpus?: string, memoryBytes?: string}} resources */
+function amounts({ nanoCpus, memoryBytes } = {}) {
+  const text = [number(nanoCpus) && cores(nanoCpus), number(memoryBytes) && bytes(memoryBytes)].filter(Boolean).join(', ');
+  return text && `${text} for each task`;
+}
