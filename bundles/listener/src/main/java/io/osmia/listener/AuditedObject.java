@@ -6,10 +6,12 @@ import io.osmia.store.Store;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.osmia.AuditRecord;
+import io.osmia.wire.osmia.EngineRequest;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Task;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,10 +25,18 @@ final class AuditedObject {
 
     private static final Set<String> NAMES = Set.of("name", "symbolic_name");
 
+    /** The id of a container in its engine, of which users know the first twelve digits. */
+    private static final Pattern ENGINE_ID = Pattern.compile("(\\p{XDigit}{12})\\p{XDigit}{52}");
+
     private AuditedObject() {}
 
     /** Sets name and id of the object; has to be called before the request is carried out, which may remove it. */
     static void describe(Message request, Optional<Store> store, AuditRecord.Builder record) {
+        if (request instanceof EngineRequest engine) {
+            record.setObjectId(engine.getNodeId()).setObject(
+                    engine.getMethod() + " " + ENGINE_ID.matcher(engine.getPath()).replaceFirst("$1"));
+            return;
+        }
         for (FieldDescriptor field : request.getDescriptorForType().getFields()) {
             String name = field.getName();
             if (field.isRepeated()) {

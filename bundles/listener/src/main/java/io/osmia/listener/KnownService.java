@@ -8,6 +8,7 @@ import io.osmia.wire.osmia.ClientCertificatesGrpc;
 import io.osmia.wire.osmia.ContainerNetworksGrpc;
 import io.osmia.wire.osmia.ContainersGrpc;
 import io.osmia.wire.osmia.ConvergenceGrpc;
+import io.osmia.wire.osmia.EnginesGrpc;
 import io.osmia.wire.osmia.JobsGrpc;
 import io.osmia.wire.osmia.ManagerStateGrpc;
 import io.osmia.wire.osmia.ManagersGrpc;
@@ -85,6 +86,7 @@ record KnownService(
             led(NodeNetworksGrpc.SERVICE_NAME, NodeNetworksGrpc::getServiceDescriptor, KnownService::unavailable),
             led(NodePluginsGrpc.SERVICE_NAME, NodePluginsGrpc::getServiceDescriptor, KnownService::unavailable),
             led(TaskExecsGrpc.SERVICE_NAME, TaskExecsGrpc::getServiceDescriptor, KnownService::unavailable),
+            led(EnginesGrpc.SERVICE_NAME, EnginesGrpc::getServiceDescriptor, KnownService::unavailable),
             here(ManagerStateGrpc.SERVICE_NAME, ManagerStateGrpc::getServiceDescriptor, KnownService::unavailable),
             new KnownService(
                     PlacementsGrpc.SERVICE_NAME, PlacementsGrpc::getServiceDescriptor, KnownService::unavailable,

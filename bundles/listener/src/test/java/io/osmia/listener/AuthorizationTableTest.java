@@ -16,6 +16,7 @@ import io.osmia.wire.MethodRoles;
 import io.osmia.wire.osmia.AccessProto;
 import io.osmia.wire.osmia.AuditProto;
 import io.osmia.wire.osmia.ConvergenceProto;
+import io.osmia.wire.osmia.EnginesProto;
 import io.osmia.wire.osmia.ExecProto;
 import io.osmia.wire.osmia.OsmiaProto;
 import io.osmia.wire.osmia.PlacementProto;
@@ -87,6 +88,7 @@ class AuthorizationTableTest {
                 ConvergenceProto.getDescriptor(),
                 AccessProto.getDescriptor(),
                 AuditProto.getDescriptor(),
+                EnginesProto.getDescriptor(),
                 ExecProto.getDescriptor());
         files.stream()
                 .flatMap(file -> file.getServices().stream())

@@ -10,6 +10,7 @@ import io.osmia.wire.osmia.AutoscalingProto;
 import io.osmia.wire.osmia.ClientAccess;
 import io.osmia.wire.osmia.ContainersProto;
 import io.osmia.wire.osmia.ConvergenceProto;
+import io.osmia.wire.osmia.EnginesProto;
 import io.osmia.wire.osmia.ExecProto;
 import io.osmia.wire.osmia.JobsProto;
 import io.osmia.wire.osmia.OptionsProto;
@@ -72,6 +73,7 @@ public record MethodRoles(List<String> roles, boolean insecure, ClientAccess.Rol
             ShellProto.getDescriptor(),
             StatisticsProto.getDescriptor(),
             AutoscalingProto.getDescriptor(),
+            EnginesProto.getDescriptor(),
             ExecProto.getDescriptor());
 
     private static final Map<String, MethodRoles> TABLE = table();

@@ -1,6 +1,7 @@
 package io.osmia.docker.api;
 
 import io.grpc.StatusRuntimeException;
+import io.osmia.docker.api.host.HostRoutes;
 import io.osmia.docker.api.json.InvalidJsonException;
 import io.osmia.listener.http.HttpException;
 import io.osmia.listener.http.HttpExchange;
@@ -37,6 +38,8 @@ public final class DockerApi implements HttpFront {
     volatile @Nullable LocalAttachments attachments;
 
     private final Routes routes = new Routes();
+    /** The cluster as one host. These routes come first, except on the socket of a task, which has its node's engine. */
+    private final Routes hostRoutes = new Routes();
 
     @Activate
     public DockerApi(BundleContext bundle, @Reference NodeSettings settings) {
@@ -55,6 +58,7 @@ public final class DockerApi implements HttpFront {
         VolumeRoutes.addTo(routes);
         EventRoutes.addTo(routes);
         EngineRoutes.addTo(routes);
+        HostRoutes.addTo(hostRoutes);
     }
 
     @Override
@@ -65,7 +69,10 @@ public final class DockerApi implements HttpFront {
         Matcher prefix = VERSION.matcher(exchange.path());
         boolean versioned = prefix.lookingAt();
         int version = versioned ? minorVersion(prefix) : NEWEST;
-        Routes.Match route = routes.find(exchange.method(), exchange.path().substring(versioned ? prefix.end() : 0))
+        String path = exchange.path().substring(versioned ? prefix.end() : 0);
+        Routes.Match route = hostRoutes.find(exchange.method(), path)
+                .filter(_ -> !exchange.isFromTask())
+                .or(() -> routes.find(exchange.method(), path))
                 .orElseThrow(() -> new HttpException(404, "page not found"));
         try {
             route.handler().handle(new Request(exchange, version, route.argument()));

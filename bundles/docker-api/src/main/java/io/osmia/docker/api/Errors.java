@@ -8,18 +8,25 @@ import io.osmia.listener.http.HttpException;
 import java.util.Objects;
 
 /** Docker's statuses and texts for failed gRPC calls. Clients recognize some errors by their text. */
-final class Errors {
+public final class Errors {
 
     private Errors() {}
 
-    static HttpException of(StatusRuntimeException failure) {
+    public static HttpException of(StatusRuntimeException failure) {
         Status status = failure.getStatus();
         return new HttpException(httpStatus(status.getCode()),
                 failure instanceof LookupException ? String.valueOf(status.getDescription()) : text(status));
     }
 
+    /** For a failed request to an engine, whose errors clients print as they are. */
+    public static HttpException plain(StatusRuntimeException failure) {
+        Status status = failure.getStatus();
+        return new HttpException(httpStatus(status.getCode()),
+                Objects.requireNonNullElse(status.getDescription(), text(status)));
+    }
+
     /** The text that Go's gRPC gives an error. */
-    static String text(Status status) {
+    public static String text(Status status) {
         return "rpc error: code = " + CaseFormat.UPPER_UNDERSCORE.to(CaseFormat.UPPER_CAMEL, status.getCode().name())
                 + " desc = " + Objects.requireNonNullElse(status.getDescription(), "");
     }
@@ -37,7 +44,7 @@ final class Errors {
         };
     }
 
-    static HttpException notAManager() {
+    public static HttpException notAManager() {
         return new HttpException(503, "This node is not a swarm manager. Worker nodes can't be used to view or modify"
                 + " cluster state. Please run this command on a manager node or promote the current node to a manager.");
     }

@@ -16,10 +16,10 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /** The parameter {@code filters}. All keys must hold; the values of a key are alternatives, except for labels. */
-record Filters(Map<String, List<String>> values) {
+public record Filters(Map<String, List<String>> values) {
 
     /** Go's clients send {@code {"name":{"a":true}}}, Python's {@code {"name":["a"]}}. */
-    static Filters parse(String json, Set<String> known) throws HttpException {
+    public static Filters parse(String json, Set<String> known) throws HttpException {
         Map<String, List<String>> values = new HashMap<>();
         for (Map.Entry<String, JsonElement> filter : Json.parse(json.isBlank() ? "{}" : json).entrySet()) {
             if (!known.contains(filter.getKey())) {
@@ -38,17 +38,17 @@ record Filters(Map<String, List<String>> values) {
         return new Filters(values);
     }
 
-    List<String> get(String key) {
+    public List<String> get(String key) {
         return values.getOrDefault(key, List.of());
     }
 
     /** The numbers of the enum values that the words of this key stand for. */
-    List<Integer> numbers(String key, EnumDescriptor type) {
+    public List<Integer> numbers(String key, EnumDescriptor type) {
         return get(key).stream().map(word -> EnumWords.value(type, key + " filter", word).getNumber()).toList();
     }
 
     /** In the form of the gRPC API, where an empty value only asks for the label's presence. */
-    Map<String, String> labels(String key) {
+    public Map<String, String> labels(String key) {
         Map<String, String> labels = new HashMap<>();
         for (String label : get(key)) {
             String[] pair = label.split("=", 2);
@@ -58,21 +58,21 @@ record Filters(Map<String, List<String>> values) {
     }
 
     /** Whether the key is not given, or one of its values passes the test. */
-    boolean matches(String key, Predicate<String> test) {
+    public boolean matches(String key, Predicate<String> test) {
         return get(key).isEmpty() || get(key).stream().anyMatch(test);
     }
 
-    boolean matchesLabels(String key, Map<String, String> labels) {
+    public boolean matchesLabels(String key, Map<String, String> labels) {
         return get(key).stream().map(label -> label.split("=", 2)).allMatch(
                 pair -> pair.length == 2 ? pair[1].equals(labels.get(pair[0])) : labels.containsKey(pair[0]));
     }
 
     /** Docker takes a regular expression here. Scripts use its anchors, and so these are supported; the rest is literal. */
-    boolean matchesPart(String key, String text) {
+    public boolean matchesPart(String key, String text) {
         return matches(key, part -> ("^" + text + "$").contains(part));
     }
 
-    boolean matchesFlag(String key, boolean actual) throws HttpException {
+    public boolean matchesFlag(String key, boolean actual) throws HttpException {
         for (String word : get(key)) {
             if (!word.matches("(?i)true|false|1|0")) {
                 throw new HttpException(400, "invalid filter '" + key + "=" + word + "'; use true or false");

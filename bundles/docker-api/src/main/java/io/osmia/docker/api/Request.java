@@ -30,48 +30,48 @@ import java.util.regex.Pattern;
  * @param version minor version of the API that the client speaks
  * @param argument the reference to an object in the path
  */
-record Request(HttpExchange exchange, int version, String argument) {
+public record Request(HttpExchange exchange, int version, String argument) {
 
     private static final Set<String> FALSE = Set.of("", "0", "no", "false", "none");
     private static final Pattern UNIX_TIME = Pattern.compile("(\\d{1,11})(?:\\.(\\d{1,9}))?");
 
     /** The cluster's API, with the rights of this request's caller. */
-    OsmiaClient client() throws HttpException {
+    public OsmiaClient client() throws HttpException {
         return OsmiaClient.over(exchange.api().orElseThrow(Errors::notAManager));
     }
 
-    ControlGrpc.ControlBlockingStub control() throws HttpException {
+    public ControlGrpc.ControlBlockingStub control() throws HttpException {
         return client().control();
     }
 
     /** The object that the path refers to. */
-    <T> T object(Function<OsmiaClient, Catalog<T>> kind) throws HttpException {
+    public <T> T object(Function<OsmiaClient, Catalog<T>> kind) throws HttpException {
         return find(kind, argument);
     }
 
     /** The object that the path refers to, for an update: that must not be merged into a follower's old copy. */
-    <T> T latest(Function<OsmiaClient, Catalog<T>> kind) throws HttpException {
+    public <T> T latest(Function<OsmiaClient, Catalog<T>> kind) throws HttpException {
         return object(client -> kind.apply(client.linearizable()));
     }
 
     /** Unlike {@link Catalog#get}, this lists no names for a suggestion: clients probe for objects as a matter of routine. */
-    <T> T find(Function<OsmiaClient, Catalog<T>> kind, String reference) throws HttpException {
+    public <T> T find(Function<OsmiaClient, Catalog<T>> kind, String reference) throws HttpException {
         Catalog<T> catalog = kind.apply(client());
         return catalog.find(reference)
                 .orElseThrow(() -> new HttpException(404, catalog.kind() + " " + reference + " not found"));
     }
 
     /** Empty if the query does not have it. */
-    String parameter(String name) {
+    public String parameter(String name) {
         return exchange.query().getOrDefault(name, List.of()).stream().findFirst().orElse("");
     }
 
-    boolean flag(String name) {
+    public boolean flag(String name) {
         return !FALSE.contains(parameter(name).strip().toLowerCase(Locale.ROOT));
     }
 
     /** The version of the object that the client has read before this update. */
-    Version objectVersion(String kind) throws HttpException {
+    public Version objectVersion(String kind) throws HttpException {
         try {
             return Version.newBuilder().setIndex(Long.parseUnsignedLong(parameter("version"))).build();
         } catch (NumberFormatException e) {
@@ -81,12 +81,12 @@ record Request(HttpExchange exchange, int version, String argument) {
     }
 
     /** Clients send 0 for no time. */
-    Optional<Instant> time(String name) throws HttpException {
+    public Optional<Instant> time(String name) throws HttpException {
         String text = parameter(name);
         return text.isEmpty() || text.equals("0") ? Optional.empty() : Optional.of(parseTime(name, text));
     }
 
-    static Instant parseTime(String name, String text) throws HttpException {
+    public static Instant parseTime(String name, String text) throws HttpException {
         Matcher unix = UNIX_TIME.matcher(text);
         if (unix.matches()) {
             String fraction = Objects.requireNonNullElse(unix.group(2), "") + "000000000";
@@ -99,17 +99,17 @@ record Request(HttpExchange exchange, int version, String argument) {
         }
     }
 
-    Filters filters(String... keys) throws HttpException {
+    public Filters filters(String... keys) throws HttpException {
         return Filters.parse(parameter("filters"), Set.of(keys));
     }
 
     /** Credentials for a registry, as the client has encoded them; empty if it has sent none. */
-    String registryAuth() {
+    public String registryAuth() {
         return exchange.header("X-Registry-Auth").orElse("");
     }
 
     /** Reads the body; call this once. */
-    JsonObject body() throws IOException {
+    public JsonObject body() throws IOException {
         try {
             return Json
                     .parse(StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(exchange.readBody())).toString());
@@ -118,7 +118,7 @@ record Request(HttpExchange exchange, int version, String argument) {
         }
     }
 
-    Response response() {
+    public Response response() {
         return new Response(exchange);
     }
 }

@@ -12,45 +12,45 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the response to a request. */
-record Response(HttpExchange exchange) {
+public record Response(HttpExchange exchange) {
 
     private static final String JSON = "application/json";
     /** Characters that a list collects before it sends them. */
     private static final int BATCH = 32 << 10;
 
-    interface Content {
+    public interface Content {
         void writeTo(JsonWriter out) throws IOException;
     }
 
-    interface Elements {
+    public interface Elements {
         void addTo(Sink list) throws IOException;
     }
 
-    interface Sink {
+    public interface Sink {
         void add(Content element) throws IOException;
     }
 
-    void empty(int status) throws IOException {
+    public void empty(int status) throws IOException {
         exchange.respond(status);
     }
 
-    void json(int status, Content content) throws IOException {
+    public void json(int status, Content content) throws IOException {
         exchange.respond(status, JSON, line(content));
     }
 
-    void json(String literal) throws IOException {
+    public void json(String literal) throws IOException {
         json(200, out -> out.jsonValue(literal));
     }
 
-    void object(Message object) throws IOException {
+    public void object(Message object) throws IOException {
         json(200, out -> DockerJson.write(out, object));
     }
 
-    void created(String id) throws IOException {
+    public void created(String id) throws IOException {
         json(201, out -> out.beginObject().name("ID").value(id).endObject());
     }
 
-    void list(Iterable<? extends Message> objects) throws IOException {
+    public void list(Iterable<? extends Message> objects) throws IOException {
         stream(list -> {
             for (Message object : objects) {
                 list.add(out -> DockerJson.write(out, object));
@@ -59,14 +59,14 @@ record Response(HttpExchange exchange) {
     }
 
     /** Sends an array while its elements are produced. A failure within the first batch still gets its own status. */
-    void stream(Elements elements) throws IOException {
+    public void stream(Elements elements) throws IOException {
         StreamedArray array = new StreamedArray();
         elements.addTo(array);
         array.end();
     }
 
     /** The JSON in UTF-8, with the line end that Go's encoder appends. */
-    static byte[] line(Content content) throws IOException {
+    public static byte[] line(Content content) throws IOException {
         StringBuilder text = new StringBuilder();
         content.writeTo(new JsonWriter(CharStreams.asWriter(text)));
         return text.append('\n').toString().getBytes(StandardCharsets.UTF_8);

@@ -9,14 +9,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The table of routes. The first route whose method and pattern match a request answers it. */
-final class Routes {
+public final class Routes {
 
-    interface Handler {
+    public interface Handler {
         void handle(Request request) throws IOException;
     }
 
     /** @param argument the part of the path that stands in the place of {@code {}}; empty if the route has none */
-    record Match(Handler handler, String argument) {}
+    public record Match(Handler handler, String argument) {}
 
     private record Route(String method, Pattern path, Handler handler) {}
 
@@ -26,20 +26,20 @@ final class Routes {
      * @param route a method and a path without the version, such as {@code GET /services/{}}. The path is a regular
      *     expression, in which {@code {}} stands for the reference to an object; a reference may contain slashes
      */
-    Routes add(String route, Handler handler) {
+    public Routes add(String route, Handler handler) {
         String[] parts = route.split(" ", 2);
         routes.add(new Route(parts[0], Pattern.compile(parts[1].replace("{}", "(?<argument>.+)")), handler));
         return this;
     }
 
     /** A handler that always answers with this error. */
-    static Handler refusal(int status, String message) {
+    public static Handler refusal(int status, String message) {
         return _ -> {
             throw new HttpException(status, message);
         };
     }
 
-    Optional<Match> find(String method, String path) {
+    public Optional<Match> find(String method, String path) {
         for (Route route : routes) {
             Matcher matcher = route.path().matcher(path);
             if (route.method().equals(method) && matcher.matches()) {

@@ -80,4 +80,14 @@ final class DivertedExchange implements HttpExchange {
     public OutputStream stream(int status, String contentType) throws IOException {
         return destination.begin();
     }
+
+    @Override
+    public Upgraded upgrade(String contentType) throws IOException {
+        return new Upgraded(InputStream.nullInputStream(), destination.begin());
+    }
+
+    @Override
+    public boolean isFromTask() {
+        return request.isFromTask();
+    }
 }

@@ -18,6 +18,7 @@ record SwarmSocket(HttpFront front, Task task, DockerSockets.Node node, Supplier
 
     @Override
     public void handle(Exchange exchange) throws IOException, InterruptedException {
+        exchange.markFromTask();
         new SwarmRequest(exchange, front, task, node, manager.get().isPresent()).answer();
     }
 

@@ -36,6 +36,7 @@ public final class ViewerSocket implements Entrance {
 
     @Override
     public void handle(Exchange exchange) throws IOException, InterruptedException {
+        exchange.markFromTask();
         if (!List.of("GET", "HEAD").contains(exchange.method())) {
             throw new HttpException(403, "this socket is read-only, because service "
                     + task.getServiceAnnotations().getName() + " has the label " + DockerSocket.LABEL + "=viewer");

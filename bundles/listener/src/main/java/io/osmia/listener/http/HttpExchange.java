@@ -58,4 +58,18 @@ public interface HttpExchange {
      * not read. The body ends when the front returns; closing the stream only flushes it.
      */
     OutputStream stream(int status, String contentType) throws IOException;
+
+    /**
+     * Both directions of a connection after the status 101.
+     *
+     * @param input ends when the client has ended its output; another thread may read it
+     * @param output unbuffered
+     */
+    record Upgraded(InputStream input, OutputStream output) {}
+
+    /** Accepts the header {@code Upgrade} of the request. The connection is closed when the front returns. */
+    Upgraded upgrade(String contentType) throws IOException;
+
+    /** Whether the request comes from the socket inside a task, which has only the routes of swarm mode. */
+    boolean isFromTask();
 }

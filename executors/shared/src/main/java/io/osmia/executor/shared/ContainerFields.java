@@ -52,7 +52,8 @@ public final class ContainerFields {
             "networks.bridge");
 
     private static final Pattern PERMISSION =
-            Pattern.compile("privileged|shm-size|pid|ipc|\\*|/dev/\\S+|resource:\\S+|[\\w.-]+/([\\w.-]+=\\S+|\\*)");
+            Pattern.compile(
+                    "privileged|shm-size|pid|ipc|other-containers|\\*|/dev/\\S+|resource:\\S+|[\\w.-]+/([\\w.-]+=\\S+|\\*)");
 
     private ContainerFields() {}
 
@@ -68,7 +69,7 @@ public final class ContainerFields {
             if (!PERMISSION.matcher(permission).matches()) {
                 throw new IllegalArgumentException(
                         "'" + permission + "' in the setting allow is unknown; use privileged,"
-                                + " shm-size, pid, ipc, a path below /dev, a CDI name or resource:KIND");
+                                + " shm-size, pid, ipc, other-containers, a path below /dev, a CDI name or resource:KIND");
             }
             fields.add("host_access:" + permission);
         }

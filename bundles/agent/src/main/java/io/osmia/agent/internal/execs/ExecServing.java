@@ -2,6 +2,7 @@ package io.osmia.agent.internal.execs;
 
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.session.SessionCall;
+import io.osmia.agent.internal.session.WaitingCalls;
 import io.osmia.agent.internal.task.Worker;
 import io.osmia.wire.osmia.TaskExecsGrpc;
 
@@ -13,7 +14,7 @@ public final class ExecServing {
     public static SessionCall of(Worker worker, ExecutorRegistry executors) {
         return new SessionCall(manager -> {
             TaskExecsGrpc.TaskExecsStub leader = TaskExecsGrpc.newStub(manager);
-            return ExecRequestStream.begin(leader, callId -> ExecHandler.answer(callId, leader, worker, executors));
+            return WaitingCalls.begin(leader::attend, callId -> ExecHandler.answer(callId, leader, worker, executors));
         });
     }
 }

@@ -5,7 +5,6 @@ import io.grpc.ServerServiceDefinition;
 import io.osmia.roles.Ids;
 import io.osmia.roles.Leadership;
 import io.osmia.store.Store;
-import java.time.Duration;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -15,13 +14,11 @@ import org.osgi.service.component.annotations.Reference;
 @Component(service = BindableService.class)
 public final class TaskExecsComponent implements BindableService {
 
-    private static final Duration BOUND = Duration.ofSeconds(10);
-
     private final TaskExecsService service;
 
     @Activate
     public TaskExecsComponent(@Reference Leadership leadership, @Reference Store store, @Reference Ids ids) {
-        service = new TaskExecsService(store::view, ids::next, BOUND);
+        service = new TaskExecsService(store::view, ids::next);
     }
 
     @Override

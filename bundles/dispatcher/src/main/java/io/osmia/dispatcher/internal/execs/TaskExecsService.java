@@ -1,12 +1,12 @@
 package io.osmia.dispatcher.internal.execs;
 
 import io.grpc.Status;
-import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.StatusException;
 import io.grpc.stub.StreamObserver;
-import io.osmia.dispatcher.internal.CallerCheck;
+import io.osmia.dispatcher.internal.rendezvous.Protocol;
+import io.osmia.dispatcher.internal.rendezvous.Rendezvous;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.transport.Caller;
 import io.osmia.wire.osmia.AttendExecsRequest;
 import io.osmia.wire.osmia.ExecInput;
 import io.osmia.wire.osmia.ExecOutput;
@@ -14,156 +14,94 @@ import io.osmia.wire.osmia.TaskExecsGrpc;
 import io.osmia.wire.osmia.WaitingExec;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Serves {@code osmia.v1.TaskExecs}. The leader cannot call a node, so it announces each exec on a stream that the node
- * keeps open, and the node then opens a call for it.
- */
-final class TaskExecsService extends TaskExecsGrpc.TaskExecsImplBase implements AutoCloseable {
-
-    private static final Status OVER =
-            Status.UNAVAILABLE.withDescription("this manager does not lead any more; the program has ended; try again");
+/** Serves {@code osmia.v1.TaskExecs}: connects the call of a client with a call of the task's node. */
+final class TaskExecsService extends TaskExecsGrpc.TaskExecsImplBase implements Protocol<ExecInput, ExecOutput> {
 
     private final Supplier<View> state;
-    private final Supplier<String> ids;
-    private final Duration bound;
-    private final Map<String, ServerCallStreamObserver<WaitingExec>> nodes = new ConcurrentHashMap<>();
-    private final Map<String, ExecBridge> programs = new ConcurrentHashMap<>();
+    private final Rendezvous<ExecInput, ExecOutput> rendezvous;
 
-    /**
-     * @param ids for calls
-     * @param bound how long a node may take to answer
-     */
-    TaskExecsService(Supplier<View> state, Supplier<String> ids, Duration bound) {
+    /** @param ids for calls */
+    TaskExecsService(Supplier<View> state, Supplier<String> ids) {
         this.state = state;
-        this.ids = ids;
-        this.bound = bound;
+        this.rendezvous = new Rendezvous<>(this, state, ids);
     }
 
     @Override
-    public void attend(AttendExecsRequest request, StreamObserver<WaitingExec> observer) {
-        if (!CallerCheck.known(observer)) {
-            return;
-        }
-        ServerCallStreamObserver<WaitingExec> node = (ServerCallStreamObserver<WaitingExec>) observer;
-        String id = Caller.current().nodeId();
-        node.setOnCancelHandler(() -> nodes.remove(id, node));
-        nodes.put(id, node);
+    public void attend(AttendExecsRequest request, StreamObserver<WaitingExec> node) {
+        rendezvous.attend(node);
     }
 
     @Override
-    public StreamObserver<ExecInput> exec(StreamObserver<ExecOutput> observer) {
-        ServerCallStreamObserver<ExecOutput> client = (ServerCallStreamObserver<ExecOutput>) observer;
-        client.disableAutoRequest();
-        ExecObserver<ExecInput> side = new ExecObserver<>() {
-            @Override
-            @Nullable
-            ExecBridge begin(ExecInput start) {
-                return wanted(client, start);
-            }
-
-            @Override
-            void pass(ExecBridge to, ExecInput message) {
-                to.fromClient(message);
-            }
-
-            @Override
-            void end(ExecBridge of) {
-                of.inputEnds();
-            }
-        };
-        client.setOnReadyHandler(() -> side.tell(ExecBridge::clientReady));
-        client.setOnCancelHandler(() -> side.gone(Status.CANCELLED));
-        client.request(1);
-        return side;
+    public StreamObserver<ExecInput> exec(StreamObserver<ExecOutput> client) {
+        return rendezvous.call(client, this::route);
     }
 
-    private @Nullable ExecBridge wanted(ServerCallStreamObserver<ExecOutput> client, ExecInput start) {
+    @Override
+    public StreamObserver<ExecOutput> answer(StreamObserver<ExecInput> node) {
+        return rendezvous.answer(node);
+    }
+
+    private Rendezvous.Destination<ExecInput> route(ExecInput start) throws StatusException {
         String taskId = start.getStart().getTaskId();
         @Nullable Task task = state.get().get(Table.TASKS, taskId);
         if (task == null) {
-            client.onError(Status.NOT_FOUND.withDescription("task " + taskId + " not found").asException());
-            return null;
+            throw Status.NOT_FOUND.withDescription("task " + taskId + " not found").asException();
         }
-        @Nullable ServerCallStreamObserver<WaitingExec> node = nodes.get(task.getNodeId());
-        String objection = objection(task, node != null);
-        if (node == null || !objection.isEmpty()) {
-            client.onError(Status.FAILED_PRECONDITION.withDescription("task " + taskId + objection).asException());
-            return null;
+        String objection = objection(task);
+        if (!objection.isEmpty()) {
+            throw Status.FAILED_PRECONDITION.withDescription("task " + taskId + objection).asException();
         }
-        String id = ids.get();
-        ExecBridge program = new ExecBridge(client, start, task.getNodeId(), () -> programs.remove(id));
-        programs.put(id, program);
-        synchronized (node) { // the calls of several clients may write to this stream
-            node.onNext(WaitingExec.newBuilder().setCallId(id).build());
-        }
-        CompletableFuture.delayedExecutor(bound.toMillis(), TimeUnit.MILLISECONDS).execute(program::late);
-        return program;
+        return new Rendezvous.Destination<>(task.getNodeId(), start);
     }
 
-    private static String objection(Task task, boolean attends) {
+    private String objection(Task task) {
         if (task.getStatus().getState() != TaskState.RUNNING) {
             return " is " + task.getStatus().getState() + "; programs can only be run beside a running one";
         }
-        return attends
+        return rendezvous.attends(task.getNodeId())
                 ? ""
                 : ": its node " + task.getNodeId()
                         + " takes no programs: it has no connection to the leader, or runs something else than Osmia";
     }
 
     @Override
-    public StreamObserver<ExecOutput> answer(StreamObserver<ExecInput> observer) {
-        ServerCallStreamObserver<ExecInput> node = (ServerCallStreamObserver<ExecInput>) observer;
-        node.disableAutoRequest();
-        String caller = Caller.current().nodeId();
-        ExecObserver<ExecOutput> side = new ExecObserver<>() {
-            @Override
-            @Nullable
-            ExecBridge begin(ExecOutput answer) {
-                @Nullable ExecBridge program = programs.get(answer.getCallId());
-                if (program != null && program.nodeId().equals(caller) && program.answered(node)) {
-                    return program;
-                }
-                node.onError(Status.NOT_FOUND.withDescription("nobody waits for this program").asException());
-                return null;
-            }
-
-            @Override
-            void pass(ExecBridge to, ExecOutput message) {
-                to.fromNode(message);
-            }
-
-            @Override
-            void end(ExecBridge of) {
-                of.end(lost(caller));
-            }
-        };
-        node.setOnReadyHandler(() -> side.tell(ExecBridge::nodeReady));
-        node.setOnCancelHandler(() -> side.gone(lost(caller)));
-        node.request(1);
-        return side;
+    public ExecInput endOfInput() {
+        return ExecInput.newBuilder().setEnd(true).build();
     }
 
-    private static Status lost(String nodeId) {
+    @Override
+    public String callId(ExecOutput first) {
+        return first.getCallId();
+    }
+
+    @Override
+    public Optional<Status> failure(ExecOutput message) {
+        return message.hasRefusal()
+                ? Optional.of(Status.FAILED_PRECONDITION.withDescription(message.getRefusal()))
+                : Optional.empty();
+    }
+
+    @Override
+    public boolean isLast(ExecOutput message) {
+        return message.hasExitCode();
+    }
+
+    @Override
+    public Status lost(String nodeId) {
         return Status.ABORTED.withDescription("node " + nodeId + " went away while the program ran");
     }
 
-    /** Ends all execs and the nodes' streams, when the leadership ends. The nodes then connect to the next leader. */
     @Override
-    public void close() {
-        List.copyOf(programs.values()).forEach(program -> program.end(OVER));
-        List.copyOf(nodes.values()).forEach(node -> {
-            if (!node.isCancelled()) {
-                node.onError(OVER.asException());
-            }
-        });
+    public Status silent(String nodeId) {
+        return Status.UNAVAILABLE.withDescription("node " + nodeId + " does not answer; try again");
+    }
+
+    void close() {
+        rendezvous.close(Status.UNAVAILABLE
+                .withDescription("this manager does not lead any more; the program has ended; try again"));
     }
 }

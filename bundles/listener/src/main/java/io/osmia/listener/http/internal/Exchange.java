@@ -53,6 +53,7 @@ public final class Exchange implements HttpExchange {
     private io.grpc.@Nullable Channel api;
     private byte @Nullable [] whole;
     private @Nullable OutputStream stream;
+    private boolean fromTask;
     private boolean begun;
     private boolean keepAlive;
 
@@ -157,6 +158,26 @@ public final class Exchange implements HttpExchange {
         send(new DefaultHttpResponse(HttpVersion.HTTP_1_1, begin(status), headers));
         stream = new BufferedOutputStream(new Output(DefaultHttpContent::new), CHUNK);
         return stream;
+    }
+
+    @Override
+    public Upgraded upgrade(String contentType) throws IOException {
+        InputStream input = rawInput();
+        StringBuilder head = new StringBuilder("HTTP/1.1 101 UPGRADED\r\n");
+        headers.set("Content-Type", contentType).set("Connection", "Upgrade").set("Upgrade", "tcp")
+                .forEach(header -> head.append(header.getKey() + ": " + header.getValue() + "\r\n"));
+        OutputStream output = rawOutput();
+        output.write((head + "\r\n").getBytes(StandardCharsets.ISO_8859_1));
+        return new Upgraded(input, output);
+    }
+
+    @Override
+    public boolean isFromTask() {
+        return fromTask;
+    }
+
+    public void markFromTask() {
+        fromTask = true;
     }
 
     /** Path and query as the client has encoded them. */

@@ -1,4 +1,4 @@
-package io.osmia.dispatcher.internal.execs;
+package io.osmia.dispatcher.internal.rendezvous;
 
 import io.grpc.stub.CallStreamObserver;
 

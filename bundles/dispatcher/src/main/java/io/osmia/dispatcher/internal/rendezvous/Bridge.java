@@ -1,23 +1,22 @@
-package io.osmia.dispatcher.internal.execs;
+package io.osmia.dispatcher.internal.rendezvous;
 
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
-import io.osmia.wire.osmia.ExecInput;
-import io.osmia.wire.osmia.ExecOutput;
-import io.osmia.wire.osmia.ExecOutput.OutputCase;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Connects the two calls of one exec: that of the client, and that of the node once the node answers. */
-final class ExecBridge {
+/** Connects the call of a client with that of the node, once the node answers. */
+final class Bridge<I, O> {
 
-    private final ServerCallStreamObserver<ExecOutput> client;
-    private final ExecInput start;
+    private final Protocol<I, O> protocol;
+    private final ServerCallStreamObserver<O> client;
+    private final I start;
     private final String nodeId;
     private final Runnable ended;
     // the following are guarded by this
-    private @Nullable ServerCallStreamObserver<ExecInput> node;
-    private @Nullable Relay<ExecInput> input;
-    private @Nullable Relay<ExecOutput> output;
+    private @Nullable ServerCallStreamObserver<I> node;
+    private @Nullable Relay<I> input;
+    private @Nullable Relay<O> output;
     private boolean inputEnded;
     private boolean over;
 
@@ -25,7 +24,8 @@ final class ExecBridge {
      * @param start the first message of the client
      * @param ended called when both calls have ended
      */
-    ExecBridge(ServerCallStreamObserver<ExecOutput> client, ExecInput start, String nodeId, Runnable ended) {
+    Bridge(Protocol<I, O> protocol, ServerCallStreamObserver<O> client, I start, String nodeId, Runnable ended) {
+        this.protocol = protocol;
         this.client = client;
         this.start = start;
         this.nodeId = nodeId;
@@ -36,8 +36,8 @@ final class ExecBridge {
         return nodeId;
     }
 
-    /** Connects the node's call; false if the exec has ended or has a node's call already. */
-    synchronized boolean answered(ServerCallStreamObserver<ExecInput> call) {
+    /** Connects the node's call; false if the bridge has ended or has a node's call already. */
+    synchronized boolean answered(ServerCallStreamObserver<I> call) {
         if (over || node != null) {
             return false;
         }
@@ -46,20 +46,17 @@ final class ExecBridge {
         output = new Relay<>(call, client);
         input.pass(start);
         if (inputEnded) {
-            call.onNext(ExecInput.newBuilder().setEnd(true).build());
+            call.onNext(protocol.endOfInput());
         }
         call.request(1);
         return true;
     }
 
-    /** Ends the exec if the node has not answered within its time limit. */
-    synchronized void late() {
-        if (node == null) {
-            end(Status.UNAVAILABLE.withDescription("node " + nodeId + " does not answer; try again"));
-        }
+    synchronized boolean isAnswered() {
+        return node != null;
     }
 
-    synchronized void fromClient(ExecInput message) {
+    synchronized void fromClient(I message) {
         if (!over && input != null) {
             input.pass(message);
         }
@@ -68,20 +65,21 @@ final class ExecBridge {
     synchronized void inputEnds() {
         inputEnded = true;
         if (!over && node != null) {
-            node.onNext(ExecInput.newBuilder().setEnd(true).build());
+            node.onNext(protocol.endOfInput());
         }
     }
 
-    synchronized void fromNode(ExecOutput message) {
+    synchronized void fromNode(O message) {
         if (over || output == null) {
             return;
         }
-        if (message.getOutputCase() == OutputCase.REFUSAL) {
-            end(Status.FAILED_PRECONDITION.withDescription(message.getRefusal()));
+        Optional<Status> failure = protocol.failure(message);
+        if (failure.isPresent()) {
+            end(failure.get());
             return;
         }
         output.pass(message);
-        if (message.getOutputCase() == OutputCase.EXIT_CODE) {
+        if (protocol.isLast(message)) {
             end(Status.OK);
         }
     }
@@ -98,7 +96,11 @@ final class ExecBridge {
         }
     }
 
-    /** Ends both calls. The node ends the program when its call ends. */
+    void nodeLost() {
+        end(protocol.lost(nodeId));
+    }
+
+    /** Ends both calls. The node ends its work when its call ends. */
     synchronized void end(Status why) {
         if (over) {
             return;

@@ -1,0 +1,33 @@
+package io.osmia.agent.internal;
+
+import io.osmia.agent.internal.engine.EngineServing;
+import io.osmia.agent.internal.hosting.ExecutorRegistry;
+import io.osmia.agent.internal.session.SessionCall;
+import io.osmia.roles.NodeSettings;
+import io.osmia.roles.WorkerRole;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
+
+/** Passes the requests of the cluster's Docker API to the container engine of this node. */
+@Component(service = {}, immediate = true)
+public final class EngineComponent {
+
+    private final AgentComponent agent;
+    private final SessionCall requests;
+
+    @Activate
+    public EngineComponent(@Reference AgentComponent agent, @Reference ExecutorRegistry executors,
+            @Reference WorkerRole role, @Reference NodeSettings settings) {
+        this.agent = agent;
+        requests = EngineServing.of(role.nodeId(), settings.hostname(), executors);
+        agent.agent().addLinkListener(requests);
+    }
+
+    @Deactivate
+    void stop() {
+        agent.agent().removeLinkListener(requests);
+        requests.close();
+    }
+}

@@ -1,0 +1,46 @@
+package io.osmia.agent.internal.engine;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonPrimitive;
+import io.osmia.wire.engine.EngineRoute;
+import io.osmia.wire.engine.GoJson;
+import io.osmia.wire.osmia.EngineInput.Rights;
+import java.util.Optional;
+
+/** Removes from the engine's answers the containers that are hidden, and the values that a viewer may not read. */
+final class AnswerFilters {
+
+    /** Changes one JSON document of an answer. */
+    interface Filter {
+
+        /** False if the document is left out. */
+        boolean apply(JsonElement document);
+    }
+
+    private AnswerFilters() {}
+
+    /** Empty if the answer passes unchanged. */
+    static Optional<Filter> of(EngineRoute route, ContainerScope scope, Rights rights) {
+        return Optional.ofNullable(switch (route.name()) {
+            case "GET /containers/json" -> list -> {
+                if (list instanceof JsonArray containers) {
+                    containers.asList().removeIf(container -> !scope.shows(GoJson.member(container, "Labels")));
+                }
+                return true;
+            };
+            case "GET /events" -> event -> !GoJson.text(event, "Type").equals("container")
+                    || scope.shows(GoJson.member(GoJson.member(event, "Actor"), "Attributes"));
+            case "GET /containers/{}/json" -> rights == Rights.VIEW ? AnswerFilters::hideEnvironment : null;
+            default -> null;
+        });
+    }
+
+    /** A container cannot have secrets of the cluster, so its passwords are in its environment. */
+    private static boolean hideEnvironment(JsonElement container) {
+        if (GoJson.member(GoJson.member(container, "Config"), "Env") instanceof JsonArray variables) {
+            variables.asList().replaceAll(variable -> new JsonPrimitive(variable.getAsString().split("=", 2)[0] + "="));
+        }
+        return true;
+    }
+}

@@ -1,0 +1,97 @@
+package io.osmia.agent.internal.engine;
+
+import com.google.common.base.CharMatcher;
+import com.google.common.primitives.Ints;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonParser;
+import io.osmia.wire.engine.EngineRoute;
+import io.osmia.wire.engine.EngineRoute.Trait;
+import io.osmia.wire.osmia.EngineAnswer;
+import io.osmia.wire.osmia.EngineRequest;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Sends requests to the engine on this machine, each on a connection of its own.
+ *
+ * @param version the newest minor version of the API that the engine speaks
+ */
+public record LocalEngine(Path socket, int version) {
+
+    private static final Set<String> HEADERS = Set.of("x-registry-auth", "x-registry-config");
+    private static final CharMatcher PRINTABLE = CharMatcher.inRange(' ', '~');
+
+    /** For an engine that names no version. */
+    private static final int USUAL_VERSION = 41;
+
+    /** Asks the engine for its version. */
+    static LocalEngine at(Path socket) throws IOException {
+        try (EngineConnection ping = new EngineConnection(socket)) {
+            ping.write(bytes("GET /_ping HTTP/1.1\r\nHost: docker\r\nConnection: close\r\n\r\n"));
+            return new LocalEngine(socket, ping.readAnswer(false).getHeadersList().stream()
+                    .filter(header -> header.getName().equalsIgnoreCase("Api-Version"))
+                    .flatMap(header -> Optional.ofNullable(Ints.tryParse(header.getValue().replaceFirst("^1\\.", "")))
+                            .stream())
+                    .findFirst()
+                    .orElse(USUAL_VERSION));
+        }
+    }
+
+    /** The JSON at this path; empty if the engine has no such object. */
+    public Optional<JsonElement> get(String path) throws IOException {
+        try (EngineConnection connection = open(EngineRequest.newBuilder().setMethod("GET").setPath(path).build())) {
+            EngineAnswer answer = connection.readAnswer(false);
+            String body = new String(connection.body().readAllBytes(), StandardCharsets.UTF_8);
+            if (answer.getStatus() != 200 && answer.getStatus() != 404) {
+                throw new IOException("it answers with " + answer.getStatus() + " " + body.strip());
+            }
+            return answer.getStatus() == 200 ? Optional.of(JsonParser.parseString(body)) : Optional.empty();
+        }
+    }
+
+    /** Sends a request with its JSON; an archive has to follow in chunks. The path must be that of an {@link EngineRoute}. */
+    public EngineConnection open(EngineRequest request) throws IOException {
+        byte[] json = EngineRoute.has(request, Trait.JSON) ? bytes(request.getJson()) : new byte[0];
+        StringBuilder head = new StringBuilder(request.getMethod() + " " + target(request) + " HTTP/1.1\r\n")
+                .append("Host: docker\r\n")
+                .append(request.getUpgrade() ? "Connection: Upgrade\r\nUpgrade: tcp\r\n" : "Connection: close\r\n")
+                // The type is never the client's: the engine would read parameters from a form.
+                .append(EngineRoute.has(request, Trait.ARCHIVE)
+                        ? "Content-Type: application/x-tar\r\nTransfer-Encoding: chunked\r\n"
+                        : "Content-Type: application/json\r\nContent-Length: " + json.length + "\r\n");
+        request.getHeadersList().stream()
+                .filter(header -> HEADERS.contains(header.getName().toLowerCase(Locale.ROOT)))
+                .forEach(header -> head.append(
+                        header.getName() + ": " + PRINTABLE.retainFrom(header.getValue()) + "\r\n"));
+        EngineConnection connection = new EngineConnection(socket);
+        try {
+            connection.write(bytes(head + "\r\n"), json);
+            return connection;
+        } catch (IOException e) {
+            connection.close();
+            throw e;
+        }
+    }
+
+    private String target(EngineRequest request) {
+        String query = request.getQueryList().stream()
+                .map(pair -> encoded(pair.getName()) + "=" + encoded(pair.getValue()))
+                .collect(Collectors.joining("&"));
+        return "/v1." + (request.getVersion() > 0 ? Math.min(version, request.getVersion()) : version)
+                + request.getPath() + (query.isEmpty() ? "" : "?" + query);
+    }
+
+    private static String encoded(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8);
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,73 @@
+package io.osmia.agent.internal.engine;
+
+import io.grpc.Status;
+import io.grpc.StatusException;
+import io.osmia.agent.internal.hosting.ExecutorRegistry;
+import io.osmia.api.executor.EngineSocket;
+import io.osmia.wire.HostAccessLabels;
+import io.osmia.wire.swarmkit.ContainerSpec;
+import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskSpec;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the engine of this node: that of the executor which runs its containers. Thread-safe. */
+public final class NodeEngine {
+
+    private static final Task ANY_CONTAINER = Task.newBuilder()
+            .setSpec(TaskSpec.newBuilder().setContainer(ContainerSpec.newBuilder().setImage("image")))
+            .build();
+
+    /**
+     * @param permissions the executor's setting {@code allow}
+     * @param build kind and version of the engine
+     */
+    public record Current(LocalEngine engine, ContainerScope scope, List<String> permissions, String build) {}
+
+    private final String nodeId;
+    private final String hostname;
+    private final ExecutorRegistry executors;
+    private volatile @Nullable Current last;
+
+    public NodeEngine(String nodeId, String hostname, ExecutorRegistry executors) {
+        this.nodeId = nodeId;
+        this.hostname = hostname;
+        this.executors = executors;
+    }
+
+    /** Such as {@code node alpha}, for messages. */
+    String nodeName() {
+        return "node " + hostname;
+    }
+
+    /** May block. */
+    public Current current() throws IOException, StatusException {
+        Optional<ExecutorRegistry.Offer> offer = executors.forTask(ANY_CONTAINER);
+        Current known = last;
+        if (offer.isEmpty() && known != null && executors.changing()) {
+            return known; // the engine stays while its executor is exchanged
+        }
+        ExecutorRegistry.Offer chosen = offer.orElseThrow(() -> Status.UNAVAILABLE
+                .withDescription(nodeName() + " has no container engine: " + executors.lack(ANY_CONTAINER))
+                .asException());
+        Path socket =
+                (chosen.executor() instanceof EngineSocket engine ? engine.engineSocket() : Optional.<Path>empty())
+                        .orElseThrow(() -> Status.UNIMPLEMENTED
+                                .withDescription("executor " + chosen.description().kind()
+                                        + " of " + nodeName()
+                                        + " has no engine on a unix socket, which this request needs")
+                                .asException());
+        List<String> permissions = HostAccessLabels.permissions(chosen.description().honours());
+        String build = chosen.description().kind() + " " + chosen.description().engineVersion();
+        if (known == null || !known.engine().socket().equals(socket) || !known.permissions().equals(permissions)
+                || !known.build().equals(build)) {
+            LocalEngine engine = LocalEngine.at(socket);
+            known = new Current(engine, new ContainerScope(engine, nodeId, permissions), permissions, build);
+            last = known;
+        }
+        return known;
+    }
+}

@@ -1,0 +1,97 @@
+package io.osmia.docker.api.host;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import io.osmia.client.NodeName;
+import io.osmia.client.engine.EngineCall;
+import io.osmia.docker.api.Request;
+import io.osmia.docker.api.Routes;
+import io.osmia.docker.api.host.ContainerFinder.Location;
+import io.osmia.wire.engine.GoJson;
+import io.osmia.wire.osmia.EnginePair;
+import io.osmia.wire.osmia.EngineRequest;
+import io.osmia.wire.swarmkit.Node;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+
+/** The routes of one existing container, which the engine of its node answers. */
+final class ContainerRoutes {
+
+    private static final List<String> PASSED = List.of(
+            "GET logs", "GET stats", "GET top", "GET changes", "GET export", "HEAD archive", "GET archive",
+            "PUT archive", "POST start", "POST stop", "POST restart", "POST kill", "POST pause", "POST unpause",
+            "POST wait", "POST attach", "POST resize", "POST update");
+
+    private static final Set<String> ANY_ADDRESS = Set.of("", "0.0.0.0");
+
+    private final ContainerFinder finder;
+
+    ContainerRoutes(ContainerFinder finder) {
+        this.finder = finder;
+    }
+
+    void addTo(Routes routes) {
+        for (String route : PASSED) {
+            String action = route.substring(route.indexOf(' ') + 1);
+            routes.add(route.replace(" ", " /containers/{}/"),
+                    request -> EngineRelay.pass(request, passed(request, action)));
+        }
+        routes.add("GET /containers/{}/json", this::inspect)
+                .add("POST /containers/{}/exec", request -> ExecRoutes.create(request, passed(request, "exec")))
+                .add("POST /commit", this::commit)
+                .add("GET /containers/{}/attach/ws", Routes.refusal(501,
+                        "a cluster does not attach over WebSocket; use POST /containers/ID/attach"));
+        List.of("GET", "POST", "DELETE").forEach(method -> routes.add(method + " /containers/{}/checkpoints(/.+)?",
+                Routes.refusal(501, "a cluster has no checkpoints; use the engine of the container's node")));
+    }
+
+    private EngineRequest.Builder passed(Request request, String action) throws IOException {
+        Location container = finder.get(request, request.argument());
+        return EngineRelay.request(request, container.nodeId(), "/containers/" + container.engineId() + "/" + action);
+    }
+
+    private void inspect(Request request) throws IOException {
+        EngineRequest.Builder passed = passed(request, "json");
+        JsonObject container = EngineRelay.fetch(request, passed);
+        Node node = request.client().nodes().get(passed.getNodeId());
+        container.add("Node", describe(node));
+        if (GoJson.member(GoJson.member(container, "NetworkSettings"), "Ports") instanceof JsonObject ports) {
+            ports.keySet().forEach(port -> GoJson.list(ports, port).forEach(binding -> publishAt(node, binding)));
+        }
+        request.response().json(container.toString());
+    }
+
+    /** A port on all addresses of the node gets the address that clients of the cluster can use. */
+    private static void publishAt(Node node, JsonElement binding) {
+        if (binding instanceof JsonObject object && ANY_ADDRESS.contains(GoJson.text(object, "HostIp"))) {
+            object.addProperty("HostIp", node.getStatus().getAddr());
+        }
+    }
+
+    /** The node in the form of classic Swarm. */
+    private static JsonObject describe(Node node) {
+        JsonObject labels = new JsonObject();
+        node.getDescription().getEngine().getLabelsMap().forEach(labels::addProperty);
+        node.getSpec().getAnnotations().getLabelsMap().forEach(labels::addProperty);
+        JsonObject described = new JsonObject();
+        described.addProperty("ID", node.getId());
+        described.addProperty("IP", node.getStatus().getAddr());
+        described.addProperty("Addr", node.getStatus().getAddr());
+        described.addProperty("Name", NodeName.of(node));
+        described.addProperty("Cpus", node.getDescription().getResources().getNanoCpus() / 1_000_000_000);
+        described.addProperty("Memory", node.getDescription().getResources().getMemoryBytes());
+        described.add("Labels", labels);
+        return described;
+    }
+
+    /** The image is made on the container's node. */
+    private void commit(Request request) throws IOException {
+        Location container = finder.get(request, request.parameter("container"));
+        EngineRequest.Builder passed = EngineRelay.request(request, container.nodeId(), "/commit");
+        List<EnginePair> others =
+                passed.getQueryList().stream().filter(pair -> !pair.getName().equals("container")).toList();
+        EngineRelay.pass(request,
+                passed.clearQuery().addAllQuery(others).addQuery(EngineCall.pair("container", container.engineId())));
+    }
+}

@@ -1,0 +1,14 @@
+package io.osmia.docker.api.host;
+
+import io.osmia.docker.api.Routes;
+
+/** All routes of the cluster as one host. */
+public final class HostRoutes {
+
+    private HostRoutes() {}
+
+    public static void addTo(Routes routes) {
+        new ContainerRoutes(new TaskFinder()).addTo(routes);
+        ExecRoutes.addTo(routes);
+    }
+}
