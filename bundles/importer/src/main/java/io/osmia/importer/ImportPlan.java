@@ -2,11 +2,11 @@ package io.osmia.importer;
 
 import com.google.protobuf.Message;
 import io.grpc.Channel;
+import io.osmia.client.trial.Trial;
 import io.osmia.importer.internal.Change;
 import io.osmia.importer.internal.Destination;
 import io.osmia.importer.internal.NodeLabels;
 import io.osmia.importer.internal.Planner;
-import io.osmia.importer.internal.Trial;
 import io.osmia.wire.swarmkit.StoreSnapshot;
 import java.util.ArrayList;
 import java.util.HashMap;

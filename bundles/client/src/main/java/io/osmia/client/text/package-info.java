@@ -1,6 +1,6 @@
 /**
  * Parses and formats the text forms that flags and stack files share: ports, mounts, sizes, durations. A parser throws
- * {@link IllegalArgumentException} with a message for the user.
+ * {@link IllegalArgumentException} with a message for the user. For Osmia's own fronts; not part of the public API.
  */
 @Export
 @NullMarked

@@ -1,9 +1,13 @@
 package io.osmia.importer.internal;
 
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import io.grpc.Status;
+import io.osmia.client.trial.Trial;
 import io.osmia.importer.Finding;
 import io.osmia.importer.Finding.Outcome;
 import io.osmia.wire.PredefinedNetworks;
+import io.osmia.wire.osmia.TrialRequest;
 import io.osmia.wire.osmia.TrialResponse;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.Config;
@@ -124,7 +128,7 @@ public final class Planner {
                 .setSecretVersion(existing.getMeta().getVersion())
                 .setSpec(existing.getSpec().toBuilder().setData(secret.getSpec().getData()))
                 .build();
-        if (trial.run(sameData).getId().isEmpty()) {
+        if (tried(sameData).getId().isEmpty()) {
             differences.add("data");
         }
         comparePayload(source, existing.getId(), differences);
@@ -205,7 +209,7 @@ public final class Planner {
 
     private void attempt(Source source, Outcome outcome, String detail,
             Function<Map<String, String>, Message> request) {
-        TrialResponse response = trial.run(request.apply(trialIds));
+        TrialResponse response = tried(request.apply(trialIds));
         if (response.getId().isEmpty()) {
             report(source, Outcome.REFUSED, response.getRefusal());
         } else {
@@ -252,5 +256,17 @@ public final class Planner {
     /** The ids of the cluster's objects that take the place of the swarm's, by their ids in the swarm. */
     public Map<String, String> existingIds() {
         return existingIds;
+    }
+
+    /** @param request one of the requests in {@link TrialRequest} */
+    private TrialResponse tried(Message request) {
+        FieldDescriptor field = TrialRequest.getDescriptor().getFields().stream()
+                .filter(change -> change.getMessageType().equals(request.getDescriptorForType()))
+                .findFirst()
+                .orElseThrow();
+        return trial.run(TrialRequest.newBuilder().setField(field, request).build()).orElseThrow(
+                () -> Status.FAILED_PRECONDITION.withDescription(
+                        "the manager or its leader is too old to check an import; upgrade the managers first")
+                        .asRuntimeException());
     }
 }

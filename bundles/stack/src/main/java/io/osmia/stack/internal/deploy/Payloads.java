@@ -1,6 +1,7 @@
 package io.osmia.stack.internal.deploy;
 
 import io.osmia.client.OsmiaClient;
+import io.osmia.client.trial.Trial;
 import io.osmia.stack.Change;
 import io.osmia.stack.internal.spec.Namespace;
 import io.osmia.stack.internal.spec.StackSpecs.Declared;

@@ -1,9 +1,11 @@
 package io.osmia.stack.internal.deploy;
 
 import io.osmia.client.OsmiaClient;
+import io.osmia.client.trial.Trial;
 import io.osmia.stack.Change;
 import io.osmia.stack.DeployOptions;
 import io.osmia.stack.Plan;
+import io.osmia.stack.StackException;
 import io.osmia.stack.Stacks;
 import io.osmia.stack.internal.spec.NormalForm;
 import io.osmia.stack.internal.spec.StackSpecs;
@@ -14,6 +16,7 @@ import io.osmia.wire.DockerSocket;
 import io.osmia.wire.PredefinedNetworks;
 import io.osmia.wire.ScheduleLabels;
 import io.osmia.wire.osmia.TrialRequest;
+import io.osmia.wire.osmia.TrialResponse;
 import io.osmia.wire.swarmkit.ConfigReference;
 import io.osmia.wire.swarmkit.CreateNetworkRequest;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
@@ -73,7 +76,7 @@ public final class Planner {
         Map<String, Network> networks = client.networks().list().stream()
                 .collect(Collectors.toMap(network -> network.getSpec().getAnnotations().getName(), network -> network));
         specs.networks().forEach(network -> findings.attempt(() -> network(network, networks.get(network.name()))));
-        try (Trial trial = new Trial(client)) {
+        try (Trial trial = new Trial(client.channel())) {
             specs.secrets().forEach(secret -> findings.attempt(() -> secrets.choose(secret, trial)));
             specs.configs().forEach(config -> findings.attempt(() -> configs.choose(config, trial)));
         }
@@ -82,8 +85,8 @@ public final class Planner {
         changes.addAll(configs.changes());
         services();
         removeOldVersions();
-        try (Trial trial = new Trial(client)) {
-            trial.check(changes, findings);
+        try (Trial trial = new Trial(client.channel())) {
+            check(trial, changes, findings);
         }
         findings.throwIfAny();
         return new Plan(changes);
@@ -176,6 +179,29 @@ public final class Planner {
             config.setConfigId(chosen.id()).setConfigName(chosen.name());
         }
         return spec;
+    }
+
+    /** Adds the refusals to the findings. A service that refers to a refused object is not tried. */
+    private static void check(Trial trial, List<Change> changes, Findings findings) {
+        CreatedIds ids = new CreatedIds();
+        for (Change change : changes) {
+            if (!ids.knowsReferencesOf(change)) {
+                continue;
+            }
+            Optional<TrialResponse> response = trial.run(ids.request(change));
+            if (response.isEmpty()) {
+                findings.warn(
+                        "this manager cannot check the changes beforehand, so a refusal may leave the stack half deployed");
+                return;
+            }
+            String refusal = response.get().getRefusal();
+            if (refusal.isEmpty()) {
+                ids.put(change, response.get().getId());
+            } else if (!refusal.equals(Writer.STALE_VERSION)) {
+                findings.add(new StackException((change.origin().isEmpty() ? "" : change.origin() + ": ") + "cannot "
+                        + change + ": " + refusal));
+            }
+        }
     }
 
     private static TrialRequest create(ServiceSpec.Builder spec) {

@@ -1,40 +1,39 @@
-package io.osmia.stack.internal.deploy;
+package io.osmia.client.trial;
 
+import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
-import io.osmia.client.OsmiaClient;
-import io.osmia.stack.Change;
-import io.osmia.stack.StackException;
-import io.osmia.stack.internal.yaml.Findings;
 import io.osmia.wire.osmia.TrialRequest;
 import io.osmia.wire.osmia.TrialResponse;
 import io.osmia.wire.osmia.TrialsGrpc;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The leader applies requests to a copy of its state. Only it knows all rules, the plugins, and the ports of other services. */
-final class Trial implements AutoCloseable {
+/**
+ * The leader applies requests to a copy of its state, which it then discards. Only it knows all rules, the plugins, and the ports
+ * of other services. For one thread.
+ */
+public final class Trial implements AutoCloseable {
 
-    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
-    private final OsmiaClient client;
+    private final Channel channel;
     private @Nullable BlockingClientCall<TrialRequest, TrialResponse> call;
     private boolean unsupported;
 
-    Trial(OsmiaClient client) {
-        this.client = client;
+    public Trial(Channel channel) {
+        this.channel = channel;
     }
 
     /** Empty if the manager has no trials: SwarmKit, or an older version. */
-    Optional<TrialResponse> run(TrialRequest request) {
+    public Optional<TrialResponse> run(TrialRequest request) {
         if (unsupported) {
             return Optional.empty();
         }
         if (call == null) {
-            call = TrialsGrpc.newBlockingV2Stub(client.channel()).withDeadlineAfter(TIMEOUT).run();
+            call = TrialsGrpc.newBlockingV2Stub(channel).withDeadlineAfter(TIMEOUT).run();
         }
         try {
             call.write(request);
@@ -50,29 +49,6 @@ final class Trial implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw Status.CANCELLED.withCause(e).asRuntimeException();
-        }
-    }
-
-    /** Adds the refusals to the findings. A service that refers to a refused object is not tried. */
-    void check(List<Change> changes, Findings findings) {
-        CreatedIds ids = new CreatedIds();
-        for (Change change : changes) {
-            if (!ids.knowsReferencesOf(change)) {
-                continue;
-            }
-            Optional<TrialResponse> response = run(ids.request(change));
-            if (response.isEmpty()) {
-                findings.warn(
-                        "this manager cannot check the changes beforehand, so a refusal may leave the stack half deployed");
-                return;
-            }
-            String refusal = response.get().getRefusal();
-            if (refusal.isEmpty()) {
-                ids.put(change, response.get().getId());
-            } else if (!refusal.equals(Writer.STALE_VERSION)) {
-                findings.add(new StackException((change.origin().isEmpty() ? "" : change.origin() + ": ") + "cannot "
-                        + change + ": " + refusal));
-            }
         }
     }
 
