@@ -146,6 +146,7 @@
 
     <!-- Build -->
     <bnd.version>7.3.0</bnd.version>
+    <doclint>all,-missing</doclint>
     <errorprone.version>2.50.0</errorprone.version>
     <maven.compiler.plugin.version>3.15.0</maven.compiler.plugin.version>
     <maven.surefire.version>3.5.4</maven.surefire.version>
@@ -341,7 +342,6 @@
           <version>3.1.4</version>
         </plugin>
         <plugin>
-          <!-- For the modules that vendors use. -->
           <artifactId>maven-source-plugin</artifactId>
           <version>3.4.0</version>
           <executions>
@@ -351,11 +351,10 @@
           </executions>
         </plugin>
         <plugin>
-          <!-- For the same modules. -->
+          <!-- For the modules with a public API. The profile javadoc adds all others. -->
           <artifactId>maven-javadoc-plugin</artifactId>
           <version>3.12.0</version>
           <configuration>
-            <doclint>all,-missing</doclint>
             <detectOfflineLinks>false</detectOfflineLinks>
             <notimestamp>true</notimestamp>
             <quiet>true</quiet>
@@ -502,9 +501,26 @@
         <groupId>biz.aQute.bnd</groupId>
         <artifactId>bnd-maven-plugin</artifactId>
       </plugin>
+      <plugin>
+        <artifactId>maven-source-plugin</artifactId>
+      </plugin>
     </plugins>
   </build>
   <profiles>
+    <!-- For a release. The generated messages and the internal bundles would add minutes to every build. -->
+    <profile>
+      <id>javadoc</id>
+      <properties>
+        <doclint>none</doclint>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-javadoc-plugin</artifactId>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- To spread tests over processes, Surefire loads them in Maven's own JVM, which an older Java cannot do. -->
     <profile>
       <id>two-forks</id>

@@ -207,8 +207,12 @@
               <dataSet>
                 <data>
                   <type>directory</type><src>${osmia.home}</src>
-                  <includes>lib/*.jar,system/**,plugins/**,maven/**,VERSION</includes>
+                  <includes>lib/*.jar,system/**,plugins/**,VERSION</includes>
                   <mapper><type>perm</type><prefix>/usr/lib/osmia</prefix></mapper>
+                </data>
+                <data>
+                  <type>archive</type><src>${project.build.directory}/maven.tar</src>
+                  <mapper><type>perm</type><prefix>/usr/lib/osmia</prefix><user>root</user><group>root</group><uid>0</uid><gid>0</gid></mapper>
                 </data>
                 <data>
                   <type>file</type><src>${osmia.home}/bin/osmia</src>

@@ -16,6 +16,7 @@
   <properties>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <maven.source.skip>true</maven.source.skip>
     <!-- If true, tests fail instead of being skipped when the machine lacks a command. -->
     <osmia.requireEngines>false</osmia.requireEngines>
   </properties>

@@ -17,9 +17,6 @@
   <build>
     <plugins>
       <plugin>
-        <artifactId>maven-source-plugin</artifactId>
-      </plugin>
-      <plugin>
         <artifactId>maven-javadoc-plugin</artifactId>
       </plugin>
       <!-- Compares the API with the released one: see cnf/baseline. The plugin only takes its base from a repository, and the

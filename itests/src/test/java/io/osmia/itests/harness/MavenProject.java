@@ -1,0 +1,50 @@
+package io.osmia.itests.harness;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Builds a Maven project outside this build, with Osmia's artifacts from the distribution's folder {@code maven/}. The build is
+ * offline, so the project can only use the plugins and libraries, in the same versions, that this build has downloaded.
+ */
+final class MavenProject {
+
+    private static final Duration BOUND = Duration.ofMinutes(5);
+
+    private MavenProject() {}
+
+    /** Copies the project into the folder, runs the phase, and returns the copy. */
+    static Path build(Path source, Path dir, String phase) throws IOException, InterruptedException {
+        Path project = copy(source, dir.resolve(source.getFileName()));
+        Distribution.Result result = Distribution.run(
+                Map.of("JAVA_HOME", System.getProperty("java.home"),
+                        "MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"),
+                List.of(Path.of("../mvnw").toAbsolutePath().normalize().toString(), "-o", "-q", "-B", "-T1",
+                        "-f", project.resolve("pom.xml").toString(),
+                        "-Dmaven.repo.local=" + dir.resolve("repository"),
+                        "-Dmaven.repo.local.tail=" + Distribution.HOME.resolve("maven") + ","
+                                + System.getProperty("osmia.repository"),
+                        phase),
+                BOUND);
+        if (result.code() != 0) {
+            throw new AssertionError(source + " cannot be built:\n" + result.out() + result.err());
+        }
+        return project;
+    }
+
+    private static Path copy(Path from, Path to) throws IOException {
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path file : files.sorted().toList()) {
+                if (!file.startsWith(from.resolve("target"))) {
+                    Files.copy(file, to.resolve(from.relativize(file).toString()));
+                }
+            }
+        }
+        return to;
+    }
+}
