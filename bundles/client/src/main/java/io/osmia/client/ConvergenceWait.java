@@ -43,7 +43,9 @@ public final class ConvergenceWait {
         ROLLED_BACK,
         /** The tasks have ended, and the restart policy starts no others. */
         ENDED,
-        TIMED_OUT
+        TIMED_OUT,
+        /** The new tasks of a canary or blue-green update run and have stayed so; the update needs a promotion. */
+        AWAITING_PROMOTION
     }
 
     /** @param state the last state of the service, with the reasons of its tasks */
@@ -132,6 +134,9 @@ public final class ConvergenceWait {
         }
         if (state.getState() == State.CONVERGED && unchanged.compareTo(stableFor) >= 0) {
             return Optional.of(Outcome.CONVERGED);
+        }
+        if (state.getState() == State.AWAITING_PROMOTION && unchanged.compareTo(stableFor) >= 0) {
+            return Optional.of(Outcome.AWAITING_PROMOTION);
         }
         return state.getState() == State.ENDED && unchanged.compareTo(ENDED_FOR_GOOD) >= 0
                 ? Optional.of(Outcome.ENDED)

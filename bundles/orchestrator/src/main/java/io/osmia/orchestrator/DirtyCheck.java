@@ -80,7 +80,7 @@ public final class DirtyCheck {
                 && observed <= TaskState.RUNNING_VALUE;
     }
 
-    private static TaskSpec withoutPullOptions(TaskSpec spec) {
+    static TaskSpec withoutPullOptions(TaskSpec spec) {
         if (!spec.hasContainer() || !spec.getContainer().hasPullOptions()) {
             return spec;
         }

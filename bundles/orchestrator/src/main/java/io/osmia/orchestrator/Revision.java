@@ -2,6 +2,7 @@ package io.osmia.orchestrator;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.osmia.wire.Autoscale;
+import io.osmia.wire.osmia.StagedUpdate;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
@@ -15,19 +16,25 @@ public final class Revision {
 
     private Revision() {}
 
+    /** As the other method, for a service without a canary or blue-green update. */
+    public static Service of(Service stored, ServiceSpec given, Version read) {
+        return of(stored, given, read, StagedUpdate.getDefaultInstance());
+    }
+
     /**
-     * The service with a new spec.
+     * The service with a new spec. A spec that has not been promoted is not kept (rule 3.16.7).
      *
      * @param read the service version that the client has read, which becomes the spec version
      */
-    public static Service of(Service stored, ServiceSpec given, Version read) {
+    public static Service of(Service stored, ServiceSpec given, Version read, StagedUpdate staged) {
         ServiceSpec spec = Autoscale.bounded(given);
         Service.Builder changed = stored.toBuilder().setSpec(spec).setSpecVersion(read);
         UpdateState state = stored.getUpdateStatus().getState();
         boolean paused = state == UpdateState.PAUSED || state == UpdateState.ROLLBACK_PAUSED;
         boolean underWay = paused || state == UpdateState.UPDATING || state == UpdateState.ROLLBACK_STARTED;
-        boolean sameTasks = sameTasks(stored.getSpec(), spec);
-        if (underWay && sameTasks) {
+        if (Staging.hasTwoSets(staged)
+                ? !Staging.differ(stored.getSpec(), spec)
+                : underWay && sameTasks(stored.getSpec(), spec)) {
             if (stored.hasPreviousSpec()) {
                 changed.setPreviousSpec(carried(stored.getPreviousSpec(), stored.getSpec(), spec));
             }
@@ -35,7 +42,7 @@ public final class Revision {
                     ? changed.clearUpdateStatus().build()
                     : changed.build();
         }
-        if (!paused || !stored.hasPreviousSpec()) {
+        if (!(paused || Staging.isTrial(staged)) || !stored.hasPreviousSpec()) {
             changed.setPreviousSpec(stored.getSpec()).clearPreviousSpecVersion();
             if (stored.hasSpecVersion()) {
                 changed.setPreviousSpecVersion(stored.getSpecVersion());
@@ -73,6 +80,6 @@ public final class Revision {
                 carried.clearField(field);
             }
         }
-        return Autoscale.bounded(carried.build());
+        return Autoscale.bounded((former.hasTask() ? carried.setTask(former.getTask()) : carried).build());
     }
 }

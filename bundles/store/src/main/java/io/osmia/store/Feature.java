@@ -10,6 +10,7 @@ import io.osmia.wire.PredefinedNetworks;
 import io.osmia.wire.RegistryAuth;
 import io.osmia.wire.RolloutLabels;
 import io.osmia.wire.ScheduleLabels;
+import io.osmia.wire.StagingLabels;
 import io.osmia.wire.VolumeKeys;
 import io.osmia.wire.swarmkit.ClusterSpec;
 import io.osmia.wire.swarmkit.PortConfig;
@@ -37,6 +38,8 @@ public enum Feature {
     NODE_LOSS_POLICY(3, "a policy for lost nodes"),
     MIN_RUNNING(3, "a minimum of running tasks"),
     REBALANCE(3, "a rebalance"),
+    CANARY(3, "an update with canaries"),
+    BLUE_GREEN(3, "a blue-green update"),
     REGISTRY_LOGIN(2, "a stored login to a registry"),
     ADOPTED_STORAGE(2, "a volume with existing storage"),
     PREDEFINED_NETWORK(2, "the network host or bridge"),
@@ -86,6 +89,12 @@ public enum Feature {
         }
         if (spec.getAnnotations().containsLabels(RolloutLabels.MIN_RUNNING)) {
             used.add(MIN_RUNNING);
+        }
+        if (spec.getAnnotations().containsLabels(StagingLabels.CANARY)) {
+            used.add(CANARY);
+        }
+        if (spec.getAnnotations().containsLabels(StagingLabels.ORDER)) {
+            used.add(BLUE_GREEN);
         }
         if (NetworkUse.named(spec).stream().anyMatch(network -> PredefinedNetworks.is(network.getTarget()))) {
             used.add(PREDEFINED_NETWORK);

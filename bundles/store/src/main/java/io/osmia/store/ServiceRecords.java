@@ -7,6 +7,7 @@ import io.osmia.wire.Autoscale;
 import io.osmia.wire.osmia.JobRuns;
 import io.osmia.wire.osmia.ScaleHistory;
 import io.osmia.wire.osmia.ServiceRevisions;
+import io.osmia.wire.osmia.StagedUpdate;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.Extension;
 import io.osmia.wire.swarmkit.Resource;
@@ -31,6 +32,9 @@ public record ServiceRecords<T extends Message>(String kind, String description,
 
     public static final ServiceRecords<ServiceRevisions> REVISIONS =
             new ServiceRecords<>("osmia.revisions", "histories of services", ServiceRevisions.getDefaultInstance());
+
+    public static final ServiceRecords<StagedUpdate> STAGED_UPDATE = new ServiceRecords<>(
+            "osmia.staged-update", "canary and blue-green updates", StagedUpdate.getDefaultInstance());
 
     /** Has several records for a service, so its keys are the id of the service and the number of the revision. */
     public static final ServiceRecords<ServiceSpec> FORMER_SPECS =

@@ -96,6 +96,9 @@ public final class ConvergenceRules {
         State state = updating ? State.UPDATING : State.WAITING;
         if (update == UpdateStatus.UpdateState.PAUSED || update == UpdateStatus.UpdateState.ROLLBACK_PAUSED) {
             state = State.PAUSED;
+        } else if (StagingLabels.awaitsPromotion(service)
+                && StagingLabels.time(service.getSpec(), StagingLabels.PROMOTE_AFTER).isEmpty()) {
+            state = State.AWAITING_PROMOTION;
         } else if (!updating && waiting.isEmpty() && done == desired) {
             state = State.CONVERGED;
         } else if (desired != 0 && !tasks.isEmpty() && tasks.stream().noneMatch(TaskFacts::isWanted)) {
@@ -154,7 +157,7 @@ public final class ConvergenceRules {
     private Optional<Timestamp> since(State state, List<Task> counted, List<Task> waiting) {
         Comparator<Timestamp> byTime = Comparator.comparing(time -> Times.of(time));
         return switch (state) {
-            case UPDATING -> Optional.of(service.getUpdateStatus().getStartedAt());
+            case UPDATING, AWAITING_PROMOTION -> Optional.of(service.getUpdateStatus().getStartedAt());
             case WAITING -> waiting.stream().map(task -> task.getMeta().getCreatedAt()).min(byTime);
             case CONVERGED, ENDED -> counted.stream().map(task -> task.getStatus().getTimestamp()).max(byTime);
             case PAUSED, UNRECOGNIZED -> Optional.empty();

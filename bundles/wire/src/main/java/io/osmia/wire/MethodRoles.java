@@ -17,6 +17,7 @@ import io.osmia.wire.osmia.OptionsProto;
 import io.osmia.wire.osmia.OsmiaProto;
 import io.osmia.wire.osmia.PlacementProto;
 import io.osmia.wire.osmia.PlanProto;
+import io.osmia.wire.osmia.PromotionsProto;
 import io.osmia.wire.osmia.RebalanceProto;
 import io.osmia.wire.osmia.RegistryProto;
 import io.osmia.wire.osmia.RevisionsProto;
@@ -65,6 +66,7 @@ public record MethodRoles(List<String> roles, boolean insecure, ClientAccess.Rol
             RebalanceProto.getDescriptor(),
             PlanProto.getDescriptor(),
             RevisionsProto.getDescriptor(),
+            PromotionsProto.getDescriptor(),
             AccessProto.getDescriptor(),
             RegistryProto.getDescriptor(),
             TrialProto.getDescriptor(),

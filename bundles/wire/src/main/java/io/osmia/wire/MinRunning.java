@@ -11,7 +11,7 @@ public final class MinRunning {
     private MinRunning() {}
 
     /**
-     * The value of {@link RolloutLabels#MIN_RUNNING}, or all replicas if the update order is start-first. Empty if a
+     * The value of {@link RolloutLabels#MIN_RUNNING}, or all replicas if the update order is start-first or blue-green. Empty if a
      * drain stops the tasks at once.
      */
     public static OptionalLong of(ServiceSpec spec) {
@@ -20,9 +20,9 @@ public final class MinRunning {
         }
         long replicas = spec.getReplicated().getReplicas();
         OptionalLong stated = parse(spec.getAnnotations().getLabelsOrDefault(RolloutLabels.MIN_RUNNING, ""), replicas);
-        return stated.isEmpty() && spec.getUpdate().getOrder() == UpdateConfig.UpdateOrder.START_FIRST
-                ? OptionalLong.of(replicas)
-                : stated;
+        boolean startsFirst =
+                spec.getUpdate().getOrder() == UpdateConfig.UpdateOrder.START_FIRST || StagingLabels.isBlueGreen(spec);
+        return stated.isEmpty() && startsFirst ? OptionalLong.of(replicas) : stated;
     }
 
     /** Reads a number, or a percentage of the replicas, which is rounded up. Empty if the text is invalid. */

@@ -1,12 +1,15 @@
 package io.osmia.autoscaler.internal;
 
 import io.osmia.store.By;
+import io.osmia.store.ServiceRecords;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.Autoscale;
 import io.osmia.wire.GoDuration;
 import io.osmia.wire.TaskFacts;
+import io.osmia.wire.TaskRole;
 import io.osmia.wire.Times;
+import io.osmia.wire.osmia.StagedUpdate;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import java.time.Duration;
@@ -69,7 +72,9 @@ final class ServiceScaler {
     }
 
     Probe probe(View view, Instant now) {
+        StagedUpdate staged = ServiceRecords.STAGED_UPDATE.get(view, service.getId());
         List<Task> tasks = view.find(Table.TASKS, By.service(service.getId())).stream()
+                .filter(task -> TaskRole.of(staged, task).getsTraffic())
                 .filter(task -> TaskFacts.isWanted(task) && !task.getNodeId().isEmpty())
                 .toList();
         Set<String> running = tasks.stream().filter(TaskFacts::isRunning).map(Task::getId).collect(Collectors.toSet());

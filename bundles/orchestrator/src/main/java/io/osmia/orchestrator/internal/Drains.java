@@ -84,10 +84,12 @@ final class Drains {
     /** The edits for all steps of the service's moves that are possible now. */
     List<Edit> advance(View view, String serviceId) {
         active.remove(serviceId);
-        Service service = view.get(Table.SERVICES, serviceId);
-        if (service == null) {
-            return List.of();
-        }
+        return view.get(Table.SERVICES, serviceId) instanceof Service service
+                ? TaskSet.all(view, service).stream().flatMap(set -> move(set.view(), set.service()).stream()).toList()
+                : List.of();
+    }
+
+    private List<Edit> move(View view, Service service) {
         List<Edit> edits = new ArrayList<>();
         List<Task> waiting = new ArrayList<>();
         Collection<List<Task>> slots = SlotTasks.of(view, service).values();
@@ -102,7 +104,7 @@ final class Drains {
             if (leaving.isEmpty()) {
                 continue;
             }
-            active.add(serviceId);
+            active.add(service.getId());
             Task old = leaving.getFirst();
             Task next = slot.stream()
                     .filter(task -> TaskStates.runnable(task) && !task.getId().equals(old.getId()))

@@ -1,10 +1,12 @@
 package io.osmia.orchestrator.internal;
 
+import static io.osmia.store.ServiceRecords.STAGED_UPDATE;
 import io.osmia.roles.Ids;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
+import io.osmia.wire.osmia.StagedUpdate.Phase;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
@@ -63,7 +65,9 @@ public final class GlobalOrchestrator extends ServiceOrchestrator {
         List<Edit> edits = new ArrayList<>();
         for (String id : known) {
             Service service = view.get(Table.SERVICES, id);
-            if (service != null) {
+            if (STAGED_UPDATE.get(view, id).getPhase() != Phase.NONE) {
+                mark(id);
+            } else if (service != null) {
                 Plan plan = GlobalPlan.of(
                         view, service, restarts.rules(), placement, node, there.getOrDefault(id, List.of()));
                 edits.addAll(edits(view, service, plan, now));

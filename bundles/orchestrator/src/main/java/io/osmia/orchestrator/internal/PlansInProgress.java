@@ -52,6 +52,10 @@ final class PlansInProgress {
         return begun.containsKey(serviceId);
     }
 
+    void drop(String serviceId) {
+        begun.remove(serviceId);
+    }
+
     void clear() {
         begun.clear();
     }

@@ -67,6 +67,7 @@ abstract class ServiceOrchestrator implements Reconciler {
     private final StartOrder order = new StartOrder(services::add);
     private final TaskStarts starts;
     private final Drains drains;
+    private final StagedUpdates staged = new StagedUpdates(this);
     private final PlansInProgress plans = new PlansInProgress();
     private Part next = Part.TAKE_OVER;
 
@@ -117,6 +118,7 @@ abstract class ServiceOrchestrator implements Reconciler {
         restarts.clear();
         order.clear();
         drains.clear();
+        staged.clear();
         lost.start(view, now);
         next = Part.TAKE_OVER;
     }
@@ -139,6 +141,7 @@ abstract class ServiceOrchestrator implements Reconciler {
             return;
         }
         drains.touched(service.getId());
+        staged.touched(service.getId());
         if (change.former() instanceof Service former
                 && !NodeLossPolicy.of(former.getSpec()).equals(NodeLossPolicy.of(service.getSpec()))) {
             nodes.addAll(lost.ids());
@@ -168,6 +171,7 @@ abstract class ServiceOrchestrator implements Reconciler {
         restarts.starts().taskTouched(task.getId(), now);
         updates.taskTouched(task, now);
         drains.touched(task.getServiceId());
+        staged.touched(task.getServiceId());
         if (TaskStates.observed(task) >= TaskState.RUNNING_VALUE) {
             order.touched(task.getServiceAnnotations().getName());
         }
@@ -202,6 +206,7 @@ abstract class ServiceOrchestrator implements Reconciler {
     private void nodeTouched(Change.Kind kind, Node node, View after, Instant now) {
         nodes.add(node.getId());
         drains.nodeTouched();
+        staged.nodeTouched();
         if (kind == Change.Kind.REMOVE || TaskStates.down(node)) {
             restarts.starts().nodeLost(after, node.getId(), now);
         }
@@ -220,6 +225,7 @@ abstract class ServiceOrchestrator implements Reconciler {
             mark(expired);
             restarts.starts().taskTouched(expired.getId(), now);
         }
+        staged.markDue(now);
         Part part = next;
         boolean last = part == Part.DELAYED_STARTS;
         next = last ? Part.NODES : Part.values()[part.ordinal() + 1];
@@ -272,7 +278,8 @@ abstract class ServiceOrchestrator implements Reconciler {
             ended.add(task.getId());
         }
         if (TaskStates.desires(task, TaskState.READY) && TaskStates.observed(task) <= TaskState.COMPLETE_VALUE) {
-            restarts.resume(view, task, SlotTasks.tasks(view, SlotKey.of(service, task)), now);
+            TaskSet.of(view, service, task).ifPresent(
+                    set -> restarts.resume(view, task, SlotTasks.tasks(set.view(), SlotKey.of(service, task)), now));
         }
     }
 
@@ -285,7 +292,11 @@ abstract class ServiceOrchestrator implements Reconciler {
         if (service == null || lost.keeps(view, task, now)) {
             return List.of();
         }
-        if (owns(service.getSpec()) && drains.leaves(view, service, task)) {
+        TaskSet set = TaskSet.of(view, service, task).orElse(null);
+        if (set == null) {
+            return List.of(); // the staged update stops a discarded task
+        }
+        if (owns(service.getSpec()) && drains.leaves(view, set.service(), task)) {
             drains.begin(service.getId());
             return List.of();
         }
@@ -296,17 +307,19 @@ abstract class ServiceOrchestrator implements Reconciler {
         if (lost.ids().contains(task.getNodeId()) && !NodeLossPolicy.of(service.getSpec()).replacesAtOnce()) {
             mark(service.getId()); // an update may have skipped the slot
         }
-        return taskEnded(view, service, task, now);
+        return taskEnded(set.view(), set.service(), task, now);
     }
 
     /** Also reviews the service: updates skip a slot during its move, and a move may have lost its reason. */
     private List<Edit> drain(View view, String serviceId) {
         mark(serviceId);
         if (view.get(Table.SERVICES, serviceId) instanceof Service service) {
-            view.find(Table.TASKS, By.service(serviceId)).stream()
-                    .filter(task -> TaskStates.runnable(task) && TaskStates.onInvalidNode(view, task))
-                    .filter(task -> !drains.leaves(view, service, task))
-                    .forEach(this::mark);
+            for (TaskSet set : TaskSet.all(view, service)) {
+                set.view().find(Table.TASKS, By.service(serviceId)).stream()
+                        .filter(task -> TaskStates.runnable(task) && TaskStates.onInvalidNode(view, task))
+                        .filter(task -> !drains.leaves(view, set.service(), task))
+                        .forEach(this::mark);
+            }
         }
         return drains.advance(view, serviceId);
     }
@@ -320,6 +333,12 @@ abstract class ServiceOrchestrator implements Reconciler {
         if (!held.isEmpty()) {
             mark(id);
             return held;
+        }
+        Optional<List<Edit>> ofSets = service == null ? Optional.empty() : staged.reconcile(view, service, now);
+        if (ofSets.isPresent()) {
+            updates.drop(id);
+            plans.drop(id);
+            return ofSets.get();
         }
         Service asked = service == null ? Service.getDefaultInstance() : service;
         Optional<Plan> step = plans.next(id, asked);
@@ -342,6 +361,7 @@ abstract class ServiceOrchestrator implements Reconciler {
     private Plan abandon(View view, String serviceId) {
         updates.drop(serviceId);
         order.forget(serviceId);
+        staged.forget(serviceId);
         restarts.history().forgetService(serviceId);
         List<String> remove = view.find(Table.TASKS, By.service(serviceId)).stream()
                 .filter(t -> !TaskStates.desires(t, TaskState.REMOVE))
@@ -384,7 +404,7 @@ abstract class ServiceOrchestrator implements Reconciler {
                 || !drains.due().isEmpty()) {
             return Instant.EPOCH;
         }
-        return Stream.of(restarts.starts().deadline(), updates.deadline(), lost.deadline())
+        return Stream.of(restarts.starts().deadline(), updates.deadline(), lost.deadline(), staged.deadline())
                 .flatMap(Stream::ofNullable)
                 .min(Instant::compareTo)
                 .orElse(null);

@@ -1,5 +1,7 @@
 package io.osmia.orchestrator.internal;
 
+import static io.osmia.store.ServiceRecords.STAGED_UPDATE;
+import io.osmia.orchestrator.Staging;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
 import io.osmia.wire.swarmkit.Service;
@@ -48,9 +50,11 @@ record TaskStarts(TaskFactory tasks, SlotCheck check, DelayedStarts delayed, Sta
         List<Task> held = order.takeHeld(view, service.getId());
         Service version = NewTaskSpecs.forNew(service);
         String reason = held.isEmpty() ? "" : order.reason(view, version).orElse("");
+        // A staged update keeps tasks of two specs, and discards the others itself.
+        boolean staged = !held.isEmpty() && Staging.hasTwoSets(STAGED_UPDATE.get(view, service.getId()));
         List<Edit> edits = new ArrayList<>();
         for (Task task : held) {
-            if (Jobs.is(service) ? !Jobs.current(service, task) : check.dirty(view, version, task)) {
+            if (Jobs.is(service) ? !Jobs.current(service, task) : !staged && check.dirty(view, version, task)) {
                 edits.add(new TaskEdits.Delete(task.getId()));
             } else if (!reason.equals(task.getStatus().getErr()) || reason.isEmpty()) {
                 edits.add(new TaskEdits.Hold(task.getId(), reason));

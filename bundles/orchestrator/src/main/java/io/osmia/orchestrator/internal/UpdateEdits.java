@@ -1,6 +1,7 @@
 package io.osmia.orchestrator.internal;
 
 import io.osmia.orchestrator.SpecHistory;
+import io.osmia.orchestrator.Staging;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.loop.Edit;
@@ -84,6 +85,7 @@ final class UpdateEdits {
                 former.setSpecVersion(service.getPreviousSpecVersion());
             }
             tx.update(Table.SERVICES, former.build());
+            Staging.rolledBack(tx, serviceId);
             SpecHistory.add(tx, service, former.getSpec(), "automatic rollback");
         }
 

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The processor load of services. The workloads of a service that really run share its load equally. */
+/** The processor load of services. The workloads of a service that really run and get traffic share its load equally. */
 final class Load implements ClusterUsage {
 
     private static final long NANO_CPUS_OF_A_PERCENT = 10_000_000;
@@ -48,12 +48,18 @@ final class Load implements ClusterUsage {
                     || running.stream().noneMatch(other -> other.getId().equals(task.getId()))) {
                 usage.setProblem("the node did not answer");
             } else {
-                long sharing =
-                        running.stream().filter(other -> other.getServiceId().equals(task.getServiceId())).count();
-                usage.setNanoCpus(percents.getOrDefault(task.getServiceId(), 0L) * NANO_CPUS_OF_A_PERCENT / sharing);
+                long sharing = running.stream()
+                        .filter(other -> other.getServiceId().equals(task.getServiceId()) && getsTraffic(other))
+                        .count();
+                long load = percents.getOrDefault(task.getServiceId(), 0L) * NANO_CPUS_OF_A_PERCENT;
+                usage.setNanoCpus(getsTraffic(task) ? load / sharing : 0);
             }
             measured.put(task.getId(), usage.build());
         }
         return measured;
+    }
+
+    private boolean getsTraffic(Task task) {
+        return StagingRules.role(cluster.view(), task).getsTraffic();
     }
 }

@@ -9,7 +9,10 @@ import io.osmia.store.Commit;
 import io.osmia.store.Subscription;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.wire.MinRunning;
 import io.osmia.wire.RolloutLabels;
+import io.osmia.wire.StagingLabels;
+import io.osmia.wire.TaskRole;
 import io.osmia.wire.swarmkit.NetworkAttachment;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeSpec;
@@ -52,6 +55,8 @@ final class Rules {
     /** Replacement tasks that are being prepared while their predecessors stop. */
     private final Map<String, Successor> successors = new HashMap<>();
 
+    private final StagingRules staging = new StagingRules();
+
     private long seen;
 
     private record Successor(List<Task> former, Instant since) {}
@@ -73,6 +78,7 @@ final class Rules {
                 ScheduleRules.look(commit);
                 ScalingRules.look(commit);
                 RolloutRules.look(commit);
+                staging.look(commit);
             }
         }
     }
@@ -125,7 +131,7 @@ final class Rules {
         if (JobIteration.isJob(service.getSpec())) {
             JobRules.look(service, changes, tasks, view);
         } else {
-            slots(service, changes, tasks);
+            slots(service, changes, tasks, view);
         }
         for (Change<Task> change : changes) {
             Task former = change.former();
@@ -164,9 +170,10 @@ final class Rules {
         return task.getServiceId() + "." + (task.getSlot() == 0 ? task.getNodeId() : task.getSlot());
     }
 
-    /** Whether the task's slot has this name. Slot 0 of a replicated job is also found by its number. */
+    /** Whether the task's slot has this name, which may end in {@code @IMAGE}. Slot 0 of a replicated job is also found by its number. */
     static boolean isCalled(Task task, String name) {
-        return slot(task).equals(name) || (task.hasJobIteration() && name.equals(task.getServiceId() + ".0"));
+        return slot(task).equals(name) || name.equals(slot(task) + "@" + task.getSpec().getContainer().getImage())
+                || (task.hasJobIteration() && name.equals(task.getServiceId() + ".0"));
     }
 
     /** Rules 2.2 and 2.8. */
@@ -299,13 +306,17 @@ final class Rules {
         }
     }
 
-    /** Requires one desired task per slot, or two while a start-first update replaces the first. */
-    private static void slots(Service service, List<Change<Task>> changes, List<Task> tasks) {
-        int most = startsFirst(service.getSpec()) ? 2 : 1;
+    /** Requires one desired task per slot, or two while a start-first update replaces the first; that in each set. */
+    private static void slots(Service service, List<Change<Task>> changes, List<Task> tasks, View view) {
+        // The promotion of canaries joins two sets, in each of which a drain may be moving a task.
+        boolean joined = StagingLabels.canaries(service.getSpec()) > 0 && MinRunning.of(service.getSpec()).isPresent();
+        int most = startsFirst(service.getSpec()) ? (joined ? 4 : 2) : 1;
         for (Change<Task> change : changes) {
             int count = 0;
+            TaskRole role = StagingRules.role(view, change.object());
             for (Task task : tasks) {
-                if (wanted(task) && !ended(task) && sameSlot(task, change.object())) {
+                if (wanted(task) && !ended(task) && sameSlot(task, change.object()) && role != TaskRole.DISCARDED
+                        && StagingRules.role(view, task) == role) {
                     count++;
                 }
             }
@@ -319,6 +330,7 @@ final class Rules {
     static boolean startsFirst(ServiceSpec spec) {
         return spec.getUpdate().getOrder() == UpdateOrder.START_FIRST
                 || spec.getAnnotations().containsLabels(RolloutLabels.MIN_RUNNING)
+                || StagingLabels.isStaged(spec)
                 || spec.getRollback().getOrder() == UpdateOrder.START_FIRST;
     }
 

@@ -5,6 +5,7 @@ import io.osmia.orchestrator.SpecHistory;
 import io.osmia.store.By;
 import io.osmia.store.ServiceRecords;
 import io.osmia.store.Table;
+import io.osmia.wire.TaskRole;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeSpec.Availability;
@@ -54,9 +55,9 @@ public final class Script {
      * service web autoscale=max=9,...  replicas by load; show scaling: the changes of all services
      * load web 560                     the processor load of all its tasks together, in percent of a core
      * statistics a fails|returns       the node reports no usage
-     * update web image=broken ...      change; also: rollback web, remove web
      * rebalance web max-moves=2        without a name, all services
-     * task web.1 fails|completes       its workload ends by itself
+     * update web image=broken ...      change; also: rollback web, promote web, remove web
+     * task web.1 fails|completes       its workload ends by itself; web.1@steady-2: the task with that image
      * leader dies                      another one takes over some seconds later
      * clock +2h                        the time of day is set, here forward
      * after 30s                        time passes
@@ -115,6 +116,7 @@ public final class Script {
             case "rebalance" -> users.rebalance(name.isEmpty() ? List.of() : List.of(name),
                     more.isEmpty() ? 0 : Long.parseLong(more.getFirst().replace("max-moves=", "")));
             case "rollback" -> users.rollBack(name);
+            case "promote" -> users.promote(name);
             case "remove" -> users.removeService(name);
             case "task" -> fate(more, () -> end(name, 1), () -> end(name, 0));
             case "leader" -> cluster.leaderFails();
@@ -223,9 +225,11 @@ public final class Script {
 
     private String line(Task task) {
         String where = task.getNodeId().isEmpty() || !hasSlot(task) ? "" : " on " + task.getNodeId();
+        TaskRole role = Rules.wanted(task) ? StagingRules.role(cluster.view(), task) : TaskRole.LIVE;
         String why = task.getStatus().getErr().isEmpty() ? "" : ": " + task.getStatus().getErr();
         return slot(task) + " " + task.getStatus().getState() + where + ", "
-                + task.getSpec().getContainer().getImage() + why;
+                + task.getSpec().getContainer().getImage()
+                + (role == TaskRole.LIVE ? "" : " (" + role.name().toLowerCase(Locale.ROOT) + ")") + why;
     }
 
     private List<String> nodes() {

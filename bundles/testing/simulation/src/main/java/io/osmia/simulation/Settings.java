@@ -3,6 +3,7 @@ package io.osmia.simulation;
 import io.osmia.wire.Autoscale;
 import io.osmia.wire.DockerSocket;
 import io.osmia.wire.ScheduleLabels;
+import io.osmia.wire.StagingLabels;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.DiscreteGenericResource;
 import io.osmia.wire.swarmkit.GenericResource;
@@ -77,21 +78,13 @@ final class Settings {
                 spec.getTaskBuilder().getContainerBuilder().clearMounts().addMountsBuilder()
                         .setSource(DockerSocket.PATH).setTarget(DockerSocket.PATH);
             }
-            case "autoscale" -> {
-                spec.getAnnotationsBuilder().removeLabels(Autoscale.LABEL);
-                if (!value.isEmpty()) {
-                    spec.getAnnotationsBuilder().putLabels(Autoscale.LABEL, value);
-                }
-            }
+            case "autoscale" -> label(spec, Autoscale.LABEL, value);
             case "every" -> spec.getAnnotationsBuilder().putLabels(ScheduleLabels.SCHEDULE, "@every " + value);
             case "overlap", "missed", "timeout", "suspended" ->
                 spec.getAnnotationsBuilder().putLabels(ScheduleLabels.SCHEDULE + "." + name, value);
-            case "depends-on", "on-node-lost", "min-running" -> {
-                spec.getAnnotationsBuilder().removeLabels("osmia." + name);
-                if (!value.isEmpty()) {
-                    spec.getAnnotationsBuilder().putLabels("osmia." + name, value);
-                }
-            }
+            case "depends-on", "on-node-lost", "min-running" -> label(spec, "osmia." + name, value);
+            case "canary", "promote-after", "keep-old" -> label(spec, "osmia.update." + name, value);
+            case "blue-green" -> label(spec, StagingLabels.ORDER, value.equals("no") ? "" : name);
             case "port" -> port(spec, PortConfig.PublishMode.HOST, value);
             case "publish" -> port(spec, PortConfig.PublishMode.INGRESS, value);
             default -> {
@@ -99,6 +92,13 @@ final class Settings {
             }
         }
         return true;
+    }
+
+    private static void label(ServiceSpec.Builder spec, String key, String value) {
+        spec.getAnnotationsBuilder().removeLabels(key);
+        if (!value.isEmpty()) {
+            spec.getAnnotationsBuilder().putLabels(key, value);
+        }
     }
 
     private static void port(ServiceSpec.Builder spec, PortConfig.PublishMode mode, String number) {

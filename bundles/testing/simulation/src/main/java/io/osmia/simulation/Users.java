@@ -1,8 +1,10 @@
 package io.osmia.simulation;
 
+import static io.osmia.store.ServiceRecords.STAGED_UPDATE;
 import io.osmia.orchestrator.JobIteration;
 import io.osmia.orchestrator.Revision;
 import io.osmia.orchestrator.SpecHistory;
+import io.osmia.orchestrator.Staging;
 import io.osmia.orchestrator.periodic.PeriodicJob;
 import io.osmia.store.By;
 import io.osmia.store.Table;
@@ -11,6 +13,7 @@ import io.osmia.wire.Autoscale;
 import io.osmia.wire.Rejections;
 import io.osmia.wire.ScheduleLabels;
 import io.osmia.wire.osmia.PlanChange;
+import io.osmia.wire.osmia.StagedUpdate;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.GlobalService;
 import io.osmia.wire.swarmkit.Network;
@@ -118,7 +121,9 @@ final class Users {
             for (UnaryOperator<ServiceSpec.Builder> change : changes) {
                 spec = change.apply(spec);
             }
-            Service changed = Revision.of(service, spec.build(), service.getMeta().getVersion());
+            Service changed =
+                    Revision.of(service, spec.build(), service.getMeta().getVersion(), STAGED_UPDATE.get(tx, name));
+            Staging.updated(tx, service, changed);
             tx.update(Table.SERVICES, JobIteration.next(changed, tx.now()));
             SpecHistory.add(tx, service, changed.getSpec(), "user");
         });
@@ -136,7 +141,18 @@ final class Users {
                         .setPreviousSpecVersion(service.getSpecVersion());
                 back.clearUpdateStatus().getUpdateStatusBuilder().setState(UpdateState.ROLLBACK_STARTED);
                 tx.update(Table.SERVICES, JobIteration.next(back.build(), tx.now()));
+                Staging.rolledBack(tx, name);
                 SpecHistory.add(tx, service, back.getSpec(), "user");
+            }
+        });
+    }
+
+    /** Rule 3.16.5; does nothing where the control API would refuse. */
+    void promote(String name) {
+        write(tx -> {
+            StagedUpdate update = STAGED_UPDATE.get(tx, name);
+            if (Staging.isTrial(update) && update.hasSince()) {
+                Staging.promote(tx, there(tx.get(Table.SERVICES, name), name));
             }
         });
     }
@@ -159,6 +175,7 @@ final class Users {
         write(tx -> {
             tx.delete(Table.SERVICES, name);
             SpecHistory.remove(tx, name);
+            STAGED_UPDATE.remove(tx, name);
         });
     }
 

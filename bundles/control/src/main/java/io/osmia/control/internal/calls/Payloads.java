@@ -83,8 +83,9 @@ final class Payloads<T extends Message> {
     void remove(String id) {
         store.write(tx -> {
             T stored = StoreAccess.toRemove(tx, table, id, noId);
-            List<Service> users =
-                    tx.find(Table.SERVICES, kind.users().apply(id));
+            List<Service> users = Stream.concat(
+                    tx.find(Table.SERVICES, kind.users().apply(id)).stream(),
+                    PromotionCalls.withOldSet(tx, spec -> ServicePayloads.uses(spec, id))).distinct().toList();
             Refusal.raise(Usage.objection(table.kind(), annotations(stored), users));
             tx.delete(table, id);
             return stored;

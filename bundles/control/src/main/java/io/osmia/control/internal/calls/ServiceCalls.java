@@ -1,14 +1,18 @@
 package io.osmia.control.internal.calls;
 
+import static io.osmia.store.ServiceRecords.STAGED_UPDATE;
+import static io.osmia.wire.StagingLabels.PROMOTE;
 import io.osmia.control.internal.rules.ConstraintRules;
 import io.osmia.control.internal.rules.Refusal;
 import io.osmia.control.internal.rules.RolloutRules;
 import io.osmia.control.internal.rules.ServiceRules;
+import io.osmia.control.internal.rules.StagingRules;
 import io.osmia.control.internal.support.SupportedFields;
 import io.osmia.control.internal.support.UnsupportedFields;
 import io.osmia.orchestrator.JobIteration;
 import io.osmia.orchestrator.Revision;
 import io.osmia.orchestrator.SpecHistory;
+import io.osmia.orchestrator.Staging;
 import io.osmia.scheduler.PlacementRules;
 import io.osmia.store.By;
 import io.osmia.store.Names;
@@ -19,6 +23,7 @@ import io.osmia.store.View;
 import io.osmia.transport.Caller;
 import io.osmia.wire.Autoscale;
 import io.osmia.wire.ServiceDefaults;
+import io.osmia.wire.StagingLabels;
 import io.osmia.wire.osmia.ListRevisionsRequest;
 import io.osmia.wire.osmia.ListRevisionsResponse;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
@@ -104,6 +109,7 @@ public final class ServiceCalls {
             ServiceNetworks.prepare(tx, spec, ServiceSpec.getDefaultInstance(), store.ids());
             Refusal.raise(ServicePayloads.missing(tx, spec));
             Refusal.raise(RolloutRules.circle(tx, spec));
+            Refusal.raise(StagingRules.volumes(tx, spec));
             Service stored = create(tx, JobIteration.first(service, store.now()));
             SpecHistory.begin(tx, stored, author);
             return stored;
@@ -117,14 +123,35 @@ public final class ServiceCalls {
                         + service.getSpec().getAnnotations().getName() + " already exists"));
     }
 
-    public UpdateServiceResponse update(UpdateServiceRequest request) {
-        StoreAccess.need(!request.getServiceId().isEmpty() && request.hasServiceVersion() && request.hasSpec());
+    public UpdateServiceResponse update(UpdateServiceRequest given) {
+        StoreAccess.need(!given.getServiceId().isEmpty() && given.hasServiceVersion() && given.hasSpec());
+        boolean promotes = given.getRollback() == UpdateServiceRequest.Rollback.NONE
+                && given.getSpec().getAnnotations().getLabelsOrDefault(PROMOTE, "").equals(StagingLabels.NOW);
+        UpdateServiceRequest request = promotes ? withoutPromotion(given) : given;
         Refusal.raise(ServiceRules.check(request.getSpec()));
         Service known = StoreAccess.existing(store.view(), Table.SERVICES, request.getServiceId());
         Refusal.raise(ConstraintRules.check(request.getSpec(), known.getSpec(), placement));
         String author = author();
-        Service updated = store.write(tx -> update(tx, request, author));
+        Service updated = store.write(tx -> promotes ? promote(tx, request, author) : update(tx, request, author));
         return UpdateServiceResponse.newBuilder().setService(updated).build();
+    }
+
+    private static UpdateServiceRequest withoutPromotion(UpdateServiceRequest request) {
+        UpdateServiceRequest.Builder rest = request.toBuilder();
+        rest.getSpecBuilder().getAnnotationsBuilder().removeLabels(PROMOTE);
+        return rest.build();
+    }
+
+    /** The promotion by a label, for clients that only know SwarmKit's calls (rule 3.16.5). */
+    private Service promote(Tx tx, UpdateServiceRequest request, String author) {
+        Service stored = StoreAccess.existing(tx, Table.SERVICES, request.getServiceId());
+        StoreAccess.sameVersion(Table.SERVICES, stored, request.getServiceVersion());
+        if (Staging.differ(stored.getSpec(), request.getSpec())) {
+            throw Refusal.invalid("label " + PROMOTE + ": this update also changes the tasks; make the change first,"
+                    + " and promote it when its tasks run").exception();
+        }
+        return PromotionCalls.promote(tx,
+                stored.getSpec().equals(request.getSpec()) ? stored : update(tx, request, author));
     }
 
     /** Checks the differences between the specs before the version, as SwarmKit does (rule 1.4.18). */
@@ -161,7 +188,13 @@ public final class ServiceCalls {
         Refusal.raise(ServiceRules.replicas(request.getSpec(), stored.getSpec().getReplicated().getReplicas()));
         Refusal.raise(UnsupportedFields.in(SupportedFields.SERVICE, request.getSpec(), stored.getSpec()));
         ServiceNetworks.prepare(tx, request.getSpec(), stored.getSpec(), store.ids());
-        Service changed = Revision.of(stored, request.getSpec(), request.getServiceVersion());
+        Refusal.raise(StagingRules.volumes(tx, request.getSpec()));
+        Service changed = Revision.of(
+                stored, request.getSpec(), request.getServiceVersion(), STAGED_UPDATE.get(tx, stored.getId()));
+        Staging.updated(tx, stored, changed);
+        if (Staging.isTrial(STAGED_UPDATE.get(tx, stored.getId()))) {
+            Refusal.raise(StagingRules.change(stored.getSpec(), changed.getSpec()));
+        }
         return tx.update(Table.SERVICES, JobIteration.next(changed, store.now()));
     }
 
@@ -173,6 +206,7 @@ public final class ServiceCalls {
         Refusal.raise(ServiceNetworks.conflict(tx, stored.getId(), stored.getPreviousSpec(), stored.getSpec()));
         ServiceNetworks.prepare(tx, stored.getPreviousSpec(), stored.getSpec(), store.ids());
         Service changed = ServiceChange.rolledBack(stored, store.now());
+        Staging.rolledBack(tx, stored.getId());
         return tx.update(Table.SERVICES, JobIteration.next(changed, store.now()));
     }
 
@@ -182,6 +216,7 @@ public final class ServiceCalls {
             Service stored = StoreAccess.existing(tx, Table.SERVICES, request.getServiceId());
             tx.delete(Table.SERVICES, stored.getId());
             SpecHistory.remove(tx, stored.getId());
+            STAGED_UPDATE.remove(tx, stored.getId());
             return stored;
         });
         return RemoveServiceResponse.getDefaultInstance();

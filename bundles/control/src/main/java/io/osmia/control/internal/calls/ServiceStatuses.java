@@ -2,8 +2,11 @@ package io.osmia.control.internal.calls;
 
 import io.osmia.orchestrator.JobIteration;
 import io.osmia.store.By;
+import io.osmia.store.ServiceRecords;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.wire.TaskRole;
+import io.osmia.wire.osmia.StagedUpdate;
 import io.osmia.wire.swarmkit.ListServiceStatusesResponse.ServiceStatus;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
@@ -28,7 +31,9 @@ final class ServiceStatuses {
 
     private ServiceStatus counted(ServiceStatus.Builder status, Service service) {
         boolean job = JobIteration.isJob(service.getSpec());
+        StagedUpdate staged = ServiceRecords.STAGED_UPDATE.get(view, service.getId());
         List<Task> tasks = view.find(Table.TASKS, By.service(service.getId())).stream()
+                .filter(task -> TaskRole.of(staged, task).getsTraffic())
                 .filter(task -> !job || isCurrent(task, service))
                 .toList();
         if (job) {

@@ -5,12 +5,16 @@ import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.scheduler.PlacementRules;
 import io.osmia.store.By;
 import io.osmia.store.Change;
+import io.osmia.store.ServiceRecords;
 import io.osmia.store.Store;
 import io.osmia.store.Subscription;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.ConvergenceRules;
+import io.osmia.wire.TaskRole;
 import io.osmia.wire.osmia.ServiceConvergence;
+import io.osmia.wire.osmia.StagedUpdate;
+import io.osmia.wire.osmia.StagedUpdate.Phase;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
@@ -168,9 +172,13 @@ final class ConvergenceLoop {
                     call -> call.fail(Status.NOT_FOUND.withDescription("service " + serviceId + " not found")));
             return;
         }
+        StagedUpdate staged = ServiceRecords.STAGED_UPDATE.get(view, serviceId);
         ServiceConvergence state = ConvergenceRules.evaluate(
                 service,
-                view.find(Table.TASKS, By.service(serviceId)),
+                view.find(Table.TASKS, By.service(serviceId)).stream()
+                        .filter(task -> staged.getPhase() != Phase.STANDBY
+                                || TaskRole.of(staged, task) == TaskRole.LIVE)
+                        .toList(),
                 task -> !dirtyCheck.dirtyOn(service, task, () -> view.get(Table.NODES, task.getNodeId())),
                 ConvergenceRules.needsNodes(service) ? view.find(Table.NODES, By.ALL) : List.of(),
                 node -> placement.matches(service.getSpec().getTask().getPlacement(), node));

@@ -5,6 +5,7 @@ import io.osmia.store.Change;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.Rejections;
+import io.osmia.wire.StagingLabels;
 import io.osmia.wire.osmia.NodeTasks;
 import io.osmia.wire.osmia.PlanStep;
 import io.osmia.wire.osmia.ServicePlan;
@@ -169,6 +170,9 @@ final class ServiceTrace {
                 .setFewestRunning(fewest)
                 .setRunningAfter(running.size())
                 .setWanted(wanted)
+                .setAwaitsPromotion(
+                        end.get(Table.SERVICES, id) instanceof Service service
+                                && StagingLabels.awaitsPromotion(service))
                 .addAllPending(reasons.of(end, pending));
     }
 

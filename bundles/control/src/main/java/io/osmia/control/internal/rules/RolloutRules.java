@@ -35,7 +35,7 @@ public final class RolloutRules {
                 () -> label(spec, MIN_RUNNING, value -> minimum(spec, value)));
     }
 
-    private static Optional<Refusal> label(ServiceSpec spec, String key, Function<String, Optional<String>> problem) {
+    static Optional<Refusal> label(ServiceSpec spec, String key, Function<String, Optional<String>> problem) {
         return Optional.ofNullable(spec.getAnnotations().getLabelsMap().get(key)).flatMap(value -> problem.apply(value)
                 .map(text -> Refusal.invalid("label " + key + "=" + value + ": " + text)));
     }

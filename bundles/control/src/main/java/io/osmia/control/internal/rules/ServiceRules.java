@@ -21,6 +21,7 @@ public final class ServiceRules {
                 () -> Schedule.problem(spec).map(Refusal::invalid),
                 () -> Autoscale.problem(spec).map(Refusal::invalid),
                 () -> RolloutRules.check(spec),
+                () -> StagingRules.check(spec),
                 () -> EndpointRules.check(spec),
                 () -> DockerSocketRules.check(spec));
     }

@@ -1,5 +1,6 @@
 package io.osmia.dispatcher.internal.networks;
 
+import static io.osmia.store.ServiceRecords.STAGED_UPDATE;
 import io.osmia.store.By;
 import io.osmia.store.NetworkUse;
 import io.osmia.store.Table;
@@ -10,13 +11,16 @@ import io.osmia.templates.TemplateException;
 import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.PortNames;
 import io.osmia.wire.Rejections;
+import io.osmia.wire.StagingLabels;
 import io.osmia.wire.Subnet;
+import io.osmia.wire.TaskRole;
 import io.osmia.wire.osmia.NetworkEndpoint;
 import io.osmia.wire.osmia.NetworkFact;
 import io.osmia.wire.osmia.NetworkPeer;
 import io.osmia.wire.osmia.NetworkService;
 import io.osmia.wire.osmia.OverlayNetwork;
 import io.osmia.wire.osmia.PublishedPort;
+import io.osmia.wire.osmia.StagedUpdate.Phase;
 import io.osmia.wire.swarmkit.ContainerSpec.DNSConfig;
 import io.osmia.wire.swarmkit.Endpoint.VirtualIP;
 import io.osmia.wire.swarmkit.Network;
@@ -43,6 +47,12 @@ final class NetworkFacts {
 
     private static final int HIGHEST_PORT = 65_535;
 
+    /**
+     * Begins the id and the names under which nodes see the new set of a blue-green update, as a service without a
+     * virtual address (rule 3.16.3). The name of a service has no dot.
+     */
+    private static final String PREVIEW = "preview.";
+
     /** Address of a machine by node id, where the node object does not have it. */
     private final UnaryOperator<String> machines;
 
@@ -57,6 +67,11 @@ final class NetworkFacts {
      * @param id id of its object
      */
     record Key(String network, Table<?> table, String id) {
+
+        /** The key of a service's preview, which the resource of its staged update causes. */
+        static Key preview(String network, String serviceId) {
+            return new Key(network, Table.RESOURCES, serviceId);
+        }
 
         @Override
         public String toString() {
@@ -99,6 +114,9 @@ final class NetworkFacts {
         for (Service service : view.find(Table.SERVICES, By.ALL)) {
             if (networks(service).contains(network)) {
                 keys.add(new Key(network, Table.SERVICES, service.getId()));
+                if (StagingLabels.isBlueGreen(service.getSpec())) {
+                    keys.add(Key.preview(network, service.getId()));
+                }
                 for (Task task : view.find(Table.TASKS, By.service(service.getId()))) {
                     keys.add(new Key(network, Table.TASKS, task.getId()));
                 }
@@ -115,6 +133,9 @@ final class NetworkFacts {
     /** The fact with this key; empty when its object is gone or no longer in the network. */
     Optional<NetworkFact> of(View view, Key key) {
         NetworkFact.Builder fact = NetworkFact.newBuilder().setKey(key.toString());
+        if (key.table() == Table.RESOURCES) {
+            return preview(view, key).map(it -> fact.setService(it).build());
+        }
         return switch (view.get(key.table(), key.id())) {
             case Network network -> network(network).map(it -> fact.setNetwork(it).build());
             case Node node -> peer(key.network(), node).map(it -> fact.setPeer(it).build());
@@ -196,7 +217,35 @@ final class NetworkFacts {
                                 : data(task, Node.getDefaultInstance()).task().name())
                         .setHostname(node == null ? "" : hostname(task, node))
                         .addAllNameServers(dns.getNameserversList())
-                        .addAllSearch(dns.getSearchList())
+                        .addAllSearch(dns.getSearchList()))
+                .map(endpoint -> inRole(view, endpoint,
+                        TaskRole.of(STAGED_UPDATE.get(view, task.getServiceId()), task)));
+    }
+
+    /**
+     * Takes a task out of its service's names and ports if its role gets no traffic. In the ingress network it keeps
+     * its service, so that its node has the rules for the ports before the promotion.
+     */
+    private static NetworkEndpoint inRole(View view, NetworkEndpoint.Builder endpoint, TaskRole role) {
+        if (role.getsTraffic()) {
+            return endpoint.build();
+        }
+        return role == TaskRole.PREVIEW && view.get(Table.NETWORKS, endpoint.getNetworkId()) instanceof Network network
+                && !NetworkUse.isIngress(network)
+                        ? endpoint.setServiceId(PREVIEW + endpoint.getServiceId()).clearHostname().build()
+                        : endpoint.setServing(false).setLeaving(true).build();
+    }
+
+    private static Optional<NetworkService> preview(View view, Key key) {
+        return Optional.ofNullable(view.get(Table.SERVICES, key.id()))
+                .filter(_ -> STAGED_UPDATE.get(view, key.id()).getPhase() == Phase.PREVIEW)
+                .flatMap(service -> service(key.network(), service))
+                .filter(service -> service.getNamesCount() > 0)
+                .map(service -> service.toBuilder()
+                        .setServiceId(PREVIEW + key.id())
+                        .clearVirtualAddress()
+                        .clearNames()
+                        .addAllNames(service.getNamesList().stream().map(PREVIEW::concat).toList())
                         .build());
     }
 

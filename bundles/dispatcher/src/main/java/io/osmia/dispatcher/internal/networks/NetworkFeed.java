@@ -1,5 +1,6 @@
 package io.osmia.dispatcher.internal.networks;
 
+import static io.osmia.store.ServiceRecords.STAGED_UPDATE;
 import io.grpc.Status;
 import io.osmia.dispatcher.internal.Sink;
 import io.osmia.dispatcher.internal.networks.NetworkFacts.Key;
@@ -9,9 +10,11 @@ import io.osmia.store.Commit;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Reactor;
+import io.osmia.wire.StagingLabels;
 import io.osmia.wire.osmia.NetworkNews;
 import io.osmia.wire.swarmkit.Network;
 import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.Resource;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import java.time.Instant;
@@ -42,7 +45,7 @@ final class NetworkFeed implements Reactor {
 
     @Override
     public Set<Table<?>> tables() {
-        return Set.of(Table.NETWORKS, Table.NODES, Table.SERVICES, Table.TASKS);
+        return Set.of(Table.NETWORKS, Table.NODES, Table.SERVICES, Table.TASKS, Table.RESOURCES);
     }
 
     @Override
@@ -106,7 +109,12 @@ final class NetworkFeed implements Reactor {
                         networks.addAll(NetworkFacts.networks(former));
                     }
                     changed(networks, change);
+                    if (StagingLabels.isBlueGreen(service.getSpec()) || (change.former() instanceof Service former
+                            && StagingLabels.isBlueGreen(former.getSpec()))) {
+                        networks.forEach(network -> changed(Key.preview(network, service.getId())));
+                    }
                 }
+                case Resource resource -> STAGED_UPDATE.serviceId(resource).ifPresent(this::rolesChanged);
                 case Node node -> node(node, change.former() instanceof Node former ? former : null, change);
                 default -> {
                 }
@@ -114,11 +122,18 @@ final class NetworkFeed implements Reactor {
         }
     }
 
+    /** Queues all tasks of the service at once, so that each node moves the traffic in one step. */
+    private void rolesChanged(String serviceId) {
+        view.find(Table.TASKS, By.service(serviceId)).forEach(this::changed);
+    }
+
+    private void changed(Task task) {
+        NetworkFacts.networks(task).forEach(network -> changed(new Key(network, Table.TASKS, task.getId())));
+    }
+
     private void node(Node node, @Nullable Node former, Change<?> change) {
         if (former != null && NetworkFacts.isDown(former) != NetworkFacts.isDown(node)) {
-            for (Task task : view.find(Table.TASKS, By.node(node.getId()))) {
-                NetworkFacts.networks(task).forEach(network -> changed(new Key(network, Table.TASKS, task.getId())));
-            }
+            view.find(Table.TASKS, By.node(node.getId())).forEach(this::changed);
         }
         if (former != null && change.kind() == Change.Kind.UPDATE && NetworkFacts.samePeer(former, node)) {
             return;

@@ -21,6 +21,7 @@ import io.osmia.wire.osmia.NodesGrpc;
 import io.osmia.wire.osmia.PlacementsGrpc;
 import io.osmia.wire.osmia.PlansGrpc;
 import io.osmia.wire.osmia.PluginsGrpc;
+import io.osmia.wire.osmia.PromotionsGrpc;
 import io.osmia.wire.osmia.RebalancingGrpc;
 import io.osmia.wire.osmia.RegistriesGrpc;
 import io.osmia.wire.osmia.RevisionsGrpc;
@@ -199,6 +200,10 @@ public final class NodeConnection {
     /** The deadline is longer than the leader's limit for a plan. */
     public PlansGrpc.PlansBlockingStub plans() {
         return PlansGrpc.newBlockingStub(channel()).withDeadlineAfter(PLAN_BOUND);
+    }
+
+    public PromotionsGrpc.PromotionsBlockingStub promotions() {
+        return bounded(PromotionsGrpc.newBlockingStub(channel()));
     }
 
     public RevisionsGrpc.RevisionsBlockingStub revisions() {

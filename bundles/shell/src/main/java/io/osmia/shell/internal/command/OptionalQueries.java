@@ -4,10 +4,13 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.osmia.wire.osmia.GetManagerStatusRequest;
 import io.osmia.wire.osmia.ListEvidenceRequest;
+import io.osmia.wire.osmia.ListStagedUpdatesRequest;
 import io.osmia.wire.osmia.ListVolumeTroublesRequest;
 import io.osmia.wire.osmia.NodeEvidence;
+import io.osmia.wire.osmia.StagedUpdate;
 import io.osmia.wire.osmia.VolumeTrouble;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -56,6 +59,14 @@ public final class OptionalQueries {
                 .flatMap(List::stream)
                 .map(VolumeTrouble::getReason)
                 .collect(Collectors.joining("; "));
+    }
+
+    /** The canary and blue-green updates by service id. */
+    static Map<String, StagedUpdate> stagedUpdates(NodeConnection session) {
+        return told(() -> session.promotions().listStagedUpdates(ListStagedUpdatesRequest.getDefaultInstance()))
+                .stream()
+                .flatMap(response -> response.getUpdatesList().stream())
+                .collect(Collectors.toMap(StagedUpdate::getServiceId, update -> update, (first, _) -> first));
     }
 
     private static <T> Optional<T> told(Question<T> question) {

@@ -61,14 +61,16 @@ public final class TaskTable {
                         nodes.get(task.getNodeId())));
     }
 
-    /** Adds the column Error if any task has an error. */
+    /** Adds the column Error if any task has an error, and the column Role during a staged update. */
     private void print(List<Task> tasks, List<String> header, Cells cells) {
         boolean withErrors = tasks.stream().anyMatch(task -> !TaskTexts.why(task).isEmpty());
         TextTable table = new TextTable(row(header, "Error", withErrors));
         for (Task task : tasks) {
             table.row(row(cells.of(task), TaskTexts.why(task), withErrors));
         }
-        table.print(session.out());
+        TaskRoles roles = TaskRoles.ask(session, tasks.stream().map(Task::getServiceAnnotations));
+        List<String> roleCells = tasks.stream().map(roles::text).toList();
+        (roleCells.stream().allMatch(String::isEmpty) ? table : table.with("Role", roleCells)).print(session.out());
     }
 
     private static String[] row(List<String> cells, String error, boolean withErrors) {

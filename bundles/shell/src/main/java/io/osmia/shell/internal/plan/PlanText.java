@@ -64,6 +64,9 @@ public final class PlanText {
                     + " started, " + node.getStopped() + " stopped").toList(), "nodes");
         }
         lines(service.getStepsList().stream().map(PlanText::step).toList(), "steps");
+        if (service.getAwaitsPromotion()) {
+            line("  then the update waits for 'osmia service promote'");
+        }
         if (!service.getConverges()) {
             printShortage("  short: ", service);
         }

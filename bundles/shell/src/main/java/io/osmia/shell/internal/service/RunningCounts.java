@@ -1,6 +1,7 @@
 package io.osmia.shell.internal.service;
 
 import io.osmia.shell.internal.command.NodeConnection;
+import io.osmia.shell.internal.command.TaskRoles;
 import io.osmia.wire.swarmkit.ListNodesRequest;
 import io.osmia.wire.swarmkit.ListServiceStatusesRequest;
 import io.osmia.wire.swarmkit.ListServiceStatusesResponse.ServiceStatus;
@@ -20,10 +21,10 @@ import java.util.stream.Collectors;
 /**
  * The numbers for the column Replicas (rule 10.3.8).
  *
- * @param running by service id, the running tasks on nodes that are not down
+ * @param running by service id, the running tasks that get traffic, on nodes that are not down
  * @param jobs by service id, the manager's counts for jobs
  */
-record RunningCounts(Map<String, Integer> running, Map<String, ServiceStatus> jobs) {
+record RunningCounts(Map<String, Integer> running, Map<String, ServiceStatus> jobs, TaskRoles roles) {
 
     /** @param which a request whose result includes all tasks of the services */
     static RunningCounts ask(NodeConnection session, List<Service> services, ListTasksRequest which) {
@@ -35,13 +36,15 @@ record RunningCounts(Map<String, Integer> running, Map<String, ServiceStatus> jo
                 down.add(node.getId());
             }
         }
+        TaskRoles roles = TaskRoles.ask(session, services.stream().map(service -> service.getSpec().getAnnotations()));
         Map<String, Integer> running = new TreeMap<>();
         for (Task task : session.control().listTasks(which).getTasksList()) {
-            if (task.getStatus().getState() == TaskState.RUNNING && !down.contains(task.getNodeId())) {
+            if (task.getStatus().getState() == TaskState.RUNNING && !down.contains(task.getNodeId())
+                    && roles.of(task).getsTraffic()) {
                 running.merge(task.getServiceId(), 1, Integer::sum);
             }
         }
-        return new RunningCounts(running, jobs(session, services));
+        return new RunningCounts(running, jobs(session, services), roles);
     }
 
     private static Map<String, ServiceStatus> jobs(NodeConnection session, List<Service> services) {

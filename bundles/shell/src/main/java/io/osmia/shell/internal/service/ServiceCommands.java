@@ -15,6 +15,7 @@ public final class ServiceCommands {
                     Entry.command("inspect", ServiceInspect::new).calling("Control/GetService"),
                     Entry.command("update", ServiceUpdate::new).calling("Control/UpdateService"),
                     Entry.command("restart", ServiceRestart::new).calling("Control/UpdateService"),
+                    Entry.command("promote", ServicePromote::new).calling("Promotions/PromoteService"),
                     Entry.command("rollback", ServiceRollback::new).calling("Control/UpdateService"),
                     Entry.command("history", ServiceHistory::new).calling("Revisions/ListRevisions"),
                     Entry.command("scale", ServiceScale::new).calling("Control/UpdateService"),

@@ -3,6 +3,7 @@ package io.osmia.shell.internal.service;
 import io.osmia.client.text.PortText;
 import io.osmia.shell.internal.command.ListCommand;
 import io.osmia.shell.internal.command.NodeConnection;
+import io.osmia.shell.internal.command.TaskRoles;
 import io.osmia.shell.internal.text.Age;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.shell.internal.text.ImageText;
@@ -43,7 +44,7 @@ public class ServiceLs extends ListCommand<Service> {
     @Override
     protected void print(List<Service> services) {
         RunningCounts running = services.isEmpty()
-                ? new RunningCounts(Map.of(), Map.of())
+                ? new RunningCounts(Map.of(), Map.of(), new TaskRoles(Map.of()))
                 : RunningCounts.ask(session, services, ListTasksRequest.getDefaultInstance());
         TextTable table = new TextTable("ID", "Name", "Image", "Replicas");
         for (Service service : services) {
@@ -52,6 +53,10 @@ public class ServiceLs extends ListCommand<Service> {
                     service.getSpec().getAnnotations().getName(),
                     image(service),
                     running.replicas(service));
+        }
+        List<String> updates = services.stream().map(running.roles()::text).toList();
+        if (!updates.stream().allMatch(String::isEmpty)) {
+            table = table.with("Update", updates);
         }
         withPorts(withNextRuns(table, services), services).print(session.out());
     }

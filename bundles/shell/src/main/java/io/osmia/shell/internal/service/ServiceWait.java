@@ -2,6 +2,7 @@ package io.osmia.shell.internal.service;
 
 import io.osmia.client.ConvergenceWait;
 import io.osmia.shell.internal.command.Failure;
+import io.osmia.wire.StagingLabels;
 import io.osmia.wire.osmia.ServiceConvergence;
 import io.osmia.wire.osmia.ServiceConvergence.State;
 import io.osmia.wire.osmia.WaitingTask;
@@ -48,6 +49,8 @@ public final class ServiceWait {
                     progress.show(count(state), List.of());
                 }
             }
+            case AWAITING_PROMOTION -> progress.show("'osmia service promote " + name
+                    + "' continues the update, 'osmia service rollback " + name + "' takes it back", List.of());
             case PAUSED -> throw Failure
                     .notUpdated("update of service " + name + " paused: " + why + see + ", then update it again");
             case ROLLED_BACK ->
@@ -73,11 +76,17 @@ public final class ServiceWait {
                     count(state.toBuilder().setDone(state.getDone() / step * step).build())
                             + (state.getEarlierRunActive() ? "; tasks of the run before have to stop first" : ""),
                     waiting.stream().filter(task -> task.getState() != TaskState.RUNNING).toList());
+        } else if (awaitsPromotion(state)) {
+            progress.show(state.getUpdateStatus().getMessage(), List.of());
         } else {
             progress.show(count(state) + (state.getState() == State.CONVERGED
                     ? "; watching them for " + wait.stableFor().toSeconds() + " s"
                     : ""), waiting);
         }
+    }
+
+    private static boolean awaitsPromotion(ServiceConvergence state) {
+        return state.getUpdateStatus().getMessage().startsWith(StagingLabels.AWAITING);
     }
 
     private static String count(ServiceConvergence state) {
@@ -86,6 +95,9 @@ public final class ServiceWait {
     }
 
     private static String missing(ServiceConvergence state) {
+        if (awaitsPromotion(state)) {
+            return "; " + state.getUpdateStatus().getMessage();
+        }
         if (state.getState() == State.CONVERGED) {
             return "; they have not run long enough yet to be sure of them";
         }

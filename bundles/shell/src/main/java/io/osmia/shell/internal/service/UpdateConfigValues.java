@@ -78,8 +78,9 @@ record UpdateConfigValues(
         return switch (text) {
             case "stop-first" -> UpdateConfig.UpdateOrder.STOP_FIRST;
             case "start-first" -> UpdateConfig.UpdateOrder.START_FIRST;
-            default -> throw new IllegalArgumentException(
-                    flags + "-order takes stop-first or start-first, not '" + text + "'");
+            default -> throw new IllegalArgumentException(flags + "-order takes stop-first"
+                    + (flags.equals("--update") ? ", start-first or blue-green" : " or start-first") + ", not '" + text
+                    + "'");
         };
     }
 }

@@ -1,6 +1,8 @@
 package io.osmia.shell.internal.service;
 
 import io.osmia.shell.internal.command.Heading;
+import io.osmia.wire.StagingLabels;
+import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +22,7 @@ final class UpdateFlags {
         "--update-failure-action"}, paramLabel = "pause|continue|rollback", description = "What to do when new tasks fail. Default: pause.")
     private @Nullable String onFailure;
 
-    @Option(names = "--update-order", paramLabel = "stop-first|start-first", description = "Whether the old task stops first, or the new task starts first. Default: stop-first.")
+    @Option(names = "--update-order", paramLabel = "ORDER", description = "stop-first (default): the old task stops first. start-first: the new task starts first. blue-green: all new tasks start without traffic, and 'service promote' moves it.")
     private @Nullable String order;
 
     @Option(names = "--update-monitor", paramLabel = "TIME", description = "How long a new task is watched for failing. Default: 5s.")
@@ -29,16 +31,38 @@ final class UpdateFlags {
     @Option(names = "--update-max-failure-ratio", paramLabel = "RATIO", description = "Share of the tasks that may fail, from 0 to 1. Default: 0.")
     private @Nullable String maxFailureRatio;
 
+    @Option(names = "--update-canary", paramLabel = "N", description = "N new tasks start beside the old ones, and the update waits for 'service promote'. An empty value: none.")
+    private @Nullable String canaries;
+
+    @Option(names = "--update-promote-after", paramLabel = "TIME", description = "A canary or blue-green update promotes itself when its new tasks have run this long. An empty value: never (default).")
+    private @Nullable String promoteAfter;
+
+    @Option(names = "--update-keep-old", paramLabel = "TIME", description = "How long the old tasks of a blue-green update run on after the promotion. Default: 10m.")
+    private @Nullable String keepOld;
+
     boolean isGiven() {
         return values().isGiven();
     }
 
+    private boolean isBlueGreen() {
+        return StagingLabels.BLUE_GREEN.equals(order);
+    }
+
     private UpdateConfigValues values() {
         return new UpdateConfigValues("--update", Set.of("pause", "continue", "rollback"), parallelism, delay,
-                onFailure, order, monitor, maxFailureRatio);
+                onFailure, isBlueGreen() ? null : order, monitor, maxFailureRatio);
     }
 
     void mergeInto(ServiceSpec.Builder spec) {
+        Annotations.Builder annotations = spec.getAnnotationsBuilder();
+        if (isBlueGreen()) {
+            annotations.putLabels(StagingLabels.ORDER, StagingLabels.BLUE_GREEN);
+        } else if (order != null) {
+            annotations.removeLabels(StagingLabels.ORDER).removeLabels(StagingLabels.KEEP_OLD);
+        }
+        ScheduleFlags.set(annotations, StagingLabels.CANARY, canaries);
+        ScheduleFlags.set(annotations, StagingLabels.PROMOTE_AFTER, promoteAfter);
+        ScheduleFlags.set(annotations, StagingLabels.KEEP_OLD, keepOld);
         UpdateConfigValues values = values();
         if (values.isGiven()) {
             boolean given = spec.hasUpdate();

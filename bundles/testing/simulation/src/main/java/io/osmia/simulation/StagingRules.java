@@ -1,0 +1,99 @@
+package io.osmia.simulation;
+
+import static io.osmia.simulation.Rules.require;
+import static io.osmia.store.ServiceRecords.STAGED_UPDATE;
+import io.osmia.orchestrator.Staging;
+import io.osmia.store.By;
+import io.osmia.store.Change;
+import io.osmia.store.Commit;
+import io.osmia.store.Table;
+import io.osmia.store.View;
+import io.osmia.wire.StagingLabels;
+import io.osmia.wire.TaskFacts;
+import io.osmia.wire.TaskRole;
+import io.osmia.wire.osmia.StagedUpdate;
+import io.osmia.wire.osmia.StagedUpdate.Phase;
+import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.NodeSpec;
+import io.osmia.wire.swarmkit.NodeStatus;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.Task;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Invariants of canary and blue-green updates, which hold after every commit (rule 3.16). */
+final class StagingRules {
+
+    /** The state before the commit that is being checked. */
+    private @Nullable View before;
+
+    static TaskRole role(View view, Task task) {
+        return TaskRole.of(STAGED_UPDATE.get(view, task.getServiceId()), task);
+    }
+
+    void look(Commit commit) {
+        View view = commit.after();
+        for (Change<?> change : commit.changes()) {
+            if (change.object() instanceof Task task
+                    && view.get(Table.SERVICES, task.getServiceId()) instanceof Service service) {
+                if (change.kind() == Change.Kind.CREATE) {
+                    created(view, service, task);
+                } else if (change.former() instanceof Task former && TaskFacts.isRunning(former)
+                        && !Rules.wanted(task) && !Rules.ended(task)) {
+                    stopped(view, service, task);
+                }
+            } else if (change.object() instanceof Service service && before != null) {
+                promoted(before, view, service);
+            }
+        }
+        before = view;
+    }
+
+    private static void created(View view, Service service, Task task) {
+        StagedUpdate update = STAGED_UPDATE.get(view, service.getId());
+        if (!Staging.isTrial(update)) {
+            return;
+        }
+        boolean isNew = task.getSpec().getContainer().equals(service.getSpec().getTask().getContainer());
+        require(!isNew || role(view, task) != TaskRole.LIVE, "no new spec goes live before the promotion",
+                Rules.slot(task));
+        require(role(view, task) != TaskRole.CANARY
+                || slots(view, service,
+                        other -> role(view, other) == TaskRole.CANARY
+                                && !Rules.isOnDownNode(other, view)) <= StagingLabels.canaries(service.getSpec()),
+                "an update has no more canaries than it asks for", Rules.slot(task));
+    }
+
+    /** Only scaling, its node or a successor with the same spec may end an old task before the promotion. */
+    private static void stopped(View view, Service service, Task task) {
+        StagedUpdate update = STAGED_UPDATE.get(view, service.getId());
+        if (Staging.isTrial(update) && role(view, task) == TaskRole.LIVE
+                && view.get(Table.NODES, task.getNodeId()) instanceof Node node
+                && node.getStatus().getState() != NodeStatus.State.DOWN
+                && node.getSpec().getAvailability() != NodeSpec.Availability.DRAIN) {
+            require(service.getSpec().hasReplicated()
+                    && slots(view, service, other -> role(view, other) == TaskRole.LIVE) >= service.getPreviousSpec()
+                            .getReplicated().getReplicas(),
+                    "no old task ends before the promotion", Rules.slot(task));
+        }
+    }
+
+    private static void promoted(View before, View view, Service service) {
+        if (STAGED_UPDATE.get(before, service.getId()).getPhase() == Phase.PREVIEW
+                && STAGED_UPDATE.get(view, service.getId()).getPhase() == Phase.STANDBY) {
+            for (Task task : view.find(Table.TASKS, By.service(service.getId()))) {
+                require(!Rules.wanted(task) || role(view, task).getsTraffic() == task.getSpec().getContainer()
+                        .equals(service.getSpec().getTask().getContainer()),
+                        "a promotion moves all traffic in one commit", Rules.slot(task));
+            }
+        }
+    }
+
+    private static long slots(View view, Service service, Predicate<Task> member) {
+        return view.find(Table.TASKS, By.service(service.getId())).stream()
+                .filter(task -> Rules.wanted(task) && member.test(task))
+                .map(Rules::slot)
+                .distinct()
+                .count();
+    }
+}
