@@ -33,6 +33,7 @@ public final class NotConvergedException extends RuntimeException {
         String why = switch (outcome) {
             case PAUSED -> "its update has paused: " + state.getUpdateStatus().getMessage();
             case ROLLED_BACK -> "its update was rolled back: " + state.getUpdateStatus().getMessage();
+            case AWAITING_PROMOTION -> "its update waits for promotion";
             case ENDED -> "its tasks have ended, and the restart policy starts no others";
             case TIMED_OUT, CONVERGED ->
                 "the time is over, and " + state.getDone() + " of " + state.getDesired() + " tasks are ready";

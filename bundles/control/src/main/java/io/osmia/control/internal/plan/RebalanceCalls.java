@@ -1,5 +1,6 @@
 package io.osmia.control.internal.plan;
 
+import static io.osmia.store.ServiceRecords.STAGED_UPDATE;
 import com.google.protobuf.Timestamp;
 import io.osmia.control.internal.calls.StoreAccess;
 import io.osmia.control.internal.rules.Refusal;
@@ -13,6 +14,7 @@ import io.osmia.wire.Rebalance;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.RebalanceRequest;
 import io.osmia.wire.osmia.RebalanceResponse;
+import io.osmia.wire.osmia.StagedUpdate.Phase;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import java.util.Comparator;
@@ -48,7 +50,7 @@ public record RebalanceCalls(StoreAccess access, DryRunPlacement placement) {
     private static List<Service> services(View view, RebalanceRequest request) {
         if (request.getServiceIdsCount() == 0) {
             return view.find(Table.SERVICES, By.ALL).stream()
-                    .filter(service -> objection(service).isEmpty())
+                    .filter(service -> objection(view, service).isEmpty())
                     .sorted(Comparator.comparing(RebalanceCalls::name))
                     .toList();
         }
@@ -59,13 +61,17 @@ public record RebalanceCalls(StoreAccess access, DryRunPlacement placement) {
         if (!(view.get(Table.SERVICES, id) instanceof Service service)) {
             throw Refusal.notFound(Table.SERVICES.kind(), id).exception();
         }
-        Refusal.raise(objection(service).map(text -> Refusal.precondition("service " + name(service) + " " + text)));
+        Refusal.raise(
+                objection(view, service).map(text -> Refusal.precondition("service " + name(service) + " " + text)));
         return service;
     }
 
-    private static Optional<String> objection(Service service) {
+    private static Optional<String> objection(View view, Service service) {
         if (!service.getSpec().hasReplicated()) {
             return Optional.of("is global or a job; only the tasks of a replicated service can be rebalanced");
+        }
+        if (STAGED_UPDATE.get(view, service.getId()).getPhase() != Phase.NONE) {
+            return Optional.of("has old and new tasks; rebalance it when its canary or blue-green update has ended");
         }
         return switch (service.getUpdateStatus().getState()) {
             case UPDATING, ROLLBACK_STARTED -> Optional.of("is being updated; rebalance it when that has ended");
