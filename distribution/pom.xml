@@ -61,6 +61,10 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-metrics</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-docker-api</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-drivers</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-embed</artifactId>
+      <!-- osmia-lib-slf4j contains it. -->
+      <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-network</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-node</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-orchestrator</artifactId></dependency>

@@ -41,6 +41,7 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-network</artifactId><scope>test</scope></dependency>
     <!-- Not used as a library: the tests run the assembled distribution. -->
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-distribution</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-embed</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-engines</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-executor-docker</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-executor-podman</artifactId><scope>test</scope></dependency>

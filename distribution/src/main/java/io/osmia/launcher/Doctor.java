@@ -1,5 +1,6 @@
 package io.osmia.launcher;
 
+import io.osmia.embed.flags.CertificateFolder;
 import io.osmia.network.Finding;
 import io.osmia.network.NetworkChecks;
 import io.osmia.text.HostPort;

@@ -1,5 +1,6 @@
 package io.osmia.launcher;
 
+import io.osmia.embed.flags.NodeFlag;
 import java.io.PrintStream;
 
 /** The text of {@code osmia node --help}. */
@@ -23,7 +24,7 @@ final class Help {
         out.println();
         out.println("Flags:");
         for (NodeFlag flag : NodeFlag.values()) {
-            out.println(flag.usage());
+            out.println(flag(flag.usage(), flag.help()));
         }
         out.println(flag("--help, -h", "this text"));
         out.println();

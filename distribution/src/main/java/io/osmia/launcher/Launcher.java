@@ -1,12 +1,19 @@
 package io.osmia.launcher;
 
-import io.osmia.raft.StateDirectory;
-import io.osmia.raft.StateException;
+import io.osmia.embed.EmbeddedNode;
+import io.osmia.embed.NodeBuilder;
+import io.osmia.embed.NodeException;
+import io.osmia.embed.NodeState;
+import io.osmia.embed.Osmia;
+import io.osmia.embed.flags.CertificateFolder;
+import io.osmia.embed.flags.FlagRules;
+import io.osmia.embed.flags.NodeFlag;
+import io.osmia.embed.flags.UsageException;
 import io.osmia.text.Terminal;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.logging.Logger;
@@ -20,6 +27,9 @@ public final class Launcher {
     /** Interval of the checks whether virtual threads still run. */
     private static final Duration LOOK = Duration.ofMillis(500);
 
+    /** Time limit from the signal to the end of the process, without the startup and shutdown of the JVM itself. */
+    private static final Duration STOP = Duration.ofMillis(9_500);
+
     private Launcher() {}
 
     /**
@@ -28,9 +38,8 @@ public final class Launcher {
      */
     public static void main(String[] args) {
         int code = run(List.of(args), System.err);
-        ExitMessage.say(System.err);
-        // Felix and netty leave non-daemon threads behind that would keep the JVM alive. Osmia's own components are
-        // closed at this point.
+        // After a signal the JVM is shutting down already, and exit would block. Osmia's own components are closed at
+        // this point.
         Runtime.getRuntime().halt(code);
     }
 
@@ -53,26 +62,51 @@ public final class Launcher {
             Help.print(System.out);
             return 0;
         }
-        Path home = Path.of(System.getProperty("osmia.home", ".")).toAbsolutePath();
-        try (StateDirectory state = StateDirectory.open(stateDir)) {
-            Map<String, String> properties = line.properties();
-            UnlockPrompt.complete(properties, state.path(), System.console());
-            Logging.configure(properties.getOrDefault(NodeFlag.LOG_LEVEL.key(), "info"));
-            Logger log = Logger.getLogger(Launcher.class.getName());
-            state.raiseFormat();
-            FelixRuntime runtime = new FelixRuntime(home, state.path(), properties);
-            System.setOut(ExitMessage.untilThen(System.out, runtime::isToldToStop));
-            CarrierWatchdog.watch(LOOK, log::warning);
-            return runtime.run();
+        try {
+            Map<NodeFlag, String> flags = new EnumMap<>(line.values());
+            UnlockPrompt.complete(flags, stateDir, System.console());
+            Logging.configure(flags.getOrDefault(NodeFlag.LOG_LEVEL, "info"));
+            NodeBuilder builder = Osmia.node().installation(Path.of(System.getProperty("osmia.home", ".")));
+            flags.forEach((flag, value) -> builder.flag(flag.flag(), value));
+            return runUntilEnd(builder.stateDir(stateDir).launch(), err);
         } catch (UsageException e) {
             Terminal.error(err, "osmia node: " + e.getMessage());
             return USAGE;
-        } catch (StateException e) {
+        } catch (NodeException e) {
             Terminal.error(err, "osmia node: " + e.getMessage());
             return REFUSED;
-        } catch (IOException e) {
-            Terminal.error(err, "osmia node: cannot start from " + home + ": " + e);
-            return REFUSED;
+        }
+    }
+
+    private static int runUntilEnd(EmbeddedNode node, PrintStream err) {
+        stopOnSignal(node);
+        CarrierWatchdog.watch(LOOK, Logger.getLogger(Launcher.class.getName())::warning);
+        try {
+            NodeState end = node.awaitEnd();
+            ExitMessage.say(end, err);
+            return end.failure().isEmpty() ? 0 : REFUSED;
+        } catch (InterruptedException e) {
+            throw new IllegalStateException("nothing interrupts the main thread", e);
+        }
+    }
+
+    /**
+     * The hook gives the main thread time to end the JVM with the exit code. Whatever still hangs at the time limit is abandoned,
+     * which is safe, because a node must survive {@code kill -9} anyway.
+     */
+    private static void stopOnSignal(EmbeddedNode node) {
+        Thread main = Thread.currentThread();
+        try {
+            Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().name("osmia-stop").unstarted(() -> {
+                node.stop();
+                try {
+                    main.join(STOP);
+                } catch (InterruptedException e) {
+                    Thread.currentThread().interrupt();
+                }
+            }));
+        } catch (IllegalStateException e) {
+            node.stop(); // a signal has arrived already
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.osmia.launcher;
 
+import io.osmia.embed.flags.CertificateFolder;
+import io.osmia.embed.flags.UsageException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;

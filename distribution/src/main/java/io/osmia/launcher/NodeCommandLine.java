@@ -1,13 +1,13 @@
 package io.osmia.launcher;
 
-import io.osmia.text.Nearest;
+import io.osmia.embed.flags.FlagRules;
+import io.osmia.embed.flags.NodeFlag;
+import io.osmia.embed.flags.UsageException;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * The parsed command line of {@code osmia node}.
@@ -60,10 +60,7 @@ record NodeCommandLine(boolean help, Map<NodeFlag, String> values) {
             secrets.remove(NodeFlag.JOIN_TOKEN.variable());
         }
         SecretFlags.complete(all, secrets);
-        for (Map.Entry<NodeFlag, String> given : all.entrySet()) {
-            FlagRules.check(given.getKey(), given.getValue());
-        }
-        FlagRules.checkTogether(all);
+        FlagRules.checkAll(all);
         return new NodeCommandLine(false, all);
     }
 
@@ -81,7 +78,8 @@ record NodeCommandLine(boolean help, Map<NodeFlag, String> values) {
             NodeFlag flag = known(name);
             String value;
             if (!flag.takesArgument()) {
-                value = equals < 0 ? "true" : bool(flag, arg.substring(equals + 1));
+                value = equals < 0 ? "true" : arg.substring(equals + 1);
+                FlagRules.check(flag, value);
             } else if (equals >= 0) {
                 value = arg.substring(equals + 1);
             } else if (i + 1 < args.size()) {
@@ -95,23 +93,10 @@ record NodeCommandLine(boolean help, Map<NodeFlag, String> values) {
     }
 
     private static NodeFlag known(String name) throws UsageException {
-        Optional<NodeFlag> flag = NodeFlag.of(SHORT.getOrDefault(name, name));
-        if (flag.isPresent()) {
-            return flag.get();
-        }
         if (LATER.contains(name)) {
             throw new UsageException(name + " is not supported yet");
         }
-        List<String> flags = Stream.of(NodeFlag.values()).map(NodeFlag::flag).toList();
-        throw new UsageException("unknown flag " + name
-                + Nearest.withHint(Nearest.question(name, flags), "'osmia node --help' lists the flags"));
-    }
-
-    private static String bool(NodeFlag flag, String value) throws UsageException {
-        if (value.equals("true") || value.equals("false")) {
-            return value;
-        }
-        throw new UsageException(flag.flag() + " is true or false, not '" + value + "'");
+        return NodeFlag.named(SHORT.getOrDefault(name, name));
     }
 
     /** The state directory: the given one; else /var/lib/osmia for root; else a folder below XDG_STATE_HOME. */
@@ -128,12 +113,5 @@ record NodeCommandLine(boolean help, Map<NodeFlag, String> values) {
         // instead.
         Path base = xdg.isEmpty() ? Path.of(env.getOrDefault("HOME", home), ".local", "state") : Path.of(xdg);
         return base.resolve("osmia").toAbsolutePath().normalize();
-    }
-
-    /** The framework properties for the given flags. */
-    Map<String, String> properties() {
-        Map<String, String> properties = new TreeMap<>();
-        values.forEach((flag, value) -> properties.put(flag.key(), value));
-        return properties;
     }
 }

@@ -1,6 +1,7 @@
 package io.osmia.launcher;
 
 import io.osmia.ca.CaException;
+import io.osmia.embed.flags.UsageException;
 import io.osmia.raft.StateException;
 import io.osmia.text.Terminal;
 import java.io.IOException;

@@ -1,5 +1,7 @@
 package io.osmia.launcher;
 
+import io.osmia.embed.flags.NodeFlag;
+import io.osmia.embed.flags.UsageException;
 import io.osmia.wire.UnlockKey;
 import java.nio.file.Path;
 import java.util.ArrayList;

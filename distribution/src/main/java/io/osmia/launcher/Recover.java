@@ -1,6 +1,7 @@
 package io.osmia.launcher;
 
 import io.osmia.ca.OfflineKeys;
+import io.osmia.embed.flags.CertificateFolder;
 import io.osmia.raft.OfflineRecovery;
 import io.osmia.raft.OfflineState;
 import java.io.PrintStream;

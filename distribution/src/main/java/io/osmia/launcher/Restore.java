@@ -1,6 +1,8 @@
 package io.osmia.launcher;
 
 import io.osmia.ca.RestoredNode;
+import io.osmia.embed.flags.CertificateFolder;
+import io.osmia.embed.flags.UsageException;
 import io.osmia.raft.Backup;
 import io.osmia.raft.OfflineRecovery;
 import io.osmia.wire.ObjectIds;

@@ -1,5 +1,7 @@
 package io.osmia.launcher;
 
+import io.osmia.embed.flags.NodeFlag;
+import io.osmia.embed.flags.UsageException;
 import io.osmia.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;

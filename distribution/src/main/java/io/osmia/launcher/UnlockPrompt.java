@@ -1,5 +1,9 @@
 package io.osmia.launcher;
 
+import io.osmia.embed.flags.CertificateFolder;
+import io.osmia.embed.flags.FlagRules;
+import io.osmia.embed.flags.NodeFlag;
+import io.osmia.embed.flags.UsageException;
 import java.io.Console;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,10 +20,10 @@ final class UnlockPrompt {
 
     private UnlockPrompt() {}
 
-    /** Adds the answer to the properties. Does nothing when the key file is not encrypted or there is no terminal. */
-    static void complete(Map<String, String> properties, Path stateDir, @Nullable Console console)
+    /** Adds the answer to the flags. Does nothing when the key file is not encrypted or there is no terminal. */
+    static void complete(Map<NodeFlag, String> flags, Path stateDir, @Nullable Console console)
             throws UsageException {
-        if (console == null || !console.isTerminal() || properties.containsKey(NodeFlag.UNLOCK_KEY.key())) {
+        if (console == null || !console.isTerminal() || flags.containsKey(NodeFlag.UNLOCK_KEY)) {
             return;
         }
         if (isLocked(stateDir)) {
@@ -28,7 +32,7 @@ final class UnlockPrompt {
                     .map(SecretFlags::pasted)
                     .orElse("");
             FlagRules.check(NodeFlag.UNLOCK_KEY, key);
-            properties.put(NodeFlag.UNLOCK_KEY.key(), key);
+            flags.put(NodeFlag.UNLOCK_KEY, key);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.osmia.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.embed.NodeState;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -27,8 +28,6 @@ class ExitMessageTest {
     @AfterEach
     void restore() {
         System.setErr(standardError);
-        System.clearProperty(ExitMessage.EXIT_REASON);
-        System.clearProperty(ExitMessage.READY);
         for (Handler handler : root.getHandlers()) {
             root.removeHandler(handler);
         }
@@ -37,11 +36,14 @@ class ExitMessageTest {
         }
     }
 
+    private static NodeState ended(String failure) {
+        return new NodeState(NodeState.Phase.ENDED, NodeState.Role.NONE, "", failure);
+    }
+
     @Test
     void theReasonOfTheEndIsTheLastLine() {
-        System.setProperty(ExitMessage.EXIT_REASON, "the port is taken; give another");
         root.info("strategy spread is gone");
-        ExitMessage.say(err);
+        ExitMessage.say(ended("the port is taken; give another"), err);
         root.severe("a thread that still runs");
         assertThat(written.toString(StandardCharsets.UTF_8))
                 .contains("strategy spread is gone")
@@ -49,26 +51,8 @@ class ExitMessageTest {
     }
 
     @Test
-    void theFrameworkIsNotHeardOnceTheNodeHasGivenUp() {
-        PrintStream out = ExitMessage.untilThen(err, () -> false);
-        out.println("before");
-        System.setProperty(ExitMessage.EXIT_REASON, "the port is taken");
-        out.println("WARN : Could not get service");
-        assertThat(written.toString(StandardCharsets.UTF_8)).isEqualTo("before\n");
-    }
-
-    @Test
-    void theFrameworkIsHeardDuringAStopOnlyIfTheStartWasComplete() {
-        PrintStream out = ExitMessage.untilThen(err, () -> true);
-        out.println("ERROR : Error during instantiation");
-        System.setProperty(ExitMessage.READY, "true");
-        out.println("ERROR : The deactivate method has thrown");
-        assertThat(written.toString(StandardCharsets.UTF_8)).isEqualTo("ERROR : The deactivate method has thrown\n");
-    }
-
-    @Test
     void aNodeThatWasToldToStopSaysNothing() {
-        ExitMessage.say(err);
+        ExitMessage.say(ended(""), err);
         assertThat(written.toString(StandardCharsets.UTF_8)).isEmpty();
     }
 }

@@ -3,6 +3,8 @@ package io.osmia.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.osmia.ca.NodeCertificates;
+import io.osmia.embed.flags.FlagRules;
+import io.osmia.embed.flags.UsageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +28,7 @@ class JoiningFlagsTest {
     private Path folder;
 
     private static Map<String, String> parse(Map<String, String> env, String... args) throws UsageException {
-        return NodeCommandLine.parse(List.of(args), env).properties();
+        return Keys.of(NodeCommandLine.parse(List.of(args), env));
     }
 
     private static void refuses(String message, Map<String, String> env, String... args) {
@@ -159,10 +161,10 @@ class JoiningFlagsTest {
     void whatBecameOfItsTokenDoesNotMatterToANodeThatHasJoined() throws UsageException {
         for (String word : List.of("--join-token=@" + folder.resolve("gone"), "--join-token=SWMTKN-1-old")) {
             NodeCommandLine words = NodeCommandLine.read(List.of("--join-addr=h:1", word));
-            assertThat(words.complete(Map.of(), true).properties()).isEqualTo(Map.of("osmia.join.addr", "h:1"));
+            assertThat(Keys.of(words.complete(Map.of(), true))).isEqualTo(Map.of("osmia.join.addr", "h:1"));
             assertThatThrownBy(() -> words.complete(Map.of(), false)).isInstanceOf(UsageException.class);
         }
-        assertThat(NodeCommandLine.read(List.of()).complete(Map.of("OSMIA_JOIN_TOKEN", TOKEN), true).properties())
+        assertThat(Keys.of(NodeCommandLine.read(List.of()).complete(Map.of("OSMIA_JOIN_TOKEN", TOKEN), true)))
                 .isEmpty();
     }
 

@@ -2,6 +2,8 @@ package io.osmia.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import io.osmia.embed.flags.NodeFlag;
+import io.osmia.embed.flags.UsageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,15 +50,15 @@ class NodeCommandLineTest {
 
     @Test
     void onlyWhatWasGivenIsSet() throws UsageException {
-        assertThat(parse("--state-dir", "/s").properties()).isEqualTo(Map.of("osmia.state.dir", "/s"));
+        assertThat(Keys.of(parse("--state-dir", "/s"))).isEqualTo(Map.of("osmia.state.dir", "/s"));
     }
 
     @Test
     void aValueFollowsOrStandsBehindAnEqualsSign() throws UsageException {
         Map<String, String> expected = Map.of("osmia.hostname", "a=b", "osmia.listen.remote", "[::1]:0");
 
-        assertThat(parse("--hostname", "a=b", "--listen-remote-api", "[::1]:0").properties()).isEqualTo(expected);
-        assertThat(parse("--hostname=a=b", "--listen-remote-api=[::1]:0").properties()).isEqualTo(expected);
+        assertThat(Keys.of(parse("--hostname", "a=b", "--listen-remote-api", "[::1]:0"))).isEqualTo(expected);
+        assertThat(Keys.of(parse("--hostname=a=b", "--listen-remote-api=[::1]:0"))).isEqualTo(expected);
     }
 
     @Test
@@ -66,9 +68,9 @@ class NodeCommandLineTest {
 
     @Test
     void aSwitchNeedsNoValueAndTakesTrueAndFalse() throws UsageException {
-        assertThat(parse("--allow-host-processes", "--stop-tasks-on-exit").properties())
+        assertThat(Keys.of(parse("--allow-host-processes", "--stop-tasks-on-exit")))
                 .isEqualTo(Map.of("osmia.process.enabled", "true", "osmia.stop.tasks", "true"));
-        assertThat(parse("--allow-host-processes=false").properties())
+        assertThat(Keys.of(parse("--allow-host-processes=false")))
                 .isEqualTo(Map.of("osmia.process.enabled", "false"));
         refuses("--allow-host-processes is true or false, not 'yes'", "--allow-host-processes=yes");
     }
@@ -121,13 +123,13 @@ class NodeCommandLineTest {
     @ParameterizedTest
     @ValueSource(strings = {"0.0.0.0:4242", ":4242", "host:0", "[::]:65535"})
     void addressesOfAllKindsAreTaken(String address) throws UsageException {
-        assertThat(parse("--listen-remote-api", address).properties())
+        assertThat(Keys.of(parse("--listen-remote-api", address)))
                 .isEqualTo(Map.of("osmia.listen.remote", address));
     }
 
     @Test
     void metricsAreServedWhereThisIsSaid() throws UsageException {
-        assertThat(parse("--listen-metrics", ":9090").properties()).isEqualTo(Map.of("osmia.metrics.listen", ":9090"));
+        assertThat(Keys.of(parse("--listen-metrics", ":9090"))).isEqualTo(Map.of("osmia.metrics.listen", ":9090"));
         refuses("--listen-metrics takes HOST:PORT, not '9090'", "--listen-metrics", "9090");
     }
 
@@ -135,7 +137,7 @@ class NodeCommandLineTest {
     void choicesAreNamed() throws UsageException {
         refuses("--availability is one of active, pause, drain, not 'Active'", "--availability", "Active");
         refuses("--log-level is one of error, warn, info, debug, not 'all'", "--log-level=all");
-        assertThat(parse("--availability", "drain", "--log-level=debug").properties())
+        assertThat(Keys.of(parse("--availability", "drain", "--log-level=debug")))
                 .isEqualTo(Map.of("osmia.availability", "drain", "osmia.log.level", "debug"));
     }
 

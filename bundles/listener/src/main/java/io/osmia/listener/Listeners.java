@@ -63,8 +63,6 @@ final class Listeners {
      * @param grace time for unary calls to finish when the listeners stop
      */
     Listeners(NodeSettings settings, Credentials credentials, Services services, Clock clock, Duration grace) {
-        Tls.overlookServerNames();
-        Tls.issueNoTickets();
         this.settings = settings;
         this.credentials = credentials;
         this.services = services;

@@ -45,6 +45,11 @@ import org.jspecify.annotations.Nullable;
 /** A manager's listeners on loopback and a real unix socket, and clients of every kind. */
 final class ListenerFixture implements AutoCloseable {
 
+    static {
+        // As bin/osmia does for a node. The JDK reads it when its TLS is first used.
+        System.setProperty("jdk.tls.server.disableExtensions", "server_name");
+    }
+
     static final String NODE = "nodenodenodenodenodenode1";
     static final String CLUSTER = "clusterclusterclustercl01";
 

@@ -17,20 +17,11 @@ import java.util.function.Supplier;
 /** Answers {@code GET /metrics}, and nothing else. */
 final class MetricsServer implements AutoCloseable {
 
-    static final int CONNECTIONS = 16;
-
     private static final String PATH = "/metrics";
     private static final String PLAIN = "text/plain; charset=utf-8";
     private static final int OK = 200;
     private static final int NOT_FOUND = 404;
     private static final int METHOD_NOT_ALLOWED = 405;
-
-    static {
-        // The JDK's server reads its limits once in a process, and has none for these by default. Times are in seconds.
-        limit("jdk.httpserver.maxConnections", CONNECTIONS);
-        limit("sun.net.httpserver.maxReqTime", 10);
-        limit("sun.net.httpserver.maxRspTime", 30);
-    }
 
     private final Supplier<MetricSnapshots> metrics;
     private final PrometheusTextFormatWriter format = PrometheusTextFormatWriter.create();
@@ -50,12 +41,6 @@ final class MetricsServer implements AutoCloseable {
         server.setExecutor(threads);
         server.createContext("/", this::answer);
         server.start();
-    }
-
-    private static void limit(String property, int value) {
-        if (System.getProperty(property) == null) {
-            System.setProperty(property, Integer.toString(value));
-        }
     }
 
     private static HttpServer listen(HostPort address) throws IOException {

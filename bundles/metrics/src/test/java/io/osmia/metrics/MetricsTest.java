@@ -40,6 +40,13 @@ import org.junit.jupiter.api.Test;
 @DisplayName("rule 9.4")
 class MetricsTest {
 
+    private static final int CONNECTIONS = 16;
+
+    static {
+        // As bin/osmia does for a node. The JDK reads it once.
+        System.setProperty("jdk.httpserver.maxConnections", "" + CONNECTIONS);
+    }
+
     private record Ids(String nodeId, String clusterId) implements WorkerRole, ManagerRole {}
 
     private record Settings(String listenMetrics) implements NodeSettings {
@@ -211,7 +218,7 @@ class MetricsTest {
         List<Socket> open = new ArrayList<>();
         try {
             int refused = 0;
-            for (int i = 0; i < MetricsServer.CONNECTIONS + 1; i++) {
+            for (int i = 0; i < CONNECTIONS + 1; i++) {
                 Socket socket = new Socket(address.host(), address.port());
                 open.add(socket);
                 socket.setSoTimeout(60_000);

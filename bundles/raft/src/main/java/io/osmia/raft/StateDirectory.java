@@ -15,6 +15,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,10 +29,18 @@ public final class StateDirectory implements AutoCloseable {
     /** Only the owner has access: files below have everything that services are given, also secrets. */
     private static final Set<PosixFilePermission> OWNER = PosixFilePermissions.fromString("rwx------");
 
+    /**
+     * The directories that this process holds, by real path. A second node must not open their lock files: closing any descriptor
+     * of a file releases the process's lock on it.
+     */
+    private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
+
     private final Path path;
+    private final Path real;
     private final FileChannel channel;
 
-    private StateDirectory(Path path, FileChannel channel) {
+    private StateDirectory(Path path, Path real, FileChannel channel) {
+        this.real = real;
         this.path = path;
         this.channel = channel;
     }
@@ -47,7 +56,7 @@ public final class StateDirectory implements AutoCloseable {
         create(directory);
         FormatFile format = new FormatFile(directory);
         boolean fresh = format.check().isEmpty();
-        StateDirectory held = new StateDirectory(directory, lock(directory.resolve(LOCK)));
+        StateDirectory held = hold(directory);
         try {
             // The content is checked only under the lock, because a running node creates and deletes files.
             new AccessCheck(directory).checkContent();
@@ -85,6 +94,29 @@ public final class StateDirectory implements AutoCloseable {
         }
     }
 
+    private static StateDirectory hold(Path directory) {
+        Path real;
+        try {
+            real = directory.toRealPath();
+        } catch (IOException e) {
+            throw new StateException(directory, "cannot be locked: " + reason(e), e);
+        }
+        if (!HELD.add(real)) {
+            throw inUse(directory, " (pid " + ProcessHandle.current().pid() + ")");
+        }
+        try {
+            return new StateDirectory(directory, real, lock(directory.resolve(LOCK)));
+        } catch (StateException e) {
+            HELD.remove(real);
+            throw e;
+        }
+    }
+
+    private static StateException inUse(Path directory, String holder) {
+        return new StateException(
+                directory, "is in use by another node" + holder + "; stop that node first, or use another --state-dir");
+    }
+
     private static FileChannel lock(Path file) {
         FileChannel channel = null;
         try {
@@ -92,8 +124,7 @@ public final class StateDirectory implements AutoCloseable {
                     file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
             @Nullable FileLock lock = tryLock(channel);
             if (lock == null) {
-                throw new StateException(file.resolveSibling(""), "is in use by another node" + holder(channel)
-                        + "; stop that node first, or use another --state-dir");
+                throw inUse(file.resolveSibling(""), holder(channel));
             }
             channel.truncate(0);
             channel.write(StandardCharsets.UTF_8.encode(ProcessHandle.current().pid() + "\n"), 0);
@@ -159,7 +190,10 @@ public final class StateDirectory implements AutoCloseable {
     }
 
     @Override
-    public void close() {
-        close(channel);
+    public synchronized void close() {
+        if (channel.isOpen()) {
+            close(channel);
+            HELD.remove(real);
+        }
     }
 }

@@ -61,9 +61,10 @@ class LayersTest {
             Map.entry("network", Set.of("agent", "transport", "wire", "roles", "api")),
             Map.entry("plugins", Set.of("checks", "transport", "wire", "roles", "api")),
             Map.entry("node", Set.of("agent", "ca", "raft", "roles", "store", "text", "transport", "wire")),
-            // The launcher locks the state directory before the framework exists, and has commands for the directory of
-            // a stopped node and for its machine.
-            Map.entry("launcher", Set.of("ca", "network", "raft", "roles", "text", "wire")),
+            // It locks the state directory before the framework exists.
+            Map.entry("embed", Set.of("api", "client", "raft", "roles", "text", "wire")),
+            // The launcher has commands for the directory of a stopped node and for its machine.
+            Map.entry("launcher", Set.of("ca", "embed", "network", "raft", "roles", "text", "wire")),
             Map.entry("client", Set.of("text", "transport", "wire")),
             // The module docker serves the Docker Engine API.
             Map.entry("docker", Set.of("client", "listener", "wire", "roles")),

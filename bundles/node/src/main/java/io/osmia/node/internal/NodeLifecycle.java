@@ -114,7 +114,7 @@ public final class NodeLifecycle {
             // The outermost handler of the thread: a node that cannot open its state must stop rather than look like a
             // running one.
             if (!stopping) {
-                FatalStop.because(e, context);
+                new OwnerReports(context).failed(e);
             }
         }
     }

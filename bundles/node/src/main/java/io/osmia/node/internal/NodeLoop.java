@@ -150,7 +150,7 @@ final class NodeLoop implements AutoCloseable {
                     return;
                 }
                 case NodeEvent.Failed(var why) -> {
-                    FatalStop.because(new IllegalStateException(why), context);
+                    new OwnerReports(context).failed(new IllegalStateException(why));
                     return;
                 }
                 case NodeEvent.Led(var life, var term) when isCurrent(life) -> current().led(term, this::found);
@@ -166,8 +166,13 @@ final class NodeLoop implements AutoCloseable {
                 }
                 default -> LOG.debug("node: ignoring {}, an event from an earlier period as a manager", event);
             }
-            notice.text(state instanceof State.Managing).ifPresent(ReadyNotice::announce);
+            notice.text(state instanceof State.Managing).ifPresent(this::announce);
         }
+    }
+
+    private void announce(String ready) {
+        LOG.info("node: {}", ready);
+        new OwnerReports(context).ready();
     }
 
     private @Nullable NodeEvent next() throws InterruptedException {

@@ -2,16 +2,9 @@ package io.osmia.node.internal;
 
 import java.nio.file.Path;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** Logs once that the node is ready, with the next command to try, for users who run it in the foreground. */
+/** The notice that the node is ready, with the next command to try, for users who run it in the foreground. */
 final class ReadyNotice {
-
-    /** System property by which the launcher distinguishes a normal stop from an aborted start. */
-    private static final String READY = "osmia.ready";
-
-    private static final Logger LOG = LoggerFactory.getLogger(NodeLoop.class);
 
     private final Path socket;
     private boolean serves;
@@ -42,11 +35,5 @@ final class ReadyNotice {
         return Optional.of(manager
                 ? "ready, and accepts commands on " + socket + "; try 'osmia --socket \"" + socket + "\" node ls'"
                 : "ready, and takes tasks; a worker accepts no commands, so ask a manager: osmia node ls");
-    }
-
-    /** Logs the text, and sets the system property for the launcher. */
-    static void announce(String text) {
-        System.setProperty(READY, "true");
-        LOG.info("node: {}", text);
     }
 }

@@ -18,6 +18,7 @@ import io.osmia.plugins.internal.trust.SignatureCheck;
 import io.osmia.plugins.internal.trust.SignaturePolicy;
 import io.osmia.plugins.internal.trust.Signer;
 import io.osmia.roles.ExecutorExchange;
+import io.osmia.roles.NodeOwner;
 import io.osmia.roles.NodeSettings;
 import io.osmia.roles.PluginFaults;
 import io.osmia.roles.PluginPolicy;
@@ -95,7 +96,10 @@ public final class PluginWatch implements BindableService {
 
     @Activate
     public PluginWatch(
-            BundleContext context, @Reference NodeSettings settings, @Reference PluginOrders orders)
+            BundleContext context,
+            @Reference NodeSettings settings,
+            @Reference PluginOrders orders,
+            @Reference(cardinality = ReferenceCardinality.OPTIONAL) @Nullable NodeOwner owner)
             throws IOException {
         this.shipped = Path.of(property(context, "osmia.plugins.shipped"));
         this.distribution = Path.of(property(context, "osmia.home"), "plugins");
@@ -132,7 +136,7 @@ public final class PluginWatch implements BindableService {
         if (context.getBundle(0).getState() == Bundle.ACTIVE) {
             frameworkStarted.countDown();
         }
-        this.thread = Thread.ofPlatform().name("plugins").daemon(true).start(this::run);
+        this.thread = Thread.ofPlatform().name("plugins").daemon(true).start(() -> run(owner));
         this.following = Thread.ofPlatform().name("plugins-of-cluster").daemon(true).start(() -> follow(follower));
         orders.serve(service, rules -> {
             policy.heard(rules.getSigned());
@@ -217,15 +221,21 @@ public final class PluginWatch implements BindableService {
         following.join(Duration.ofSeconds(5));
     }
 
-    private void run() {
+    private void run(@Nullable NodeOwner owner) {
         try {
             frameworkStarted.await();
-            while (!closed) {
+            if (owner != null && owner.isStopping()) {
+                return; // loading the plugins would delay the end, and its log would hide the reason
+            }
+            for (boolean first = true; !closed; first = false) {
                 try {
                     plugins.look();
                 } catch (Throwable e) {
                     // Catches everything, because plugins run on this thread; the next scan tries again.
                     LOG.error("plugins: cannot scan the plugin folders", e);
+                }
+                if (first && owner != null) {
+                    owner.pluginsLoaded();
                 }
                 @Nullable WatchKey key = watch.poll(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
                 if (key != null) {

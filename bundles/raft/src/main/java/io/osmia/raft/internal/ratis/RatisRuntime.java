@@ -4,7 +4,6 @@ import io.osmia.raft.internal.transport.NoTransport;
 import io.osmia.raft.internal.transport.TlsTransport;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.metrics.MetricRegistries;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.ExitUtils;
@@ -13,9 +12,19 @@ import org.apache.ratis.util.ReflectionUtils;
 /** Reverts the process-wide settings that Ratis makes, and gives it the class loader that it needs. */
 final class RatisRuntime {
 
-    private static final AtomicBoolean REPORTED = new AtomicBoolean();
+    private static boolean prepared; // guarded by the class
 
     private RatisRuntime() {}
+
+    /** Only once, and under a lock: a second node of the process would otherwise restore Ratis's handler. */
+    private static synchronized void prepare() {
+        if (!prepared) {
+            restoreProcessSettings();
+            showTransports();
+            reportNothing();
+            prepared = true;
+        }
+    }
 
     /**
      * Ratis ends the process when its port is taken or a thread dies, and takes over the handler for uncaught exceptions. In
@@ -44,9 +53,7 @@ final class RatisRuntime {
 
     /** Without any reporter Ratis starts JMX for its metrics, which costs a start of the node time and has no reader. */
     private static void reportNothing() {
-        if (REPORTED.compareAndSet(false, true)) {
-            MetricRegistries.global().addReporterRegistration(registry -> {}, registry -> {});
-        }
+        MetricRegistries.global().addReporterRegistration(registry -> {}, registry -> {});
     }
 
     /**
@@ -58,9 +65,7 @@ final class RatisRuntime {
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(RaftServer.class.getClassLoader());
         try {
-            restoreProcessSettings();
-            showTransports();
-            reportNothing();
+            prepare();
             return action.call();
         } finally {
             thread.setContextClassLoader(before);

@@ -1,4 +1,4 @@
-package io.osmia.launcher;
+package io.osmia.embed.flags;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -8,28 +8,28 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 
-/** The certificate files in a state directory, read with the JDK alone: the bundles are not on the launcher's class path. */
-record CertificateFolder(Path folder) {
+/** The certificate files in a state directory. */
+public record CertificateFolder(Path folder) {
 
-    static CertificateFolder of(Path stateDir) {
+    public static CertificateFolder of(Path stateDir) {
         return new CertificateFolder(stateDir.resolve("certificates"));
     }
 
-    Path certificate() {
+    public Path certificate() {
         return folder.resolve("swarm-node.crt");
     }
 
-    Path key() {
+    public Path key() {
         return folder.resolve("swarm-node.key");
     }
 
     /** Whether there is a certificate or a key, so that the node has already joined or founded a cluster. */
-    boolean holdsNode() {
+    public boolean holdsNode() {
         return Files.exists(key()) || Files.exists(certificate());
     }
 
     /** The node's own certificate. */
-    X509Certificate read() throws IOException {
+    public X509Certificate read() throws IOException {
         try (InputStream in = Files.newInputStream(certificate())) {
             return (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(in);
         } catch (CertificateException e) {

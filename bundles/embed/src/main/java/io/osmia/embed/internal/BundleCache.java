@@ -1,4 +1,4 @@
-package io.osmia.launcher;
+package io.osmia.embed.internal;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

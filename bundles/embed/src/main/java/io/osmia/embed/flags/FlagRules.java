@@ -1,4 +1,4 @@
-package io.osmia.launcher;
+package io.osmia.embed.flags;
 
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Validates the values of flags and their combinations. Flags that cannot take effect are refused. */
-final class FlagRules {
+public final class FlagRules {
 
     private static final int GREATEST_PORT = 65_535;
 
@@ -20,7 +20,7 @@ final class FlagRules {
 
     private FlagRules() {}
 
-    static void check(NodeFlag flag, String value) throws UsageException {
+    public static void check(NodeFlag flag, String value) throws UsageException {
         switch (flag) {
             case LISTEN_REMOTE_API, ADVERTISE_REMOTE_API, LISTEN_RAFT_API, ADVERTISE_RAFT_API, LISTEN_SSH,
                     LISTEN_METRICS, LISTEN_DOCKER ->
@@ -48,11 +48,23 @@ final class FlagRules {
                     throw new UsageException(flag.flag() + " needs a value");
                 }
             }
-            case ALLOW_HOST_PROCESSES, STOP_TASKS_ON_EXIT, AUTOLOCK, FORCE_NEW_CLUSTER -> {}
+            case ALLOW_HOST_PROCESSES, STOP_TASKS_ON_EXIT, AUTOLOCK, FORCE_NEW_CLUSTER -> {
+                if (!value.equals("true") && !value.equals("false")) {
+                    throw new UsageException(flag.flag() + " is true or false, not '" + value + "'");
+                }
+            }
         }
     }
 
-    static void checkTogether(Map<NodeFlag, String> values) throws UsageException {
+    /** Checks each value, and their combination. */
+    public static void checkAll(Map<NodeFlag, String> values) throws UsageException {
+        for (Map.Entry<NodeFlag, String> given : values.entrySet()) {
+            check(given.getKey(), given.getValue());
+        }
+        checkTogether(values);
+    }
+
+    private static void checkTogether(Map<NodeFlag, String> values) throws UsageException {
         boolean joins = values.containsKey(NodeFlag.JOIN_ADDR);
         if (values.containsKey(NodeFlag.JOIN_TOKEN) && !joins) {
             throw new UsageException(
@@ -72,7 +84,7 @@ final class FlagRules {
     }
 
     /** A node that has a certificate needs no token any more; it may be started with the same arguments as before. */
-    static void checkJoining(Map<NodeFlag, String> values, Path stateDir) throws UsageException {
+    public static void checkJoining(Map<NodeFlag, String> values, Path stateDir) throws UsageException {
         boolean joins = values.containsKey(NodeFlag.JOIN_ADDR);
         if (joins && !values.containsKey(NodeFlag.JOIN_TOKEN) && !CertificateFolder.of(stateDir).holdsNode()) {
             throw new UsageException("--join-addr needs --join-token (or " + NodeFlag.JOIN_TOKEN.variable()

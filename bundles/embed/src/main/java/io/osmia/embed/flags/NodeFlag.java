@@ -1,11 +1,12 @@
-package io.osmia.launcher;
+package io.osmia.embed.flags;
 
+import io.osmia.text.Nearest;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
 /** The flags of {@code osmia node}. Each one sets the corresponding configuration key. */
-enum NodeFlag {
+public enum NodeFlag {
     STATE_DIR("--state-dir", "DIR", "osmia.state.dir", "directory of this node's state; short: -d"),
     LISTEN_REMOTE_API(
             "--listen-remote-api",
@@ -91,16 +92,23 @@ enum NodeFlag {
         this.help = help;
     }
 
-    static Optional<NodeFlag> of(String flag) {
+    public static Optional<NodeFlag> of(String flag) {
         return Arrays.stream(values()).filter(f -> f.flag.equals(flag)).findFirst();
     }
 
-    String flag() {
+    /** @throws UsageException with the nearest flag, when there is none of this name */
+    public static NodeFlag named(String name) throws UsageException {
+        return of(name).orElseThrow(() -> new UsageException("unknown flag " + name + Nearest.withHint(
+                Nearest.question(name, Arrays.stream(values()).map(NodeFlag::flag).toList()),
+                "'osmia node --help' lists the flags")));
+    }
+
+    public String flag() {
         return flag;
     }
 
     /** Name of the framework property for the value. */
-    String key() {
+    public String key() {
         return key;
     }
 
@@ -108,20 +116,25 @@ enum NodeFlag {
      * Whether the value is a secret. Because other users can see command lines, it can also be read from a file, {@code
      * @path}, or from the environment.
      */
-    boolean isSecret() {
+    public boolean isSecret() {
         return this == JOIN_TOKEN || this == UNLOCK_KEY;
     }
 
     /** The environment variable that can replace a secret flag. */
-    String variable() {
+    public String variable() {
         return "OSMIA_" + flag.substring(2).toUpperCase(Locale.ROOT).replace('-', '_');
     }
 
-    boolean takesArgument() {
+    public boolean takesArgument() {
         return !argument.isEmpty();
     }
 
-    String usage() {
-        return Help.flag(takesArgument() ? flag + " " + argument : flag, help);
+    /** The flag with the placeholder of its argument. */
+    public String usage() {
+        return takesArgument() ? flag + " " + argument : flag;
+    }
+
+    public String help() {
+        return help;
     }
 }
