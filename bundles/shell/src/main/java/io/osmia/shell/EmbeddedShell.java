@@ -15,14 +15,11 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -99,16 +96,6 @@ public final class EmbeddedShell {
     }
 
     private Surroundings surroundings(InputStream in, PrintStream out, PrintStream err) {
-        return new Surroundings(in, out, err, Map.of("SWARM_SOCKET", socket.toString()), "", InstantSource.system(),
-                EmbeddedShell::sleep, place -> manager);
-    }
-
-    private static void sleep(Duration pause) {
-        try {
-            Thread.sleep(pause);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CancellationException("interrupted");
-        }
+        return Surroundings.inNode(in, out, err, Map.of("SWARM_SOCKET", socket.toString()), manager);
     }
 }

@@ -3,6 +3,7 @@ package io.osmia.shell;
 import io.osmia.client.connect.Connections;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.shell.internal.text.AtTerminal.Screen;
+import io.osmia.shell.internal.thin.ThinClient;
 import io.osmia.text.Terminal;
 import java.io.BufferedOutputStream;
 import java.io.File;
@@ -14,6 +15,7 @@ import java.io.PrintStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -26,14 +28,23 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] args) {
-        configureNetty();
-        // The logs of libraries would only clutter the command's output.
-        Logger.getLogger("").setLevel(Level.OFF);
         PrintStream out = stream(FileDescriptor.out, 1);
         PrintStream err = stream(FileDescriptor.err, 2);
         if (AtTerminal.is(err)) {
             Runtime.getRuntime().addShutdownHook(new Thread(() -> endLine(err), "osmia-signal"));
         }
+        int code =
+                new ThinClient(out, err, System.getenv()).run(List.of(args)).orElseGet(() -> runHere(out, err, args));
+        out.flush();
+        err.flush();
+        // exit() would wait for the event loop, and run the shutdown hooks that are meant for signals.
+        Runtime.getRuntime().halt(code);
+    }
+
+    private static int runHere(PrintStream out, PrintStream err, String[] args) {
+        configureNetty();
+        // The logs of libraries would only clutter the command's output.
+        Logger.getLogger("").setLevel(Level.OFF);
         Surroundings surroundings = new Surroundings(
                 System.in,
                 out,
@@ -43,11 +54,7 @@ public final class Main {
                 InstantSource.system(),
                 pause -> LockSupport.parkNanos(pause.toNanos()),
                 new Connections());
-        int code = new Shell(surroundings).run(args);
-        out.flush();
-        err.flush();
-        // exit() would wait for the event loop, and run the shutdown hooks that are meant for signals.
-        Runtime.getRuntime().halt(code);
+        return new Shell(surroundings).run(args);
     }
 
     /** Turns off features of netty that cost start time and are of no use to a process of half a second. */

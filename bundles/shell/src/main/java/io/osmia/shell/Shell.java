@@ -1,7 +1,12 @@
 package io.osmia.shell;
 
+import io.grpc.Channel;
 import io.osmia.shell.internal.command.CommandContext;
 import io.osmia.shell.internal.command.CommandRunner;
+import io.osmia.shell.internal.thin.ThinCall;
+import java.io.IOException;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
 
 /** Runs one command of the command line. */
 public final class Shell {
@@ -10,6 +15,15 @@ public final class Shell {
 
     public Shell(Surroundings surroundings) {
         this.surroundings = surroundings;
+    }
+
+    /**
+     * Inside a manager: runs or declines the command of a thin client.
+     *
+     * @param socket the manager's control socket, for messages that name it
+     */
+    public static void serveThinClient(SocketChannel connection, Channel manager, Path socket) throws IOException {
+        new ThinCall(connection, manager, socket).serve();
     }
 
     /** Runs the command that the words name; errors are one line on standard error. Returns the exit code. */

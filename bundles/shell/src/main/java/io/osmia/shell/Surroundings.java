@@ -1,11 +1,13 @@
 package io.osmia.shell;
 
+import io.grpc.Channel;
 import io.osmia.client.connect.Connector;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 
 /**
@@ -29,4 +31,21 @@ public record Surroundings(
         String home,
         InstantSource clock,
         Consumer<Duration> pause,
-        Connector connector) {}
+        Connector connector) {
+
+    /** For a command inside a node: it calls this manager whatever it names, and an interrupt ends its pauses. */
+    public static Surroundings inNode(InputStream in, PrintStream out, PrintStream err, Map<String, String> environment,
+            Channel manager) {
+        return new Surroundings(in, out, err, environment, "", InstantSource.system(), Surroundings::sleep,
+                place -> manager);
+    }
+
+    private static void sleep(Duration pause) {
+        try {
+            Thread.sleep(pause);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CancellationException("interrupted");
+        }
+    }
+}

@@ -9,6 +9,7 @@ import io.osmia.itests.harness.Services;
 import io.osmia.itests.harness.Tmux;
 import io.osmia.itests.harness.Wanted;
 import io.osmia.wire.swarmkit.GetNodeRequest;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,6 +54,13 @@ class ShellIT {
     static void end() throws Exception {
         if (node != null) {
             node.close();
+        }
+    }
+
+    @Nested
+    class ThinClient extends ThinClientCases {
+        ThinClient() throws IOException {
+            super(node, dir);
         }
     }
 

@@ -35,6 +35,13 @@ public final class SocketPath {
         return named.isEmpty() ? Optional.empty() : Optional.of(Path.of(named).toAbsolutePath());
     }
 
+    /** The chosen socket, if it was discovered outside the default state directory. */
+    public static Optional<Path> found(@Nullable Path asked, Map<String, String> environment) {
+        return named(asked, environment).isPresent()
+                ? Optional.empty()
+                : Optional.of(chosen(null, environment)).filter(path -> !path.startsWith(usualStateDir(environment)));
+    }
+
     /** The default sockets: of a node without flags, of quickstart, and of SwarmKit. */
     static List<Path> usual(Map<String, String> environment) {
         Path quickstart = state(environment, QUICKSTART).resolve(NAME);

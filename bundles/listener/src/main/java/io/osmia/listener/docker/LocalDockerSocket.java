@@ -8,6 +8,7 @@ import io.osmia.listener.http.internal.HttpListener;
 import io.osmia.roles.ApiUser;
 import io.osmia.roles.Endpoints;
 import io.osmia.roles.NodeSettings;
+import io.osmia.transport.SocketFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -19,8 +19,8 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * Starts the console bundle of a manager on demand: at the first {@code osmia shell}, or at once if SSH is configured. Until
- * then the framework resolves neither that bundle nor the commands, Gogo, JLine and the SSH server.
+ * Starts the console bundle of a manager on demand: at the first {@code osmia shell} or thin client, or at once if SSH is
+ * configured. Until then the framework resolves neither that bundle nor the commands, Gogo, JLine and the SSH server.
  */
 @Component(service = BindableService.class, property = "osmia.listener=local", immediate = true)
 public final class ConsoleLoader extends ShellsGrpc.ShellsImplBase {
@@ -35,7 +35,7 @@ public final class ConsoleLoader extends ShellsGrpc.ShellsImplBase {
         this.bundles = bundles;
         if (!settings.listenSsh().isEmpty()) {
             try {
-                startConsole();
+                startConsole(bundles);
             } catch (BundleException e) {
                 bundles.registerService(StartFailure.class, () -> "ssh: " + e.getMessage(), null);
             }
@@ -43,7 +43,7 @@ public final class ConsoleLoader extends ShellsGrpc.ShellsImplBase {
     }
 
     /** The start is transient, so that the next start of the node is without the console again. */
-    private synchronized void startConsole() throws BundleException {
+    static void startConsole(BundleContext bundles) throws BundleException {
         Arrays.stream(bundles.getBundles())
                 .filter(bundle -> CONSOLE.equals(bundle.getSymbolicName()))
                 .findFirst()
@@ -54,7 +54,7 @@ public final class ConsoleLoader extends ShellsGrpc.ShellsImplBase {
     @Override
     public StreamObserver<ShellInput> open(StreamObserver<ShellOutput> response) {
         try {
-            startConsole();
+            startConsole(bundles);
         } catch (BundleException e) {
             throw Status.FAILED_PRECONDITION.withDescription("the shell cannot start: " + e.getMessage())
                     .asRuntimeException();

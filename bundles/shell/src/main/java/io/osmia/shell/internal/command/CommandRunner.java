@@ -11,6 +11,9 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.OptionalInt;
+import java.util.function.Predicate;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -20,6 +23,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Runs one command, and turns its exceptions into messages and exit codes. */
 public final class CommandRunner {
+
+    private static final int DECLINED = -1;
 
     private final Surroundings surroundings;
     private final CommandContext context;
@@ -33,6 +38,33 @@ public final class CommandRunner {
     public int run(String... given) {
         String[] words = CommandTree.withoutHelpCommand(given);
         CommandTree tree = CommandTree.of(surroundings, context, words);
+        return prepared(tree).execute(words);
+    }
+
+    /**
+     * Runs the command of a thin client, if its words are valid and accepted. Otherwise prints nothing and returns no exit code.
+     *
+     * @param discovered whether the user has not named the socket
+     */
+    public OptionalInt runIf(Predicate<ParseResult> accepts, Path socket, boolean discovered, String... words) {
+        CommandTree tree = CommandTree.of(surroundings, context, words);
+        tree.root().<GlobalOptions>getCommand().chosenByClient(socket, discovered);
+        int code = prepared(tree)
+                .setParameterExceptionHandler((e, given) -> DECLINED)
+                .setExecutionStrategy(parsed -> accepts.test(parsed) ? runAccepted(parsed, tree, words) : DECLINED)
+                .execute(words);
+        return code == DECLINED ? OptionalInt.empty() : OptionalInt.of(code);
+    }
+
+    private int runAccepted(ParseResult parsed, CommandTree tree, String[] words) {
+        try {
+            return unlessRefused(parsed, tree);
+        } catch (ParameterException e) {
+            return wrongUsage(e, words);
+        }
+    }
+
+    private CommandLine prepared(CommandTree tree) {
         CommandLine line = tree.root()
                 .setOut(new PrintWriter(surroundings.out(), true, StandardCharsets.UTF_8))
                 .setErr(new PrintWriter(surroundings.err(), true, StandardCharsets.UTF_8))
@@ -46,7 +78,7 @@ public final class CommandRunner {
                 .setExecutionStrategy(parsed -> unlessRefused(parsed, tree))
                 .setExecutionExceptionHandler((e, command, parsed) -> failed(e, tree.session()));
         HelpLayout.applyTo(line);
-        return line.execute(words);
+        return line;
     }
 
     /** Checks the role, and refuses an unknown subcommand even with --help, for which picocli would show the help of the group. */

@@ -17,6 +17,7 @@ import picocli.CommandLine.ScopeType;
 public final class GlobalOptions implements Runnable {
 
     private @Nullable Path socket;
+    private boolean discovered;
     private boolean noResolve;
     private boolean noTrunc;
     private boolean tls;
@@ -92,6 +93,12 @@ public final class GlobalOptions implements Runnable {
         }
     }
 
+    /** Takes the socket that a thin client has chosen. */
+    void chosenByClient(Path chosen, boolean wasDiscovered) {
+        socket = chosen;
+        discovered = wasDiscovered;
+    }
+
     /** A copy of these options with another socket. */
     GlobalOptions at(Path other) {
         GlobalOptions copy = new GlobalOptions();
@@ -125,11 +132,10 @@ public final class GlobalOptions implements Runnable {
 
     /** The socket if it was discovered outside the default state directory; empty if the user named an address. */
     Optional<Path> found(Map<String, String> environment) {
-        if (host != null || SocketPath.named(socket, environment).isPresent()) {
-            return Optional.empty();
+        if (discovered) {
+            return Optional.ofNullable(socket);
         }
-        Path chosen = SocketPath.chosen(null, environment);
-        return chosen.startsWith(SocketPath.usualStateDir(environment)) ? Optional.empty() : Optional.of(chosen);
+        return host == null ? SocketPath.found(socket, environment) : Optional.empty();
     }
 
     @Nullable

@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
 
 /** {@code osmia version} (rule 10.4.5). */
 @Command(name = "version", description = "Print the version of this command.")
-final class VersionCommand extends SessionCommand {
+public final class VersionCommand extends SessionCommand {
 
     VersionCommand(NodeConnection session) {
         super(session);
@@ -21,7 +21,7 @@ final class VersionCommand extends SessionCommand {
     }
 
     /** Also what {@code osmia --version} prints. */
-    static String[] text() throws IOException {
+    public static String[] text() throws IOException {
         try (InputStream in = VersionCommand.class.getResourceAsStream("version")) {
             String version = in == null ? "unknown" : new String(in.readAllBytes(), StandardCharsets.UTF_8).trim();
             return new String[] {"osmia io.osmia " + version};

@@ -1,7 +1,5 @@
-package io.osmia.listener.docker;
+package io.osmia.transport;
 
-import io.osmia.listener.http.internal.HttpListener;
-import io.osmia.transport.UnixSockets;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -11,12 +9,14 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /** Binds unix sockets in the state directory. The directory is locked, so an existing socket is a stale one. */
-final class SocketFile {
+public final class SocketFile {
+
+    private static final int BACKLOG = 1_024;
 
     private SocketFile() {}
 
     /** @param permissions as {@code ls} shows them */
-    static ServerSocketChannel bind(Path path, String permissions) throws IOException {
+    public static ServerSocketChannel bind(Path path, String permissions) throws IOException {
         if (UnixSockets.isTooLong(path)) {
             throw new IOException(
                     "its path has " + UnixSockets.length(path) + " bytes, and the limit of unix sockets is "
@@ -25,7 +25,7 @@ final class SocketFile {
         Files.deleteIfExists(path);
         ServerSocketChannel socket = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         try {
-            socket.bind(UnixDomainSocketAddress.of(path), HttpListener.BACKLOG);
+            socket.bind(UnixDomainSocketAddress.of(path), BACKLOG);
             Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(permissions));
             return socket;
         } catch (IOException e) {

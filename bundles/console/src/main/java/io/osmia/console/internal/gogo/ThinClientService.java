@@ -1,0 +1,37 @@
+package io.osmia.console.internal.gogo;
+
+import io.grpc.ManagedChannel;
+import io.osmia.roles.Endpoints;
+import io.osmia.roles.NodeSettings;
+import io.osmia.roles.ThinClients;
+import io.osmia.shell.Shell;
+import java.io.IOException;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/** Gives the commands of thin clients the rights of the control socket. */
+@Component(service = ThinClients.class)
+public final class ThinClientService implements ThinClients {
+
+    private final Endpoints endpoints;
+    private final Path socket;
+
+    @Activate
+    public ThinClientService(@Reference NodeSettings settings, @Reference Endpoints endpoints) {
+        this.endpoints = endpoints;
+        this.socket = settings.listenControlApi().toAbsolutePath();
+    }
+
+    @Override
+    public void serve(SocketChannel connection) throws IOException {
+        ManagedChannel manager = endpoints.openHere();
+        try {
+            Shell.serveThinClient(connection, manager, socket);
+        } finally {
+            manager.shutdownNow();
+        }
+    }
+}
