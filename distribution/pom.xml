@@ -193,7 +193,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- The class cache stays out: it fits only the Java that made it. -->
+        <!-- The class caches stay out: they fit only the Java that made them. The package trains its own. -->
         <groupId>org.vafer</groupId>
         <artifactId>jdeb</artifactId>
         <executions>
@@ -221,6 +221,10 @@
                 <data>
                   <type>file</type><src>${osmia.home}/bin/osmia</src>
                   <mapper><type>perm</type><prefix>/usr/lib/osmia/bin</prefix><filemode>755</filemode></mapper>
+                </data>
+                <data>
+                  <type>file</type><src>${osmia.home}/lib/train</src>
+                  <mapper><type>perm</type><prefix>/usr/lib/osmia/lib</prefix><filemode>755</filemode></mapper>
                 </data>
                 <data>
                   <type>directory</type><src>${osmia.home}/conf</src><conffile>true</conffile>

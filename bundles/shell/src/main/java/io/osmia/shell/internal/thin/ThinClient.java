@@ -41,7 +41,7 @@ public final class ThinClient {
     public OptionalInt run(List<String> given) {
         boolean named = given.size() > 2 && Set.of("-s", "--socket").contains(given.getFirst());
         List<String> words = named ? given.subList(2, given.size()) : given;
-        if (!ShortCommands.isListed(words)) {
+        if (!ShortCommands.isListed(words) || namesAnotherNode(words)) {
             return OptionalInt.empty();
         }
         try {
@@ -52,6 +52,17 @@ public final class ThinClient {
         } catch (InvalidPathException e) {
             return OptionalInt.empty();
         }
+    }
+
+    /** The manager would decline such a command, but it should not get to see it. */
+    private static boolean namesAnotherNode(List<String> words) {
+        for (String word : words) {
+            if (word.startsWith("-s") || word.startsWith("--socket") || word.equals("--host")
+                    || word.startsWith("--host=")) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** {@code --env NAME} takes the caller's value. The other variables may be secret, and stay in this process. */
