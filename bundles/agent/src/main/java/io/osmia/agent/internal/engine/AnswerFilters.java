@@ -2,10 +2,13 @@ package io.osmia.agent.internal.engine;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.osmia.wire.engine.EngineRoute;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.osmia.EngineInput.Rights;
+import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 
 /** Removes from the engine's answers the containers that are hidden, and the values that a viewer may not read. */
@@ -15,7 +18,7 @@ final class AnswerFilters {
     interface Filter {
 
         /** False if the document is left out. */
-        boolean apply(JsonElement document);
+        boolean apply(JsonElement document) throws IOException;
     }
 
     private AnswerFilters() {}
@@ -32,8 +35,20 @@ final class AnswerFilters {
             case "GET /events" -> event -> !GoJson.text(event, "Type").equals("container")
                     || scope.shows(GoJson.member(GoJson.member(event, "Actor"), "Attributes"));
             case "GET /containers/{}/json" -> rights == Rights.VIEW ? AnswerFilters::hideEnvironment : null;
+            case "GET /networks/{}" -> network -> hideMembers(network, scope);
             default -> null;
         });
+    }
+
+    private static boolean hideMembers(JsonElement network, ContainerScope scope) throws IOException {
+        if (GoJson.member(network, "Containers") instanceof JsonObject members) {
+            for (String id : List.copyOf(members.keySet())) {
+                if (scope.find(id).isEmpty()) {
+                    members.remove(id);
+                }
+            }
+        }
+        return true;
     }
 
     /** A container cannot have secrets of the cluster, so its passwords are in its environment. */

@@ -13,10 +13,14 @@ import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The framing of HTTP/1.1 for one request to an engine. One thread may write while another reads. */
 public final class EngineConnection implements Closeable {
@@ -27,6 +31,7 @@ public final class EngineConnection implements Closeable {
 
     private final SocketChannel socket;
     private final Buffer in;
+    private final CompletableFuture<@Nullable Void> closed = new CompletableFuture<>();
     private boolean chunked;
     /** Unread bytes of the body or of its current chunk; negative if the body ends with the connection. */
     private long left = -1;
@@ -44,6 +49,15 @@ public final class EngineConnection implements Closeable {
         int buffered() {
             return count - pos;
         }
+    }
+
+    /** Makes reads and writes fail after this time. */
+    EngineConnection within(Duration bound) {
+        var _ = closed.orTimeout(bound.toMillis(), TimeUnit.MILLISECONDS).exceptionally(_ -> {
+            close();
+            return null;
+        });
+        return this;
     }
 
     void write(byte[]... parts) throws IOException {
@@ -145,7 +159,12 @@ public final class EngineConnection implements Closeable {
     }
 
     @Override
-    public void close() throws IOException {
-        socket.close();
+    public void close() {
+        closed.complete(null);
+        try {
+            socket.close();
+        } catch (IOException e) {
+            // The descriptor is released all the same, and no data waits in a buffer.
+        }
     }
 }

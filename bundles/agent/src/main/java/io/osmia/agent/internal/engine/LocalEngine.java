@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -27,12 +28,15 @@ public record LocalEngine(Path socket, int version) {
     private static final Set<String> HEADERS = Set.of("x-registry-auth", "x-registry-config");
     private static final CharMatcher PRINTABLE = CharMatcher.inRange(' ', '~');
 
+    /** Limit for the node's own questions. The request of a client lasts as long as the client waits. */
+    private static final Duration BOUND = Duration.ofMinutes(1);
+
     /** For an engine that names no version. */
     private static final int USUAL_VERSION = 41;
 
     /** Asks the engine for its version. */
     static LocalEngine at(Path socket) throws IOException {
-        try (EngineConnection ping = new EngineConnection(socket)) {
+        try (EngineConnection ping = new EngineConnection(socket).within(BOUND)) {
             ping.write(bytes("GET /_ping HTTP/1.1\r\nHost: docker\r\nConnection: close\r\n\r\n"));
             return new LocalEngine(socket, ping.readAnswer(false).getHeadersList().stream()
                     .filter(header -> header.getName().equalsIgnoreCase("Api-Version"))
@@ -45,7 +49,8 @@ public record LocalEngine(Path socket, int version) {
 
     /** The JSON at this path; empty if the engine has no such object. */
     public Optional<JsonElement> get(String path) throws IOException {
-        try (EngineConnection connection = open(EngineRequest.newBuilder().setMethod("GET").setPath(path).build())) {
+        EngineRequest request = EngineRequest.newBuilder().setMethod("GET").setPath(path).build();
+        try (EngineConnection connection = open(request).within(BOUND)) {
             EngineAnswer answer = connection.readAnswer(false);
             String body = new String(connection.body().readAllBytes(), StandardCharsets.UTF_8);
             if (answer.getStatus() != 200 && answer.getStatus() != 404) {

@@ -22,6 +22,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.nio.channels.ClosedChannelException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
@@ -85,7 +86,8 @@ final class RequestHandler {
             fail(e.getStatus());
         } catch (IOException e) {
             fail(Status.UNAVAILABLE.withDescription(
-                    "the request to the container engine of " + engine.nodeName() + " failed: " + e.getMessage()));
+                    "the request to the container engine of " + engine.nodeName() + " failed: "
+                            + (e instanceof ClosedChannelException ? "it does not answer" : e.getMessage())));
         } catch (RuntimeException e) {
             LOG.warn("a request to the container engine failed", e);
             fail(Status.INTERNAL.withDescription("the request failed on " + engine.nodeName() + ": " + e));
@@ -152,11 +154,7 @@ final class RequestHandler {
         } catch (StatusException | InterruptedException e) {
             LOG.debug("the input of a request to the engine has ended: {}", e.toString());
         }
-        try {
-            connection.close();
-        } catch (IOException e) {
-            LOG.debug("a connection to the engine was not closed: {}", e.toString());
-        }
+        connection.close();
     }
 
     /** False if the engine gets no further input. */
