@@ -49,6 +49,7 @@
     <module>bundles/drivers</module>
     <module>bundles/autoscaler</module>
     <module>bundles/docker-api</module>
+    <module>bundles/dashboard</module>
     <module>bundles/network</module>
     <module>bundles/node</module>
     <module>bundles/orchestrator</module>
@@ -113,6 +114,7 @@
     <bouncycastle.version>1.86</bouncycastle.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <docker-java.version>3.7.1</docker-java.version>
+    <htm.version>3.1.1</htm.version>
     <jline.version>3.30.16</jline.version>
     <!-- Kotlin is the one that OkHttp and Okio were built with; all three are inside one bundle. -->
     <kotlin.version>2.1.21</kotlin.version>
@@ -120,10 +122,12 @@
     <okhttp.version>5.5.1</okhttp.version>
     <okio.version>3.18.1</okio.version>
     <picocli.version>4.7.7</picocli.version>
+    <preact.version>10.28.0</preact.version>
     <prometheus.version>1.10.0</prometheus.version>
     <re2j.version>1.8</re2j.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <sshd.version>2.20.0</sshd.version>
+    <xterm.version>4.9.0</xterm.version>
     <ratis.version>3.3.0</ratis.version>
     <ratis.thirdparty.version>1.1.0</ratis.thirdparty.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -199,6 +203,7 @@
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-control</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-dispatcher</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-metrics</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.osmia</groupId><artifactId>osmia-dashboard</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-docker-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-drivers</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-network</artifactId><version>${project.version}</version></dependency>
@@ -267,6 +272,9 @@
       <dependency><groupId>com.cronutils</groupId><artifactId>cron-utils</artifactId><version>${cron-utils.version}</version></dependency>
 
       <!-- inside bundles/metrics -->
+      <dependency><groupId>org.mvnpm</groupId><artifactId>htm</artifactId><version>${htm.version}</version></dependency>
+      <dependency><groupId>org.webjars.npm</groupId><artifactId>preact</artifactId><version>${preact.version}</version></dependency>
+      <dependency><groupId>org.webjars.npm</groupId><artifactId>xterm</artifactId><version>${xterm.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-config</artifactId><version>${prometheus.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId><version>${prometheus.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-model</artifactId><version>${prometheus.version}</version></dependency>

@@ -35,6 +35,9 @@ final class Callers {
     /** The caller's name, role, way and address, as audit records show them. */
     static final Attributes.Key<AuditRecord> AUDITED = Attributes.Key.create("osmia-audited");
 
+    /** The user that the other attributes were made from. */
+    static final Attributes.Key<ApiUser> USER = Attributes.Key.create("osmia-user");
+
     /** The certificate of the peer; absent if it presented none. */
     static final Attributes.Key<X509Certificate> CERTIFICATE = Attributes.Key.create("osmia-certificate");
 
@@ -125,7 +128,7 @@ final class Callers {
         AuditRecord audited =
                 AuditRecord.newBuilder().setName(name).setRole(role).setWay(user.way()).setAddress(user.address())
                         .build();
-        return Attributes.newBuilder().set(CALLER, caller).set(AUDITED, audited);
+        return Attributes.newBuilder().set(CALLER, caller).set(AUDITED, audited).set(USER, user);
     }
 
     /**

@@ -8,6 +8,7 @@ import io.osmia.wire.osmia.ClientCertificatesGrpc;
 import io.osmia.wire.osmia.ContainerNetworksGrpc;
 import io.osmia.wire.osmia.ContainersGrpc;
 import io.osmia.wire.osmia.ConvergenceGrpc;
+import io.osmia.wire.osmia.DashboardsGrpc;
 import io.osmia.wire.osmia.EnginesGrpc;
 import io.osmia.wire.osmia.JobsGrpc;
 import io.osmia.wire.osmia.ManagerStateGrpc;
@@ -15,6 +16,7 @@ import io.osmia.wire.osmia.ManagersGrpc;
 import io.osmia.wire.osmia.NodeNetworksGrpc;
 import io.osmia.wire.osmia.NodePluginsGrpc;
 import io.osmia.wire.osmia.NodesGrpc;
+import io.osmia.wire.osmia.OverviewsGrpc;
 import io.osmia.wire.osmia.PlacementsGrpc;
 import io.osmia.wire.osmia.PlansGrpc;
 import io.osmia.wire.osmia.PluginsGrpc;
@@ -99,6 +101,8 @@ record KnownService(
             led(
                     ClientCertificatesGrpc.SERVICE_NAME, ClientCertificatesGrpc::getServiceDescriptor,
                     KnownService::unavailable),
+            here(DashboardsGrpc.SERVICE_NAME, DashboardsGrpc::getServiceDescriptor, KnownService::unavailable),
+            here(OverviewsGrpc.SERVICE_NAME, OverviewsGrpc::getServiceDescriptor, KnownService::unavailable),
             here(PluginsGrpc.SERVICE_NAME, PluginsGrpc::getServiceDescriptor, KnownService::unavailable),
             here(TaskLogsGrpc.SERVICE_NAME, TaskLogsGrpc::getServiceDescriptor, KnownService::unavailable),
             here(WatchGrpc.SERVICE_NAME, WatchGrpc::getServiceDescriptor, KnownService::unavailable),

@@ -56,6 +56,7 @@ final class TaskViewers implements ServerInterceptor {
                 .set(Callers.AUDITED, AuditRecord.newBuilder().setName(taskId).setRole(ClientRole.VIEWER.word())
                         .setWay("task").setAddress(node.remoteAddress()).build())
                 .set(CLAIM, new Claim(node, taskId))
+                .discard(Callers.USER)
                 .discard(Callers.CHAIN) // a node keeps its connection during a rotation of the root
                 .build();
         return next.startCall(new SimpleForwardingServerCall<>(call) {

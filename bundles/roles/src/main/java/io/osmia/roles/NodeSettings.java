@@ -68,6 +68,16 @@ public interface NodeSettings {
         return List.of();
     }
 
+    /** Address of the dashboard's TLS port, host:port; without a host, on loopback only. Empty for plain HTTP on loopback. */
+    default String listenDashboard() {
+        return "";
+    }
+
+    /** Host names and addresses for the certificate of that port, besides those of the machine. Links use the first. */
+    default List<String> dashboardNames() {
+        return List.of();
+    }
+
     /** Availability with which this node joins the cluster: {@code active}, {@code pause} or {@code drain}. */
     String availability();
 }

@@ -10,11 +10,13 @@ import io.osmia.wire.osmia.AutoscalingProto;
 import io.osmia.wire.osmia.ClientAccess;
 import io.osmia.wire.osmia.ContainersProto;
 import io.osmia.wire.osmia.ConvergenceProto;
+import io.osmia.wire.osmia.DashboardProto;
 import io.osmia.wire.osmia.EnginesProto;
 import io.osmia.wire.osmia.ExecProto;
 import io.osmia.wire.osmia.JobsProto;
 import io.osmia.wire.osmia.OptionsProto;
 import io.osmia.wire.osmia.OsmiaProto;
+import io.osmia.wire.osmia.OverviewProto;
 import io.osmia.wire.osmia.PlacementProto;
 import io.osmia.wire.osmia.PlanProto;
 import io.osmia.wire.osmia.PromotionsProto;
@@ -72,6 +74,8 @@ public record MethodRoles(List<String> roles, boolean insecure, ClientAccess.Rol
             TrialProto.getDescriptor(),
             AuditProto.getDescriptor(),
             AttachmentsProto.getDescriptor(),
+            DashboardProto.getDescriptor(),
+            OverviewProto.getDescriptor(),
             ShellProto.getDescriptor(),
             StatisticsProto.getDescriptor(),
             AutoscalingProto.getDescriptor(),
@@ -96,6 +100,15 @@ public record MethodRoles(List<String> roles, boolean insecure, ClientAccess.Rol
     /** The full names of all methods that declare roles. */
     public static Set<String> methods() {
         return TABLE.keySet();
+    }
+
+    /** The methods that an operator may call. */
+    public static List<MethodDescriptor> clientMethods() {
+        return FILES.stream()
+                .flatMap(file -> file.getServices().stream())
+                .flatMap(service -> service.getMethods().stream())
+                .filter(method -> declaredBy(method).lowestClient() != ClientAccess.Role.NONE)
+                .toList();
     }
 
     /** @param role the role in the caller's certificate; empty for a caller without a certificate */

@@ -69,6 +69,7 @@ class LayersTest {
             // The module docker serves the Docker Engine API.
             Map.entry("docker", Set.of("client", "listener", "wire", "roles")),
             Map.entry("importer", Set.of("client", "wire")),
+            Map.entry("dashboard", Set.of("listener", "roles", "wire")),
             Map.entry("stack", Set.of("client", "text", "wire")),
             Map.entry("shell", Set.of("client", "importer", "stack", "text", "transport", "wire", "roles")),
             Map.entry("console", Set.of("shell", "text", "transport", "wire", "roles")),

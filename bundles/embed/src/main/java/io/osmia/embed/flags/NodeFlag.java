@@ -57,6 +57,12 @@ public enum NodeFlag {
     DOCKER_NAMES(
             "--docker-names", "NAME,...", "osmia.listen.docker.names",
             "further host names and addresses in the certificate of that port"),
+    LISTEN_DASHBOARD(
+            "--listen-dashboard", "[HOST]:PORT", "osmia.listen.dashboard",
+            "serve the dashboard with TLS, usually 0.0.0.0:4280 (on loopback only, without TLS)"),
+    DASHBOARD_NAMES(
+            "--dashboard-names", "NAME,...", "osmia.listen.dashboard.names",
+            "further host names and addresses in the certificate of that port; links use the first"),
     HOSTNAME("--hostname", "NAME", "osmia.hostname", "name of this node in the cluster (the machine's host name)"),
     AVAILABILITY(
             "--availability", "active|pause|drain", "osmia.availability",

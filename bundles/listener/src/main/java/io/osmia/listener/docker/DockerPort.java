@@ -1,6 +1,7 @@
 package io.osmia.listener.docker;
 
 import io.grpc.Channel;
+import io.netty.handler.ssl.ClientAuth;
 import io.osmia.listener.http.HttpFront;
 import io.osmia.listener.http.internal.Entrance;
 import io.osmia.listener.http.internal.Exchange;
@@ -14,9 +15,7 @@ import io.osmia.roles.NodeSettings;
 import io.osmia.roles.ServerCertificates;
 import io.osmia.text.HostPort;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
-import java.nio.channels.UnresolvedAddressException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -60,23 +59,14 @@ public final class DockerPort implements Entrance {
         List<String> names = new ArrayList<>(settings.dockerNames());
         names.addAll(List.of(settings.hostname(), address.host(), HostPort.parse(endpoints.remoteAddress()).host()));
         try {
-            ServerSocketChannel socket = bind(address);
-            listener = HttpListener.start(socket, new MachineTls(credentials, certificates, names, clock), this);
+            ServerSocketChannel socket = HttpListener.bind(address);
+            listener = HttpListener.start(socket,
+                    new MachineTls(credentials, certificates, names, clock, ClientAuth.REQUIRE), this);
             LOG.info("Docker API on {}", address.withPort(socket.socket().getLocalPort()));
         } catch (IOException e) {
             LOG.error(
                     "the Docker API cannot listen on {}: {}; {} with --listen-docker HOST:PORT. The node runs without it",
                     address, e.getMessage(), HostPort.remedy(String.valueOf(e.getMessage())));
-        }
-    }
-
-    private static ServerSocketChannel bind(HostPort address) throws IOException {
-        ServerSocketChannel socket = ServerSocketChannel.open();
-        try {
-            return socket.bind(new InetSocketAddress(address.host(), address.port()), HttpListener.BACKLOG);
-        } catch (IOException | UnresolvedAddressException e) {
-            socket.close();
-            throw e instanceof IOException refusal ? refusal : new IOException("there is no such host", e);
         }
     }
 

@@ -45,22 +45,24 @@ public final class Settings implements NodeSettings {
 
     private static final Set<String> WORDS = Set.of("advertise.raft", "advertise.remote", "availability", "executor",
             "expired.grace", "generic.resources", "join.addr", "join.token", "listen.docker", "listen.docker.names",
-            "listen.raft", "listen.remote",
+            "listen.dashboard", "listen.dashboard.names", "listen.raft", "listen.remote",
             "metrics.listen", "ssh.listen", "unlock.key");
 
     private static final List<String> AVAILABILITIES = List.of("active", "pause", "drain");
 
     /** The flags that are validated here, by key. */
-    private static final Map<String, String> FLAGS = Map.of(
-            "availability", "--availability",
-            "expired.grace", "--expired-grace",
-            "generic.resources", "--generic-node-resources",
-            "listen.docker", "--listen-docker",
-            "listen.docker.names", "--docker-names",
-            "listen.remote", "--listen-remote-api",
-            "listen.raft", "--listen-raft-api",
-            "metrics.listen", "--listen-metrics",
-            "ssh.listen", "--listen-ssh");
+    private static final Map<String, String> FLAGS = Map.ofEntries(
+            Map.entry("availability", "--availability"),
+            Map.entry("expired.grace", "--expired-grace"),
+            Map.entry("generic.resources", "--generic-node-resources"),
+            Map.entry("listen.dashboard", "--listen-dashboard"),
+            Map.entry("listen.dashboard.names", "--dashboard-names"),
+            Map.entry("listen.docker", "--listen-docker"),
+            Map.entry("listen.docker.names", "--docker-names"),
+            Map.entry("listen.remote", "--listen-remote-api"),
+            Map.entry("listen.raft", "--listen-raft-api"),
+            Map.entry("metrics.listen", "--listen-metrics"),
+            Map.entry("ssh.listen", "--listen-ssh"));
 
     private static final Logger LOG = LoggerFactory.getLogger(Settings.class);
 
@@ -114,10 +116,11 @@ public final class Settings implements NodeSettings {
         if (!listenDocker().isEmpty()) {
             requireAddress("listen.docker", listenDocker());
         }
-        dockerNames().stream().filter(name -> !name.matches("(\\*\\.)?[\\w.-]+|[\\p{XDigit}:.]+")).findFirst()
-                .ifPresent(name -> {
-                    throw wrong("listen.docker.names", "is a list of host names and IP addresses", name);
-                });
+        requireHostNames("listen.docker.names");
+        if (!listenDashboard().isEmpty()) {
+            requireAddress("listen.dashboard", listenDashboard());
+        }
+        requireHostNames("listen.dashboard.names");
         if (!listenSsh().isEmpty()) {
             requireAddress("ssh.listen", listenSsh());
             if (!Files.isReadable(sshAuthorizedKeys())) {
@@ -236,8 +239,29 @@ public final class Settings implements NodeSettings {
 
     @Override
     public List<String> dockerNames() {
-        return Stream.of(value("listen.docker.names", "").split(",", -1)).map(String::strip)
-                .filter(name -> !name.isEmpty()).toList();
+        return hostNames("listen.docker.names");
+    }
+
+    @Override
+    public String listenDashboard() {
+        return value("listen.dashboard", "");
+    }
+
+    @Override
+    public List<String> dashboardNames() {
+        return hostNames("listen.dashboard.names");
+    }
+
+    private List<String> hostNames(String key) {
+        return Stream.of(value(key, "").split(",", -1)).map(String::strip).filter(name -> !name.isEmpty()).toList();
+    }
+
+    private void requireHostNames(String key) {
+        for (String name : hostNames(key)) {
+            if (!name.matches("(\\*\\.)?[\\w.-]+|[\\p{XDigit}:.]+")) {
+                throw wrong(key, "is a list of host names and IP addresses", name);
+            }
+        }
     }
 
     @Override

@@ -12,13 +12,10 @@ public interface Entrance {
     /**
      * The client of a connection.
      *
-     * @param chain its verified certificates; empty on a unix socket
+     * @param chain its verified certificates; empty without mutual TLS
      * @param address host:port; empty on a unix socket
      */
-    record Peer(List<X509Certificate> chain, String address) {
-
-        static final Peer LOCAL = new Peer(List.of(), "");
-    }
+    record Peer(List<X509Certificate> chain, String address) {}
 
     /** See {@link io.osmia.listener.http.HttpFront#handle}. */
     void handle(Exchange exchange) throws IOException, InterruptedException;

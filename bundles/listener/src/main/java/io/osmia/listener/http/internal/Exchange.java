@@ -185,6 +185,11 @@ public final class Exchange implements HttpExchange {
         return request.uri();
     }
 
+    /** The client's host:port; empty on a unix socket. */
+    public String clientAddress() {
+        return HttpConnections.address(channel);
+    }
+
     /** Such as {@code HTTP/1.1}. */
     public String protocol() {
         return request.protocolVersion().text();

@@ -18,9 +18,12 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,13 +51,15 @@ final class HttpConnections {
 
     void add(SocketChannel accepted) throws IOException {
         try {
-            Channel channel = tls == null ? new UnixChannel(accepted) : new NioSocketChannel(accepted);
+            Channel channel = accepted.getLocalAddress() instanceof InetSocketAddress
+                    ? new NioSocketChannel(accepted)
+                    : new UnixChannel(accepted);
             SslHandler handshake = tls == null ? null : tls.context().newHandler(channel.alloc());
             channel.pipeline().addLast(new ChannelInitializer<>() {
                 @Override
                 protected void initChannel(Channel registered) {
                     if (handshake == null) {
-                        serve(registered, Entrance.Peer.LOCAL);
+                        serve(registered, new Entrance.Peer(List.of(), address(registered)));
                     } else {
                         secure(registered, handshake);
                     }
@@ -85,12 +90,21 @@ final class HttpConnections {
         handshake.handshakeFuture().addListener(outcome -> {
             handshakes.finished(remote);
             if (outcome.isSuccess()) {
-                serve(channel, new Entrance.Peer(
-                        Stream.of(handshake.engine().getSession().getPeerCertificates())
-                                .map(X509Certificate.class::cast).toList(),
-                        new HostPort(remote.getAddress().getHostAddress(), remote.getPort()).toString()));
+                serve(channel, new Entrance.Peer(chain(handshake.engine()), address(channel)));
             }
         });
+    }
+
+    private static List<X509Certificate> chain(SSLEngine engine) throws SSLPeerUnverifiedException {
+        return engine.getNeedClientAuth()
+                ? Stream.of(engine.getSession().getPeerCertificates()).map(X509Certificate.class::cast).toList()
+                : List.of();
+    }
+
+    static String address(Channel channel) {
+        return channel.remoteAddress() instanceof InetSocketAddress remote
+                ? new HostPort(remote.getAddress().getHostAddress(), remote.getPort()).toString()
+                : "";
     }
 
     private void serve(Channel channel, Entrance.Peer peer) {

@@ -1,9 +1,12 @@
 package io.osmia.listener.http.internal;
 
+import io.osmia.text.HostPort;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.nio.channels.UnresolvedAddressException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -33,12 +36,22 @@ public final class HttpListener implements AutoCloseable {
 
     /**
      * @param socket bound; it is closed with the listener
-     * @param tls for TCP; null for a unix socket
+     * @param tls null for plain HTTP
      */
     public static HttpListener start(ServerSocketChannel socket, @Nullable MachineTls tls, Entrance entrance) {
         HttpListener listener = new HttpListener(socket, tls, entrance);
         listener.acceptor.start();
         return listener;
+    }
+
+    public static ServerSocketChannel bind(HostPort address) throws IOException {
+        ServerSocketChannel socket = ServerSocketChannel.open();
+        try {
+            return socket.bind(new InetSocketAddress(address.host(), address.port()), BACKLOG);
+        } catch (IOException | UnresolvedAddressException e) {
+            socket.close();
+            throw e instanceof IOException refusal ? refusal : new IOException("there is no such host", e);
+        }
     }
 
     private void acceptAll() {

@@ -23,7 +23,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Mutual TLS with a server certificate for the names of this machine. The certificate is issued for the first connection, and
+ * TLS with a server certificate for the names of this machine. The certificate is issued for the first connection, and
  * again when it is older than ten minutes or the root has changed. Not thread-safe.
  */
 public final class MachineTls {
@@ -37,12 +37,16 @@ public final class MachineTls {
     private final ServerCertificates certificates;
     private final List<String> given;
     private final Clock clock;
+    private final ClientAuth clients;
+    private volatile Set<String> certified = Set.of();
     private @Nullable SslContext context;
     private Instant issued = Instant.EPOCH;
     private byte[] root = {};
 
     /** @param given names besides those of the machine */
-    public MachineTls(Credentials credentials, ServerCertificates certificates, List<String> given, Clock clock) {
+    public MachineTls(Credentials credentials, ServerCertificates certificates, List<String> given, Clock clock,
+            ClientAuth clients) {
+        this.clients = clients;
         this.credentials = credentials;
         this.certificates = certificates;
         this.given = List.copyOf(given);
@@ -54,13 +58,14 @@ public final class MachineTls {
         byte[] current = credentials.rootPem();
         if (context == null || Duration.between(issued, now).abs().compareTo(RENEWAL) > 0
                 || !Arrays.equals(root, current)) {
-            context = certificates.issue(names())
+            certified = names();
+            context = certificates.issue(certified)
                     .map(own -> SslContextBuilder.forServer(own.getPrivateKey(),
                             (X509Certificate) own.getCertificate()))
                     .orElseGet(() -> SslContextBuilder.forServer(credentials.keyManager()))
                     .sslProvider(SslProvider.JDK)
                     .trustManager(credentials.renewalTrustManager())
-                    .clientAuth(ClientAuth.REQUIRE)
+                    .clientAuth(clients)
                     .protocols(TlsRules.PROTOCOLS)
                     .ciphers(TlsRules.SUITES, SupportedCipherSuiteFilter.INSTANCE)
                     .build();
@@ -68,6 +73,11 @@ public final class MachineTls {
             root = current;
         }
         return context;
+    }
+
+    /** The names in the latest certificate. Any thread may call this. */
+    public Set<String> certifiedNames() {
+        return certified;
     }
 
     private Set<String> names() throws IOException {

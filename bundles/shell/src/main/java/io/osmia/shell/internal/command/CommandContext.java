@@ -18,7 +18,7 @@ public record CommandContext(@Nullable ClientRole role, List<Entry> more, Consum
 
     /** Matches the start of a command that a message quotes, unless only the command line has that command. */
     private static final Pattern COMMANDS_HERE =
-            Pattern.compile("'osmia (?!node -|node leave|cluster re|quickstart|shell)");
+            Pattern.compile("'osmia (?!node -|node leave|cluster re|dashboard|quickstart|shell)");
 
     public static final CommandContext COMMAND_LINE = new CommandContext(null, List.of());
 

@@ -4,6 +4,7 @@ import io.osmia.shell.Surroundings;
 import io.osmia.shell.internal.attach.ShellCommand;
 import io.osmia.shell.internal.cluster.ClusterCommands;
 import io.osmia.shell.internal.cluster.StatusCommand;
+import io.osmia.shell.internal.dashboard.DashboardCommand;
 import io.osmia.shell.internal.docker.DockerCommands;
 import io.osmia.shell.internal.events.AuditCommand;
 import io.osmia.shell.internal.events.EventsCommand;
@@ -90,6 +91,7 @@ public final class CommandTree {
                 StrategyCommands.GROUP,
                 EventsCommand.ENTRY,
                 AuditCommand.ENTRY,
+                Entry.command("dashboard", DashboardCommand::new),
                 Entry.command("quickstart", QuickstartCommand::new),
                 Entry.command("shell", ShellCommand::new),
                 Entry.command("version", VersionCommand::new).callingNothing()));

@@ -13,6 +13,7 @@ import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.wire.osmia.AuditGrpc;
 import io.osmia.wire.osmia.AutoscalingGrpc;
 import io.osmia.wire.osmia.ClientCertificatesGrpc;
+import io.osmia.wire.osmia.DashboardsGrpc;
 import io.osmia.wire.osmia.JobsGrpc;
 import io.osmia.wire.osmia.ManagerStateGrpc;
 import io.osmia.wire.osmia.ManagersGrpc;
@@ -167,6 +168,10 @@ public final class NodeConnection {
 
     public ClientCertificatesGrpc.ClientCertificatesBlockingStub clientCertificates() {
         return bounded(ClientCertificatesGrpc.newBlockingStub(channel()));
+    }
+
+    public DashboardsGrpc.DashboardsBlockingStub dashboards() {
+        return bounded(DashboardsGrpc.newBlockingStub(channel()));
     }
 
     public AuditGrpc.AuditBlockingStub audit() {

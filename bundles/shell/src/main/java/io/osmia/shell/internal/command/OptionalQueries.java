@@ -2,6 +2,7 @@ package io.osmia.shell.internal.command;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.osmia.wire.osmia.CreateDashboardLinkRequest;
 import io.osmia.wire.osmia.GetManagerStatusRequest;
 import io.osmia.wire.osmia.ListEvidenceRequest;
 import io.osmia.wire.osmia.ListStagedUpdatesRequest;
@@ -67,6 +68,10 @@ public final class OptionalQueries {
                 .stream()
                 .flatMap(response -> response.getUpdatesList().stream())
                 .collect(Collectors.toMap(StagedUpdate::getServiceId, update -> update, (first, _) -> first));
+    }
+
+    public static Optional<String> dashboardLink(NodeConnection session) {
+        return told(() -> session.dashboards().createLink(CreateDashboardLinkRequest.getDefaultInstance()).getUrl());
     }
 
     private static <T> Optional<T> told(Question<T> question) {

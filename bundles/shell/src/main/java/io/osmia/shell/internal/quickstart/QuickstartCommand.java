@@ -3,6 +3,7 @@ package io.osmia.shell.internal.quickstart;
 import io.osmia.client.connect.SocketPath;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
+import io.osmia.shell.internal.command.OptionalQueries;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.command.TaskTable;
 import io.osmia.shell.internal.service.ServiceTasks;
@@ -67,6 +68,12 @@ public final class QuickstartCommand extends SessionCommand {
         String hello = new HelloService(atNode).ensure();
         session.out().println();
         new TaskTable(atNode).print(ServiceTasks.of(atNode, hello, false));
+        OptionalQueries.dashboardLink(atNode).ifPresent(link -> {
+            session.out().println();
+            session.out().println(
+                    "The cluster in a browser (valid once, for a minute; 'osmia dashboard' gives a new link):");
+            session.out().println("  " + link);
+        });
         whatNext(session.out(), launcher, folder);
     }
 

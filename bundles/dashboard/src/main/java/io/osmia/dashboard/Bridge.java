@@ -1,0 +1,135 @@
+package io.osmia.dashboard;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import com.google.gson.JsonParser;
+import io.grpc.Channel;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.health.v1.HealthCheckRequest;
+import io.grpc.health.v1.HealthGrpc;
+import io.osmia.listener.http.WebSocket;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Carries all calls of one page over its WebSocket. Each frame is a JSON object:
+ *
+ * <pre>
+ * from the page:  {id, method}  {id, message}  {id, end: true}  {id, cancel: true}  {signOut: true}
+ * to the page:    {user: {name, role}} at first;  {id, message}  {id, code, description};  {} as a sign of life
+ * </pre>
+ */
+final class Bridge {
+
+    /** The WebSocket's close code that tells the page not to connect again. */
+    static final int SESSION_ENDED = 4401;
+
+    private static final int INVALID_FRAME = 1007;
+    private static final int MOST_CALLS = 256;
+    private static final Duration HEARTBEAT = Duration.ofSeconds(2);
+
+    private final WebSocket socket;
+    private final Channel api;
+    private final Session session;
+    private final Sessions sessions;
+    private final Map<Long, BridgedCall> calls = new ConcurrentHashMap<>();
+
+    Bridge(WebSocket socket, Channel api, Session session, Sessions sessions) {
+        this.socket = socket;
+        this.api = api;
+        this.session = session;
+        this.sessions = sessions;
+    }
+
+    /** Returns when the page has left or the session has ended. The caller then cancels the calls. */
+    void run() throws IOException {
+        Thread reader = Thread.currentThread();
+        Thread guard = Thread.ofVirtual().name("osmia-dashboard-session").start(() -> guard(reader));
+        try {
+            for (Optional<String> frame = socket.receive(); frame.isPresent(); frame = socket.receive()) {
+                if (sessions.isOpen(session)) {
+                    handle(JsonParser.parseString(frame.get()).getAsJsonObject());
+                }
+            }
+        } catch (JsonParseException | IllegalStateException | UnsupportedOperationException | NumberFormatException e) {
+            socket.close(INVALID_FRAME, "this is not a frame of the dashboard");
+        } finally {
+            guard.interrupt();
+        }
+    }
+
+    /** Sends signs of life while the session lasts, and then ends the connection. */
+    private void guard(Thread reader) {
+        try {
+            socket.send(greeting());
+            while (sessions.isOpen(session) && mayCall()) {
+                Thread.sleep(HEARTBEAT);
+                socket.send("{}");
+            }
+            sessions.end(session);
+            socket.close(SESSION_ENDED, "The session has ended. 'osmia dashboard' gives a link that opens a new one.");
+            reader.interrupt();
+        } catch (IOException | InterruptedException pageHasLeft) {
+            // The reader ends the connection.
+        }
+    }
+
+    private String greeting() {
+        JsonObject user = new JsonObject();
+        user.addProperty("name", session.name());
+        user.addProperty("role", session.role().word());
+        return "{\"user\":" + user + "}";
+    }
+
+    /** The listener refuses every call of a certificate that is revoked or has expired. */
+    private boolean mayCall() {
+        try {
+            var _ = HealthGrpc.newBlockingStub(api).check(HealthCheckRequest.getDefaultInstance());
+            return true;
+        } catch (StatusRuntimeException e) {
+            return e.getStatus().getCode() != Status.Code.PERMISSION_DENIED;
+        }
+    }
+
+    private void handle(JsonObject frame) throws IOException {
+        if (frame.has("signOut")) {
+            sessions.end(session);
+            socket.close(SESSION_ENDED,
+                    "You have signed out. 'osmia dashboard' gives a link that opens a new session.");
+            return;
+        }
+        long id = frame.has("id") ? frame.get("id").getAsLong() : 0;
+        BridgedCall call = calls.get(id);
+        if (call == null) {
+            if (frame.has("method")) { // other frames may arrive after the end of their call
+                open(id, frame.get("method").getAsString());
+            }
+        } else if (frame.has("message")) {
+            call.send(frame.get("message").toString());
+        } else if (frame.has("end")) {
+            call.halfClose();
+        } else {
+            call.cancel(Status.CANCELLED);
+        }
+    }
+
+    private void open(long id, String name) throws IOException {
+        ApiMethod method = ApiMethod.named(name);
+        if (method == null) {
+            socket.send(
+                    BridgedCall.endFrame(id, Status.UNIMPLEMENTED.withDescription("no method for clients: " + name)));
+        } else if (calls.size() >= MOST_CALLS) {
+            socket.send(BridgedCall.endFrame(
+                    id,
+                    Status.RESOURCE_EXHAUSTED.withDescription("this page has " + MOST_CALLS + " calls in progress")));
+        } else {
+            BridgedCall call = new BridgedCall(id, method, api, socket, () -> calls.remove(id));
+            calls.put(id, call);
+            call.start();
+        }
+    }
+}

@@ -1,0 +1,132 @@
+package io.osmia.dashboard;
+
+import com.google.gson.JsonObject;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.Metadata;
+import io.grpc.Status;
+import io.osmia.listener.http.WebSocket;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** One call of a page. The next answer is requested when the last one is written, so a slow page slows the call down. */
+final class BridgedCall extends ClientCall.Listener<Message> {
+
+    /** How long a request may hold up the other calls of the page while the manager does not read it. */
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    private static final CallOptions OPTIONS =
+            CallOptions.DEFAULT.withExecutor(task -> Thread.ofVirtual().name("osmia-dashboard-call").start(task));
+
+    private final long id;
+    private final ApiMethod method;
+    private final ClientCall<Message, Message> call;
+    private final WebSocket socket;
+    private final Runnable ended;
+
+    // all below: guarded by this
+    private boolean sent;
+    private boolean inputClosed;
+    private @Nullable Status cancellation;
+
+    BridgedCall(long id, ApiMethod method, Channel api, WebSocket socket, Runnable ended) {
+        this.id = id;
+        this.method = method;
+        this.call = api.newCall(method.descriptor(), OPTIONS);
+        this.socket = socket;
+        this.ended = ended;
+    }
+
+    void start() {
+        call.start(this, new Metadata());
+        call.request(1);
+    }
+
+    synchronized void send(String json) throws InterruptedIOException {
+        try {
+            Message request = MessageJson.parse(json, method.requestType());
+            if (sent && !awaitReady()) {
+                cancel(Status.RESOURCE_EXHAUSTED.withDescription("the input of this call is not read"));
+            } else if (!inputClosed) {
+                sent = true;
+                call.sendMessage(request);
+            }
+        } catch (InvalidProtocolBufferException e) {
+            cancel(Status.INVALID_ARGUMENT.withDescription(e.getMessage()));
+        } catch (InterruptedException e) {
+            throw new InterruptedIOException("the connection is closed");
+        }
+    }
+
+    private synchronized boolean awaitReady() throws InterruptedException {
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        while (!inputClosed && !call.isReady()) {
+            long left = deadline - System.nanoTime();
+            if (left <= 0) {
+                return false;
+            }
+            TimeUnit.NANOSECONDS.timedWait(this, left);
+        }
+        return true;
+    }
+
+    synchronized void halfClose() {
+        if (!inputClosed) {
+            inputClosed = true;
+            call.halfClose();
+        }
+    }
+
+    /** @param reason the status that the page gets */
+    synchronized void cancel(Status reason) {
+        inputClosed = true;
+        cancellation = reason;
+        call.cancel("cancelled by the dashboard", null);
+    }
+
+    @Override
+    public synchronized void onReady() {
+        notifyAll();
+    }
+
+    @Override
+    public void onMessage(Message answer) {
+        try {
+            socket.send("{\"id\":" + id + ",\"message\":" + MessageJson.print(answer) + "}");
+            call.request(1);
+        } catch (IOException | IllegalArgumentException e) {
+            cancel(Status.INTERNAL.withDescription("the answer cannot be sent: " + e.getMessage()));
+        }
+    }
+
+    @Override
+    public void onClose(Status status, Metadata trailers) {
+        ended.run();
+        try {
+            socket.send(endFrame(id, closeInput(status)));
+        } catch (IOException pageHasLeft) {
+            // Nobody waits for the status.
+        }
+    }
+
+    private synchronized Status closeInput(Status status) {
+        inputClosed = true;
+        notifyAll();
+        return cancellation == null ? status : cancellation;
+    }
+
+    static String endFrame(long id, Status status) {
+        JsonObject frame = new JsonObject();
+        frame.addProperty("id", id);
+        frame.addProperty("code", status.getCode().name());
+        frame.addProperty("description", Objects.requireNonNullElse(status.getDescription(), ""));
+        return frame.toString();
+    }
+}

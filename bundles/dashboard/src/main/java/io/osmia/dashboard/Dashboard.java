@@ -1,0 +1,103 @@
+package io.osmia.dashboard;
+
+import io.grpc.ManagedChannel;
+import io.osmia.listener.http.DashboardFront;
+import io.osmia.listener.http.HttpException;
+import io.osmia.listener.http.HttpExchange;
+import io.osmia.listener.http.WebSocket;
+import io.osmia.roles.ApiUser;
+import io.osmia.roles.Clock;
+import io.osmia.roles.Endpoints;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/** Answers the requests of browsers. The files are public; the cluster's state is only available through a session's WebSocket. */
+@Component
+public final class Dashboard implements DashboardFront {
+
+    private static final Map<String, String> HEADERS = Map.of(
+            "Content-Security-Policy",
+            "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; connect-src 'self';"
+                    + " base-uri 'none'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'",
+            "Cross-Origin-Resource-Policy", "same-origin",
+            "Referrer-Policy", "same-origin",
+            "X-Content-Type-Options", "nosniff");
+
+    /** In bytes. */
+    private static final int LONGEST_TOKEN = 100;
+
+    private final Endpoints endpoints;
+    private final Sessions sessions;
+    private final WebFiles files = new WebFiles(System.getProperty("osmia.dashboard.files", ""));
+
+    @Activate
+    public Dashboard(@Reference Endpoints endpoints, @Reference Clock clock) {
+        this.endpoints = endpoints;
+        this.sessions = new Sessions(clock::now);
+    }
+
+    @Override
+    public String link(ApiUser user) {
+        return "/?login=" + sessions.link(user);
+    }
+
+    @Override
+    public void handle(HttpExchange exchange, Browser browser) throws IOException {
+        HEADERS.forEach(exchange::setHeader);
+        switch (exchange.method() + " " + exchange.path()) {
+            case "POST /api/login" -> login(exchange, browser);
+            case "GET /api" -> connect(exchange, browser);
+            default -> files.send(exchange);
+        }
+    }
+
+    /** The page posts the token, so a program that only fetches the link, such as a chat's preview, does not use it up. */
+    private void login(HttpExchange exchange, Browser browser) throws IOException {
+        String token = new String(exchange.body().readNBytes(LONGEST_TOKEN), StandardCharsets.US_ASCII);
+        Session session = sessions.open(token).orElseThrow(() -> new HttpException(
+                403, "This link was used already, or is older than a minute. 'osmia dashboard' gives a new one."));
+        exchange.setHeader("Set-Cookie", cookieName(exchange) + "=" + session.cookie()
+                + "; Path=/api; HttpOnly; SameSite=Strict" + (browser.isSecure() ? "; Secure" : ""));
+        exchange.setHeader("Cache-Control", "no-store");
+        exchange.respond(200, "application/json",
+                ("{\"key\":\"" + session.key() + "\"}").getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** A page cannot read why an upgrade is refused, so a missing session is told by the closing of the socket. */
+    private void connect(HttpExchange exchange, Browser browser) throws IOException {
+        String key = exchange.query().getOrDefault("key", List.of("")).getFirst();
+        Optional<Session> session =
+                cookies(exchange).flatMap(cookie -> sessions.find(cookie, key).stream()).findFirst();
+        WebSocket socket = browser.upgrade();
+        if (session.isEmpty()) {
+            socket.close(Bridge.SESSION_ENDED,
+                    "This browser has no session. 'osmia dashboard' gives a link that opens one.");
+            return;
+        }
+        ManagedChannel api = endpoints.openAs(session.get().userAt(browser.address()));
+        try {
+            new Bridge(socket, api, session.get(), sessions).run();
+        } finally {
+            api.shutdownNow();
+        }
+    }
+
+    private static Stream<String> cookies(HttpExchange exchange) {
+        String prefix = cookieName(exchange) + "=";
+        return Stream.of(exchange.header("Cookie").orElse("").split("; *", -1))
+                .filter(cookie -> cookie.startsWith(prefix))
+                .map(cookie -> cookie.substring(prefix.length()));
+    }
+
+    /** The name has the port, because the dashboards of one host share their cookies. */
+    private static String cookieName(HttpExchange exchange) {
+        return "osmia-session-" + exchange.header("Host").orElse("").replaceFirst("^.*?(?::(\\d+))?$", "$1");
+    }
+}

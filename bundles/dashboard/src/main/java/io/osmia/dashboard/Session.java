@@ -1,0 +1,56 @@
+package io.osmia.dashboard;
+
+import io.osmia.roles.ApiUser;
+import io.osmia.wire.ClientRole;
+import java.time.Instant;
+import javax.naming.InvalidNameException;
+import javax.naming.ldap.LdapName;
+
+/**
+ * The access of one browser. It needs two secrets: scripts cannot read the cookie, but a browser sends it to every port of the
+ * host; the key is in the storage of the pages, which other ports cannot read.
+ *
+ * @param caller the user who asked for the link
+ */
+record Session(String cookie, String key, ApiUser caller, Instant end) {
+
+    private static final String WAY = "dashboard";
+
+    /** With the caller's certificate, the listener applies its expiry and revocation to each call of the session. */
+    ApiUser userAt(String address) {
+        return switch (caller) {
+            case ApiUser.Administrator user -> new ApiUser.Administrator(user.name(), WAY, address);
+            case ApiUser.Certified user -> new ApiUser.Certified(user.chain(), WAY, address);
+            case ApiUser.Named user -> new ApiUser.Named(user.name(), user.role(), WAY, address);
+        };
+    }
+
+    String name() {
+        return switch (caller) {
+            case ApiUser.Administrator _ -> "administrator";
+            case ApiUser.Certified user -> subject(user, "CN");
+            case ApiUser.Named user -> user.name();
+        };
+    }
+
+    /** Tells the pages which buttons to show; the listener decides about each call. */
+    ClientRole role() {
+        return switch (caller) {
+            case ApiUser.Administrator _ -> ClientRole.OPERATOR;
+            case ApiUser.Certified user -> ClientRole.ofCertificate(subject(user, "OU")).orElse(ClientRole.OPERATOR);
+            case ApiUser.Named user -> user.role();
+        };
+    }
+
+    private static String subject(ApiUser.Certified user, String type) {
+        try {
+            return new LdapName(user.chain().getFirst().getSubjectX500Principal().getName()).getRdns().stream()
+                    .filter(part -> part.getType().equals(type))
+                    .map(part -> part.getValue().toString())
+                    .findFirst()
+                    .orElse("");
+        } catch (InvalidNameException e) {
+            throw new IllegalStateException("a subject that was verified is well formed", e);
+        }
+    }
+}

@@ -1,0 +1,198 @@
+// The gRPC API of the cluster, over one WebSocket. Messages are the JSON form of the protobuf messages.
+
+/** @typedef {Record<string, any>} Message */
+/** @typedef {{ name: string, role: 'viewer' | 'operator' }} User */
+/**
+ * @typedef {object} Connection
+ * @property {'connecting' | 'open' | 'lost' | 'refused'} state `lost` is resumed; `refused` needs a new link
+ * @property {User | null} user known from the first `open` on
+ * @property {string} reason text for people, if refused
+ */
+/** @typedef {{ onMessage: (message: any) => void, onEnd: (error: ApiError | null) => void }} Receiver */
+
+const SESSION_ENDED = 4401;
+const RETRY_MILLIS = 1000;
+/** The manager sends a frame every two seconds. */
+const SILENCE_MILLIS = 15000;
+const TRANSIENT = ['UNAVAILABLE', 'ABORTED', 'CANCELLED'];
+const KEY = 'osmia-session-key';
+
+export class ApiError extends Error {
+  /** @param {string} code the name of a gRPC status code @param {string} message */
+  constructor(code, message) {
+    super(message);
+    this.code = code;
+  }
+}
+
+/** @type {Connection} */
+let current = { state: 'connecting', user: null, reason: '' };
+/** @type {Set<(connection: Connection) => void>} */
+const observers = new Set();
+/** @type {Map<number, Receiver>} */
+const calls = new Map();
+/** @type {WebSocket | null} */
+let socket = null;
+/** Frames that wait for the first connection. @type {string[]} */
+let queued = [];
+let lastId = 0;
+
+export const connection = () => current;
+
+/** @param {(connection: Connection) => void} observer @returns {() => void} ends the observation */
+export function onConnection(observer) {
+  observers.add(observer);
+  return () => observers.delete(observer);
+}
+
+/** @param {Partial<Connection>} change */
+function announce(change) {
+  current = { ...current, ...change };
+  for (const observer of [...observers]) observer(current);
+}
+
+/** @param {Message} frame */
+function transmit(frame) {
+  if (current.state === 'open') socket?.send(JSON.stringify(frame));
+  else if (current.state === 'connecting') queued.push(JSON.stringify(frame));
+}
+
+/** @param {number} id @param {ApiError | null} error */
+function finish(id, error) {
+  const receiver = calls.get(id);
+  calls.delete(id);
+  receiver?.onEnd(error);
+}
+
+const disconnected = () => new ApiError('UNAVAILABLE', 'the connection to the manager is lost');
+
+/** @param {Message} frame */
+function receive(frame) {
+  if (frame.user) {
+    for (const text of queued) socket?.send(text);
+    queued = [];
+    announce({ state: 'open', user: frame.user });
+  } else if (frame.code) {
+    finish(frame.id, frame.code === 'OK' ? null : new ApiError(frame.code, frame.description));
+  } else {
+    calls.get(frame.id)?.onMessage(frame.message);
+  }
+}
+
+function connect() {
+  // Browsers send a cookie to every port of a host, but keep the storage of each port apart.
+  const key = localStorage.getItem(KEY) ?? '';
+  const own = new WebSocket(`${location.origin.replace('http', 'ws')}/api?key=${key}`);
+  /** @param {{ code?: number, reason?: string }} event */
+  function closed(event = {}) {
+    clearTimeout(silence);
+    own.onmessage = own.onclose = null;
+    own.close();
+    queued = [];
+    announce(event.code === SESSION_ENDED ? { state: 'refused', reason: event.reason } : { state: 'lost' });
+    for (const id of [...calls.keys()]) finish(id, disconnected());
+    if (current.state === 'lost') setTimeout(connect, RETRY_MILLIS);
+  }
+  let silence = setTimeout(closed, SILENCE_MILLIS);
+  own.onmessage = (event) => {
+    clearTimeout(silence);
+    silence = setTimeout(closed, SILENCE_MILLIS);
+    receive(JSON.parse(event.data));
+  };
+  own.onclose = closed;
+  socket = own;
+}
+
+/** Exchanges the token of a link for a session, and removes it from the address. */
+async function start() {
+  const token = new URLSearchParams(location.search).get('login');
+  if (token !== null) {
+    history.replaceState(null, '', `/${location.hash}`);
+    const answer = await fetch('/api/login', { method: 'POST', body: token });
+    const body = await answer.json();
+    if (!answer.ok) return announce({ state: 'refused', reason: body.message });
+    localStorage.setItem(KEY, body.key);
+  }
+  connect();
+}
+start().catch(connect);
+
+/** Ends the session, in all its pages. */
+export const signOut = () => transmit({ signOut: true });
+
+/**
+ * Opens a call of any kind. `onEnd` is called once, unless the call is cancelled.
+ * @param {string} method such as `Control/GetService`
+ * @param {Receiver} receiver
+ */
+export function open(method, receiver) {
+  const id = ++lastId;
+  calls.set(id, receiver);
+  if (current.state === 'lost' || current.state === 'refused') queueMicrotask(() => finish(id, disconnected()));
+  transmit({ id, method });
+  return {
+    /** @param {Message} message */
+    send: (message) => transmit({ id, message }),
+    /** Tells the manager that no further message follows. */
+    end: () => transmit({ id, end: true }),
+    cancel() {
+      if (calls.delete(id)) transmit({ id, cancel: true });
+    },
+  };
+}
+
+/**
+ * A call with one request and one answer. Rejects with an {@link ApiError}.
+ * @param {string} method @param {Message} request @returns {Promise<any>}
+ */
+export function call(method, request = {}) {
+  return new Promise((resolve, reject) => {
+    let answer = {};
+    const opened = open(method, {
+      onMessage: (message) => {
+        answer = message;
+      },
+      onEnd: (error) => (error ? reject(error) : resolve(answer)),
+    });
+    opened.send(request);
+    opened.end();
+  });
+}
+
+/**
+ * A stream of answers that is opened again after a lost connection or a change of the leader.
+ * @param {string} method
+ * @param {Message | (() => Message)} request a function is asked for each attempt
+ * @param {(message: any, first: boolean) => void} onMessage `first` marks the first message of each attempt
+ * @param {(error: ApiError | null) => void} onEnd the stream has ended for good
+ * @returns {() => void} cancels the stream
+ */
+export function watch(method, request, onMessage, onEnd = () => {}) {
+  let cancel = () => {};
+  function attempt() {
+    let first = true;
+    const opened = open(method, {
+      onMessage(message) {
+        const wasFirst = first;
+        first = false;
+        onMessage(message, wasFirst);
+      },
+      onEnd(error) {
+        if (!error || !TRANSIENT.includes(error.code) || current.state === 'refused') return onEnd(error);
+        const timer = setTimeout(attempt, RETRY_MILLIS);
+        cancel = () => clearTimeout(timer);
+      },
+    });
+    opened.send(typeof request === 'function' ? request() : request);
+    opened.end();
+    cancel = opened.cancel;
+  }
+  attempt();
+  return () => cancel();
+}
+
+/** @param {string} base64 a `bytes` field */
+export const toBytes = (base64) => Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
+
+/** @param {Uint8Array} bytes @returns {string} the value of a `bytes` field */
+export const fromBytes = (bytes) => btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));

@@ -1,0 +1,5 @@
+import type { VNode } from 'preact';
+
+export * from 'preact';
+export * from 'preact/hooks';
+export function html(strings: TemplateStringsArray, ...values: unknown[]): VNode;

@@ -1,0 +1,78 @@
+package io.osmia.listener.dashboard;
+
+import io.osmia.listener.http.DashboardFront;
+import io.osmia.listener.http.HttpException;
+import io.osmia.listener.http.WebSocket;
+import io.osmia.listener.http.internal.Exchange;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.util.Locale;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** One request at the dashboard's port. */
+final class BrowserRequest implements DashboardFront.Browser, AutoCloseable {
+
+    private final Exchange exchange;
+    private final boolean secure;
+    private @Nullable FramedSocket socket;
+
+    BrowserRequest(Exchange exchange, boolean secure) {
+        this.exchange = exchange;
+        this.secure = secure;
+    }
+
+    /**
+     * Refuses the requests of other sites: those that name their origin, and those whose host name resolves to this machine.
+     * The port may be any, because it may be forwarded.
+     *
+     * @param names the host names and addresses of this port
+     */
+    void requireOwnSite(Set<String> names) throws HttpException {
+        String authority = exchange.header("Host").orElse("").toLowerCase(Locale.ROOT);
+        String host = authority.replaceFirst(":\\d+$", "");
+        if (names.stream().noneMatch(name -> matches(name.toLowerCase(Locale.ROOT), host))) {
+            throw new HttpException(403,
+                    "this is not a host name of the dashboard; use the address that 'osmia dashboard'"
+                            + " prints, or start the manager with --listen-dashboard and --dashboard-names");
+        }
+        String own = (secure ? "https://" : "http://") + authority;
+        if (!exchange.header("Origin").orElse(own).equalsIgnoreCase(own)) {
+            throw new HttpException(403, "the dashboard answers no requests of other sites");
+        }
+    }
+
+    private static boolean matches(String name, String host) {
+        if (name.contains(":") && host.startsWith("[")) {
+            try {
+                return InetAddress.ofLiteral(name).equals(InetAddress.ofLiteral(host));
+            } catch (IllegalArgumentException noAddress) {
+                return false;
+            }
+        }
+        return name.equals(host) || name.equals(host.replaceFirst("^[^.]+\\.", "*."));
+    }
+
+    @Override
+    public String address() {
+        return exchange.clientAddress();
+    }
+
+    @Override
+    public boolean isSecure() {
+        return secure;
+    }
+
+    @Override
+    public WebSocket upgrade() throws IOException {
+        socket = new FramedSocket(exchange);
+        return socket;
+    }
+
+    @Override
+    public void close() {
+        if (socket != null) {
+            socket.close();
+        }
+    }
+}

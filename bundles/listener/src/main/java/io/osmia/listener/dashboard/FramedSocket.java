@@ -1,0 +1,139 @@
+package io.osmia.listener.dashboard;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.DecoderException;
+import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.PongWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.WebSocket13FrameDecoder;
+import io.netty.handler.codec.http.websocketx.WebSocket13FrameEncoder;
+import io.netty.handler.codec.http.websocketx.WebSocketDecoderConfig;
+import io.netty.handler.codec.http.websocketx.WebSocketFrame;
+import io.netty.handler.codec.http.websocketx.WebSocketFrameAggregator;
+import io.osmia.listener.http.HttpException;
+import io.osmia.listener.http.HttpExchange;
+import io.osmia.listener.http.WebSocket;
+import io.osmia.listener.http.internal.Exchange;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Netty's WebSocket codec on the blocking streams of an upgraded request. */
+final class FramedSocket implements WebSocket, AutoCloseable {
+
+    /** RFC 6455, section 1.3. */
+    private static final String ACCEPT_SUFFIX = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
+
+    private final InputStream input;
+    private final OutputStream output;
+    private final byte[] buffer = new byte[16 << 10];
+    private final EmbeddedChannel decoder = new EmbeddedChannel(
+            new WebSocket13FrameDecoder(WebSocketDecoderConfig.newBuilder()
+                    .maxFramePayloadLength(HttpExchange.LARGEST_BODY)
+                    .closeOnProtocolViolation(false)
+                    .build()),
+            new WebSocketFrameAggregator(HttpExchange.LARGEST_BODY));
+
+    // all below: guarded by this
+    private final EmbeddedChannel encoder = new EmbeddedChannel(new WebSocket13FrameEncoder(false));
+    private boolean closed;
+
+    FramedSocket(Exchange exchange) throws IOException {
+        Optional<String> key = exchange.header("Sec-WebSocket-Key");
+        if (key.isEmpty() || !exchange.header("Sec-WebSocket-Version").orElse("").equals("13")) {
+            throw new HttpException(400, exchange.path() + " is a WebSocket, of version 13");
+        }
+        input = exchange.rawInput();
+        output = exchange.rawOutput();
+        output.write(("HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
+                + "Sec-WebSocket-Accept: " + accept(key.get()) + "\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
+    }
+
+    private static String accept(String key) {
+        try {
+            return Base64.getEncoder().encodeToString(
+                    MessageDigest.getInstance("SHA-1")
+                            .digest((key + ACCEPT_SUFFIX).getBytes(StandardCharsets.US_ASCII)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    @Override
+    public Optional<String> receive() throws IOException {
+        for (WebSocketFrame frame = nextFrame(); frame != null; frame = nextFrame()) {
+            try {
+                if (frame instanceof TextWebSocketFrame text) {
+                    return Optional.of(text.text());
+                } else if (frame instanceof PingWebSocketFrame) {
+                    write(new PongWebSocketFrame(frame.content().retain()));
+                } else if (!(frame instanceof PongWebSocketFrame)) {
+                    write(new CloseWebSocketFrame());
+                    break;
+                }
+            } finally {
+                frame.release();
+            }
+        }
+        return Optional.empty();
+    }
+
+    private @Nullable WebSocketFrame nextFrame() throws IOException {
+        while (decoder.inboundMessages().isEmpty()) {
+            int count = input.read(buffer);
+            if (count < 0) {
+                return null;
+            }
+            try {
+                decoder.writeInbound(Unpooled.copiedBuffer(buffer, 0, count));
+            } catch (DecoderException e) {
+                throw new IOException("invalid WebSocket frame: " + e.getMessage(), e);
+            }
+        }
+        return decoder.readInbound();
+    }
+
+    @Override
+    public void send(String message) throws IOException {
+        write(new TextWebSocketFrame(message));
+    }
+
+    @Override
+    public void close(int code, String reason) throws IOException {
+        write(new CloseWebSocketFrame(code, reason));
+    }
+
+    private synchronized void write(WebSocketFrame frame) throws IOException {
+        if (closed) {
+            frame.release();
+            throw new IOException("the WebSocket is closed");
+        }
+        closed = frame instanceof CloseWebSocketFrame;
+        encoder.writeOutbound(frame);
+        for (ByteBuf part = encoder.readOutbound(); part != null; part = encoder.readOutbound()) {
+            byte[] bytes = ByteBufUtil.getBytes(part);
+            part.release();
+            output.write(bytes);
+        }
+    }
+
+    /** Releases the buffer of a partial frame. */
+    @Override
+    public void close() {
+        try {
+            decoder.finishAndReleaseAll();
+        } catch (DecoderException partial) {
+            decoder.releaseInbound();
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package io.osmia.shell.internal.dashboard;
+
+import io.osmia.client.connect.ManagerAddress;
+import io.osmia.shell.internal.command.Failure;
+import io.osmia.shell.internal.command.NodeConnection;
+import io.osmia.shell.internal.command.SessionCommand;
+import io.osmia.shell.internal.text.AtTerminal;
+import io.osmia.wire.osmia.CreateDashboardLinkRequest;
+import io.osmia.wire.osmia.CreateDashboardLinkResponse;
+import java.io.IOException;
+import java.net.URI;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(name = "dashboard", header = "Open the cluster in a browser.", description = {
+    "Prints a link that is valid once, for a minute. It opens a session with your name and role."
+})
+public final class DashboardCommand extends SessionCommand {
+
+    @Option(names = "--no-open", description = "Only print the link.")
+    private boolean printOnly;
+
+    public DashboardCommand(NodeConnection session) {
+        super(session);
+    }
+
+    @Override
+    protected void run() {
+        CreateDashboardLinkResponse link =
+                session.dashboards().createLink(CreateDashboardLinkRequest.getDefaultInstance());
+        if (!link.getUrl().matches("https?://[!-~]+")) {
+            throw Failure.refused("the manager's answer is not a link");
+        }
+        session.out().println(link.getUrl());
+        if (link.getLoopback() && session.address() instanceof ManagerAddress.Remote) {
+            int port = URI.create(link.getUrl()).getPort();
+            session.err().println("This address is on the manager's machine. Forward it with 'ssh -L " + port
+                    + ":127.0.0.1:" + port + " MANAGER', or start the manager with --listen-dashboard.");
+        } else if (!printOnly && AtTerminal.is(session.out())) {
+            open(link.getUrl());
+        }
+    }
+
+    /** Without a desktop, xdg-open would start a text browser, which cannot show the pages. */
+    private void open(String url) {
+        Map<String, String> environment = session.surroundings().environment();
+        if (!environment.containsKey("DISPLAY") && !environment.containsKey("WAYLAND_DISPLAY")) {
+            return;
+        }
+        try {
+            new ProcessBuilder("xdg-open", url)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+        } catch (IOException e) {
+            session.err().println("xdg-open cannot be started; open the link in a browser.");
+        }
+    }
+}
