@@ -9,7 +9,7 @@ import { Text } from '../ui/text.js';
  * @typedef {import('../ui/format.js').Amount} Amount
  * @typedef {{wave?: number, action?: string, slot?: Amount, fromNode?: string, toNode?: string}} PlanStep
  * @typedef {{name?: string, converges?: boolean, created?: Amount, replaced?: Amount, stopped?: Amount, waves?: number,
- *   runningBefore?: Amount, fewestRunning?: Amount, runningAfter?: Amount, steps?: PlanStep[],
+ *   runningBefore?: Amount, fewestRunning?: Amount, runningAfter?: Amount, steps?: PlanStep[], awaitsPromotion?: boolean,
  *   pending?: {count?: Amount, reason?: string, details?: string[]}[]}} ServicePlan
  * @typedef {{outcome?: string, changes?: {fields?: import('../ui/changes.js').FieldChange[]}[], services?: ServicePlan[]}} PlanResponse
  */
@@ -68,6 +68,7 @@ function Tasks({ service }) {
             </li>`)}
           ${more > 0 && html`<li><span /><span class="muted">and ${counted(more, 'more wave')}</span></li>`}
         </ol>`}
+      ${service.awaitsPromotion && html`<p>Then the update waits for its promotion.</p>`}
     </div>`;
 }
 

@@ -1,7 +1,9 @@
 import { html } from '../lib/preact.js';
 import { imageName } from '../ui/format.js';
+import { awaitsPromotion, isUpdating } from '../ui/service-state.js';
 import { Action } from './action.js';
 import { registry, setImage } from './image.js';
+import { RebalanceAction } from './rebalance.js';
 import { update } from './update.js';
 
 /** @typedef {import('../api.js').Message} Message */
@@ -11,11 +13,14 @@ import { update } from './update.js';
 const MOST_REPLICAS = 100_000;
 
 /** @param {{service: ServiceSummary, stored: Message}} props stored: the Service of the control API */
-export function ServiceActions({ service: { id, name }, stored }) {
+export function ServiceActions({ service, stored }) {
+  const { id, name } = service;
   const { replicated, task } = stored.spec;
   const scale = (/** @type {string} */ replicas) => update('Service', id, (spec) => Object.assign(spec.replicated, { replicas: Number(replicas) }));
   const restart = () => update('Service', id, (spec) => Object.assign(spec.task, { forceUpdate: `${BigInt(spec.task.forceUpdate) + 1n}` }));
   const rollBack = () => update('Service', id, () => {}, { rollback: 'PREVIOUS' });
+  // Unlike Promotions/PromoteService, an update with this label can be planned, and promotes only the planned spec.
+  const promote = () => update('Service', id, (spec) => Object.assign(spec.annotations.labels, { 'osmia.promote': 'now' }));
   async function changeImage(/** @type {string} */ image) {
     let warning = '';
     const change = await update('Service', id, async (spec) => {
@@ -24,11 +29,14 @@ export function ServiceActions({ service: { id, name }, stored }) {
     return { ...change, warning };
   }
   return html`
+    <${Action} label="Promote" subject=${name} offered=${awaitsPromotion(service)} prepare=${promote} primary
+      explanation="After canaries, the update continues. In a blue-green update, the new set gets all new connections." />
     <${Action} label="Scale" subject=${name} offered=${Boolean(replicated)} prepare=${scale}
       field=${{ label: 'Replicas', initial: replicated?.replicas, attributes: { type: 'number', min: 0, max: MOST_REPLICAS } }} />
     <${Action} label="Change image" subject=${name} offered=${Boolean(task.container)} prepare=${changeImage}
       field=${{ label: 'Image', initial: imageName(task.container?.image), planOnSubmit: true, attributes: { spellcheck: false, autocapitalize: 'off' } }} />
     <${Action} label="Restart" subject=${name} prepare=${restart} explanation="Replaces each task, with the update settings of the service." />
+    <${RebalanceAction} subject=${name} serviceIds=${[id]} offered=${Boolean(replicated) && !isUpdating(service)} />
     <${Action} label="Roll back" subject=${name} offered=${Boolean(stored.previousSpec)} prepare=${rollBack}
       explanation="Takes back the last change of the service." />`;
 }

@@ -1,3 +1,4 @@
+import { RebalanceAction } from '../actions/rebalance.js';
 import { html } from '../lib/preact.js';
 import { Concerns } from '../ui/concerns.js';
 import { byName, bytes, cores, count, percent } from '../ui/format.js';
@@ -38,7 +39,8 @@ export function Cluster({ summary }) {
     </label>
     <${Search} label="Find a node" />`;
   return html`
-    <${Page} title="Cluster" state=${!summary.concernsTotal && html`<${State} tone="good">nothing needs attention<//>`}>
+    <${Page} title="Cluster" state=${!summary.concernsTotal && html`<${State} tone="good">nothing needs attention<//>`}
+      actions=${html`<${RebalanceAction} subject="all services" serviceIds=${[]} offered=${summary.services > 0 && summary.nodes > 1} />`}>
       <${Figures} summary=${summary} nodes=${nodes} />
       ${summary.concernsTotal > 0 && html`
         <${Section} title="Needs attention"><${Concerns} concerns=${summary.concerns} total=${summary.concernsTotal} /><//>`}

@@ -1,12 +1,16 @@
-// The progress of an update or a rollback, wave by wave.
+// The progress of an update, a rollback or a rebalance.
 import { html } from '../lib/preact.js';
 import { count, number, words } from '../ui/format.js';
 import { Meter } from '../ui/meter.js';
+import { active } from '../ui/overview.js';
 import { Section } from '../ui/page.js';
-import { UPDATES } from '../ui/service-table.js';
+import { isOnTrial, isRebalancing, isUpdating } from '../ui/service-state.js';
 import { Text, Time } from '../ui/text.js';
 
+/** @typedef {import('../ui/overview.js').ServiceSummary} ServiceSummary */
 /** @typedef {{parallelism: string, order: string, failureAction: string, delay?: string}} UpdateConfig */
+/** @typedef {{shape: string, tone: string, text: string, size: number}} Part */
+/** @typedef {{name: string, cells: Part[], current?: boolean}} Wave */
 
 const MOST_CELLS = 120;
 
@@ -18,40 +22,53 @@ export const updateSettings = (config) => [
   `${words(config.failureAction)} on failure`,
 ].filter(Boolean).join(', ');
 
-/** @param {{service: import('../ui/overview.js').ServiceSummary, spec: {update?: UpdateConfig, rollback?: UpdateConfig}}} props */
+/** @param {{service: ServiceSummary, spec: {update?: UpdateConfig, rollback?: UpdateConfig}}} props */
 export function Update({ service, spec }) {
   const { updateStatus: status, desired, tasks, outdated } = service;
-  if (!status || !UPDATES[status.state]) return null;
+  if (!status || !isUpdating(service)) return null;
   const rollback = status.state.startsWith('ROLLBACK');
-  const size = Math.max(1, number((rollback ? spec.rollback : spec.update)?.parallelism ?? 1) || desired);
+  const trial = isOnTrial(service);
   const fresh = (/** @type {keyof typeof tasks} */ state) => tasks[state] - (outdated?.[state] ?? 0);
-  const [done, failed, starting] = [Math.min(desired, fresh('running')), fresh('failed'), fresh('starting') + fresh('waiting')];
-  /** @type {[state: string, tone: string, text: string, tasks: number][]} */
+  const [done, failed, starting] = [fresh('running'), fresh('failed'), fresh('starting') + fresh('waiting')];
+  const former = trial && outdated ? active(outdated) : Math.max(0, desired - done - failed - starting);
+  /** @type {Part[]} */
   const parts = [
-    ['running', 'good', 'replaced', done],
-    ['failed', 'bad', 'failed', failed],
-    ['starting', 'busy', 'starting', starting],
-    ['former', 'idle', 'to replace', Math.max(0, desired - done - failed - starting)],
+    { shape: 'running', tone: 'good', text: 'up to date', size: done },
+    { shape: 'failed', tone: 'bad', text: 'failed', size: failed },
+    { shape: 'starting', tone: 'busy', text: 'starting', size: starting },
+    { shape: 'former', tone: 'idle', text: 'to replace', size: former },
   ];
-  const waves = Math.ceil(desired / size);
-  const wave = Math.min(waves, Math.floor(done / size) + 1);
-  const cells = desired > MOST_CELLS ? [] : parts.flatMap(([state, tone, , slots]) => Array(slots).fill(`${state} ${tone}`)).slice(0, desired);
+  const total = done + failed + starting + former;
+  const cells = total > MOST_CELLS ? [] : parts.flatMap((part) => Array(part.size).fill(part));
+  const size = number((rollback ? spec.rollback : spec.update)?.parallelism ?? 1) || Math.max(1, total);
+  const last = Math.ceil(total / size);
+  const current = Math.min(last, Math.floor(done / size) + 1);
+  const waves = () => (trial
+    ? [{ name: 'new', cells: cells.slice(0, total - former), current: true }, { name: 'old', cells: cells.slice(total - former) }]
+    : Array.from({ length: last }, (_, n) => ({ name: `${n + 1}`, cells: cells.slice(n * size, (n + 1) * size), current: n + 1 === current })));
+  const title = trial ? 'Update: new tasks beside the old ones'
+    : isRebalancing(service) ? 'Rebalance'
+    : `${rollback ? 'Rollback' : 'Update'}: wave ${count(current)} of ${count(last)}`;
   return html`
-    <${Section} title="${rollback ? 'Rollback' : 'Update'}: wave ${count(wave)} of ${count(waves)}"
-      tools=${html`<span class="muted">started <${Time} value=${status.startedAt} /></span>`}>
-      <div class="update card stack">
-        ${cells.length ? html`
-          <ol class="waves" aria-hidden="true">
-            ${Array.from({ length: waves }, (_, index) => html`
-              <li class=${index + 1 === wave ? 'current' : ''}>
-                <div class="cells">${cells.slice(index * size, (index + 1) * size).map((cell) => html`<span class="cell ${cell}" />`)}</div>
-                ${index + 1}
-              </li>`)}
-          </ol>` : html`<${Meter} whole=${desired} parts=${parts.slice(0, -1).map(([, tone, , slots]) => [slots, tone])} />`}
+    <${Section} title=${title} tools=${html`<span class="muted">started <${Time} value=${status.startedAt} /></span>`}>
+      <div class="card stack">
+        ${cells.length
+          ? html`<${Waves} waves=${waves()} />`
+          : html`<${Meter} whole=${total} parts=${parts.slice(0, -1).map((part) => [part.size, part.tone])} />`}
         <ul class="legend row">
-          ${parts.map(([state, tone, text, slots]) => html`<li><span class="cell ${state} ${tone}" />${count(slots)} ${text}</li>`)}
+          ${parts.map((part) => part.size > 0 && html`<li><${Cell} part=${part} />${count(part.size)} ${part.text}</li>`)}
           <li class="muted"><${Text} value=${status.message} /></li>
         </ul>
       </div>
     <//>`;
 }
+
+/** @param {{part: Part}} props */
+const Cell = ({ part }) => html`<span class="cell ${part.shape} ${part.tone}" />`;
+
+/** The legend has the same numbers as text. @param {{waves: Wave[]}} props */
+const Waves = ({ waves }) => html`
+  <ol class="waves" aria-hidden="true">
+    ${waves.map(({ name, cells, current }) => html`
+      <li class=${current ? 'current' : ''}><div class="cells">${cells.map((part) => html`<${Cell} part=${part} />`)}</div>${name}</li>`)}
+  </ol>`;

@@ -8,7 +8,7 @@ import { Logs } from '../ui/logs.js';
 import { active } from '../ui/overview.js';
 import { Facts, Gone, Page, Pending, Section, Tabs } from '../ui/page.js';
 import { href } from '../ui/route.js';
-import { ServiceProgress, ServiceState } from '../ui/service-table.js';
+import { ServiceProgress, ServiceState } from '../ui/service-state.js';
 import { uses } from '../ui/service-uses.js';
 import { TaskTable } from '../ui/task-table.js';
 import { labelTags, Text, Time, tags } from '../ui/text.js';

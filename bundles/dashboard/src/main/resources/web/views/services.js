@@ -1,7 +1,8 @@
 import { html } from '../lib/preact.js';
 import { useServices } from '../ui/live.js';
 import { Empty, Page, Pending, Search, useFound } from '../ui/page.js';
-import { condition, NoServices, ServiceTable } from '../ui/service-table.js';
+import { condition } from '../ui/service-state.js';
+import { NoServices, ServiceTable } from '../ui/service-table.js';
 
 export function Services() {
   const { data: services, error } = useServices();
