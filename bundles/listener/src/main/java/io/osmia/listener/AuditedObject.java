@@ -5,6 +5,7 @@ import com.google.protobuf.Message;
 import io.osmia.store.Store;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.wire.ContainerTasks;
 import io.osmia.wire.osmia.AuditRecord;
 import io.osmia.wire.osmia.EngineRequest;
 import io.osmia.wire.swarmkit.Node;
@@ -67,6 +68,7 @@ final class AuditedObject {
         return switch (stored) {
             case null -> null;
             case Node node -> node.getDescription().getHostname();
+            case Task task when ContainerTasks.is(task) -> ContainerTasks.name(task);
             case Task task -> task.getServiceAnnotations().getName() + "."
                     + (task.getSlot() == 0 ? task.getNodeId() : String.valueOf(task.getSlot()));
             default -> {

@@ -15,6 +15,7 @@ import io.osmia.roles.Credentials;
 import io.osmia.wire.MethodRoles;
 import io.osmia.wire.osmia.AccessProto;
 import io.osmia.wire.osmia.AuditProto;
+import io.osmia.wire.osmia.ContainersProto;
 import io.osmia.wire.osmia.ConvergenceProto;
 import io.osmia.wire.osmia.EnginesProto;
 import io.osmia.wire.osmia.ExecProto;
@@ -88,6 +89,7 @@ class AuthorizationTableTest {
                 ConvergenceProto.getDescriptor(),
                 AccessProto.getDescriptor(),
                 AuditProto.getDescriptor(),
+                ContainersProto.getDescriptor(),
                 EnginesProto.getDescriptor(),
                 ExecProto.getDescriptor());
         files.stream()

@@ -34,8 +34,8 @@ class ClientRightsTest {
             "osmia.v1.Jobs/ListJobRuns", "osmia.v1.ManagerState/GetManagerStatus", "grpc.health.v1.Health/Check",
             "osmia.v1.Engines/Read",
             "osmia.v1.Containers/GetContainer", "osmia.v1.Containers/ListContainers",
-            "osmia.v1.Containers/WatchContainers",
             "osmia.v1.Revisions/ListRevisions", "osmia.v1.Promotions/ListStagedUpdates",
+            "osmia.v1.Containers/CountContainers", "osmia.v1.Containers/RefreshContainer",
             "osmia.v1.Plans/GetPlan", "osmia.v1.Convergence/WatchConvergence");
 
     private static final List<String> CHANGES = List.of(
@@ -43,7 +43,7 @@ class ClientRightsTest {
             "osmia.v1.Plugins/InstallPlugin", "osmia.v1.NodePlugins/RollOut",
             "osmia.v1.TaskExecs/Exec", "osmia.v1.Managers/TransferLeadership", "osmia.v1.Rebalancing/Rebalance",
             "osmia.v1.Containers/CreateContainer", "osmia.v1.Containers/RenameContainer",
-            "osmia.v1.Containers/RemoveContainer", "osmia.v1.Containers/RefreshContainer",
+            "osmia.v1.Containers/RemoveContainer",
             "osmia.v1.Jobs/RunJob", "osmia.v1.Registries/Login", "osmia.v1.Registries/ResolveImage",
             "osmia.v1.Engines/Send",
             "osmia.v1.Promotions/PromoteService", "osmia.v1.Trials/Run");

@@ -35,6 +35,9 @@ public final class ContainerTasks {
     /** The engine label of a node that takes containers. Its value is the kind of the executor with the engine. */
     public static final String ENGINE_LABEL = "osmia.containers";
 
+    /** The state of a container whose node does not report. */
+    public static final String UNREACHABLE = "unreachable";
+
     /** The status of an outcome that confirms a removal. */
     public static final int GONE = 410;
 
@@ -95,13 +98,18 @@ public final class ContainerTasks {
     /** The value of {@link #BACKUP_LABEL}: the reservations, ports and addresses of the task. */
     public static String backup(Task task) {
         Task.Builder kept = Task.newBuilder()
-                .setSpec(with(task, ContainerRecord.Builder::clearBody).getSpec().toBuilder().clearPlacement())
+                .setSpec(withoutBody(task.getSpec()).toBuilder().clearPlacement())
                 .setEndpoint(task.getEndpoint());
         task.getNetworksList().forEach(attachment -> kept.getSpecBuilder().getNetworksBuilderList().stream()
                 .filter(config -> config.getTarget().equals(attachment.getNetwork().getId()))
                 .forEach(config -> config.clearAddresses()
                         .addAllAddresses(attachment.getAddressesList().stream().map(Subnet::withoutBits).toList())));
         return Base64.getEncoder().encodeToString(kept.build().toByteArray());
+    }
+
+    /** The body has the container's environment, which may hold passwords. */
+    static TaskSpec withoutBody(TaskSpec spec) {
+        return with(Task.newBuilder().setSpec(spec).build(), ContainerRecord.Builder::clearBody).getSpec();
     }
 
     /** The task in a {@link #BACKUP_LABEL}; empty if the label is damaged. */

@@ -151,7 +151,7 @@ public record HostAccessLabels(List<String> devices, boolean privileged, long sh
      * @param resources the generic resources of the node, or those assigned to the task
      */
     public Optional<String> refusal(List<String> permissions, List<GenericResource> resources) {
-        Optional<String> missing = refusalOf(needed().toList(), permissions);
+        Optional<String> missing = refusalOf(needed(), permissions);
         if (missing.isPresent()) {
             return missing;
         }
@@ -173,13 +173,14 @@ public record HostAccessLabels(List<String> devices, boolean privileged, long sh
                 : Optional.of("host access not allowed (" + String.join(", ", missing) + ")");
     }
 
-    private Stream<String> needed() {
+    /** The permissions that this access needs. */
+    public List<String> needed() {
         Stream<String> switches = Stream.of(
                 privileged ? "privileged" : "", shmBytes > 0 ? "shm-size" : "", hostPid ? "pid" : "",
                 hostIpc ? "ipc" : "");
         return Stream.concat(
                 devices.stream().map(entry -> entry.startsWith("/") ? entry.split(":", 2)[0] : entry),
-                switches.filter(name -> !name.isEmpty()));
+                switches.filter(name -> !name.isEmpty())).toList();
     }
 
     private static boolean covers(String permission, String need) {

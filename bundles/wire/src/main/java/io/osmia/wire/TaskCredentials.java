@@ -4,12 +4,15 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.TaskSpec;
 
-/** The credentials for a registry in the spec of a task. */
+/** The credentials for a registry in the spec of a task, and the environment of a container of {@code docker run}. */
 public final class TaskCredentials {
 
     private TaskCredentials() {}
 
     public static TaskSpec removed(TaskSpec spec) {
+        if (ContainerTasks.is(spec)) {
+            return ContainerTasks.withoutBody(spec);
+        }
         if (spec.getContainer().hasPullOptions()) {
             return spec.toBuilder().setContainer(container(spec.getContainer())).build();
         }

@@ -39,6 +39,13 @@ class OneHostIT {
     }
 
     @Nested
+    class Placement extends PlacementCases {
+        Placement() {
+            super(host);
+        }
+    }
+
+    @Nested
     class Tasks extends TaskContainerCases {
         Tasks() {
             super(host);

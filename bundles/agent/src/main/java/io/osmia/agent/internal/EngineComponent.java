@@ -5,6 +5,7 @@ import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.session.SessionCall;
 import io.osmia.roles.NodeSettings;
 import io.osmia.roles.WorkerRole;
+import java.util.List;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -15,19 +16,20 @@ import org.osgi.service.component.annotations.Reference;
 public final class EngineComponent {
 
     private final AgentComponent agent;
-    private final SessionCall requests;
+    private final List<SessionCall> calls;
 
     @Activate
     public EngineComponent(@Reference AgentComponent agent, @Reference ExecutorRegistry executors,
             @Reference WorkerRole role, @Reference NodeSettings settings) {
         this.agent = agent;
-        requests = EngineServing.of(role.nodeId(), settings.hostname(), executors);
-        agent.agent().addLinkListener(requests);
+        calls = List.of(EngineServing.of(role.nodeId(), settings.hostname(), executors),
+                EngineServing.containers(role.nodeId(), settings.hostname(), executors));
+        calls.forEach(agent.agent()::addLinkListener);
     }
 
     @Deactivate
     void stop() {
-        agent.agent().removeLinkListener(requests);
-        requests.close();
+        calls.forEach(agent.agent()::removeLinkListener);
+        calls.forEach(SessionCall::close);
     }
 }

@@ -47,7 +47,12 @@ public final class ContainerScope {
         return !label(labels, EngineLabels.CONTAINER).isEmpty();
     }
 
-    private boolean isTask(JsonElement labels) {
+    /** Whether the containers that were made on the machine are visible. */
+    boolean isShared() {
+        return shared;
+    }
+
+    boolean isTask(JsonElement labels) {
         return label(labels, EngineLabels.NODE_ID).equals(nodeId) && !label(labels, EngineLabels.TASK_ID).isEmpty();
     }
 

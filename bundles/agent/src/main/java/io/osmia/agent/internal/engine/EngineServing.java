@@ -15,4 +15,11 @@ public final class EngineServing {
         return new SessionCall(manager -> WaitingCalls.begin(
                 EnginesGrpc.newStub(manager)::attend, callId -> RequestHandler.answer(callId, manager, engine)));
     }
+
+    /** Reports the containers of this node, and carries out the leader's orders for them. */
+    public static SessionCall containers(String nodeId, String hostname, ExecutorRegistry executors) {
+        NodeEngine engine = new NodeEngine(nodeId, hostname, executors);
+        ContainerWork work = new ContainerWork(engine);
+        return new SessionCall(manager -> ContainerReports.begin(manager, nodeId, engine, work));
+    }
 }

@@ -2,6 +2,7 @@ package io.osmia.agent.internal.engine;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.primitives.Ints;
+import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 import io.osmia.wire.engine.EngineRoute;
@@ -13,6 +14,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -45,6 +47,23 @@ public record LocalEngine(Path socket, int version) {
                     .findFirst()
                     .orElse(USUAL_VERSION));
         }
+    }
+
+    /** @param query names and values in turn; a parameter with an empty value is left out */
+    static EngineRequest.Builder request(String method, String path, String... query) {
+        EngineRequest.Builder request = EngineRequest.newBuilder().setMethod(method).setPath(path);
+        for (int i = 0; i < query.length; i += 2) {
+            if (!query[i + 1].isEmpty()) {
+                request.addQueryBuilder().setName(query[i]).setValue(query[i + 1]);
+            }
+        }
+        return request;
+    }
+
+    /** @param label {@code KEY=VALUE}; empty for all containers */
+    List<JsonElement> containers(String label) throws IOException {
+        String filters = label.isEmpty() ? "" : "&filters=" + encoded("{\"label\":[\"" + label + "\"]}");
+        return get("/containers/json?all=1" + filters).orElse(null) instanceof JsonArray all ? all.asList() : List.of();
     }
 
     /** The JSON at this path; empty if the engine has no such object. */

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds the engine of this node: that of the executor which runs its containers. Thread-safe. */
 public final class NodeEngine {
 
-    private static final Task ANY_CONTAINER = Task.newBuilder()
+    public static final Task ANY_CONTAINER = Task.newBuilder()
             .setSpec(TaskSpec.newBuilder().setContainer(ContainerSpec.newBuilder().setImage("image")))
             .build();
 

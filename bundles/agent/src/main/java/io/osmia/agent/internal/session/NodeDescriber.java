@@ -1,10 +1,13 @@
 package io.osmia.agent.internal.session;
 
 import com.google.protobuf.ByteString;
+import io.osmia.agent.internal.engine.NodeEngine;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
+import io.osmia.api.executor.EngineSocket;
 import io.osmia.api.executor.ExecutorDescription;
 import io.osmia.roles.Credentials;
 import io.osmia.templates.TaskData;
+import io.osmia.wire.ContainerTasks;
 import io.osmia.wire.ExecutorClaims;
 import io.osmia.wire.FeatureLevel;
 import io.osmia.wire.HostAccessLabels;
@@ -120,6 +123,9 @@ public final class NodeDescriber {
             labels.put(NetworkLabels.OFF, lack);
         }
         executors.claims().forEach(claims -> labels.putAll(claims.labels()));
+        executors.forTask(NodeEngine.ANY_CONTAINER)
+                .filter(offer -> offer.executor() instanceof EngineSocket socket && socket.engineSocket().isPresent())
+                .ifPresent(offer -> labels.put(ContainerTasks.ENGINE_LABEL, offer.description().kind()));
         if (plugins.isEmpty() && labels.isEmpty()) {
             labels.put(EXECUTOR_LABEL + "none", "true");
         }

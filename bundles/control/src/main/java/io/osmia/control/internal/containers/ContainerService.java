@@ -14,10 +14,11 @@ import io.osmia.scheduler.TaskObjections;
 import io.osmia.store.Store;
 import io.osmia.transport.Caller;
 import io.osmia.wire.osmia.Container;
-import io.osmia.wire.osmia.ContainerEvent;
 import io.osmia.wire.osmia.ContainerOrders;
 import io.osmia.wire.osmia.ContainerReport;
 import io.osmia.wire.osmia.ContainersGrpc;
+import io.osmia.wire.osmia.CountContainersRequest;
+import io.osmia.wire.osmia.CountContainersResponse;
 import io.osmia.wire.osmia.CreateContainerRequest;
 import io.osmia.wire.osmia.CreateContainerResponse;
 import io.osmia.wire.osmia.EngineOutcome;
@@ -29,7 +30,6 @@ import io.osmia.wire.osmia.RefreshContainerResponse;
 import io.osmia.wire.osmia.RemoveContainerRequest;
 import io.osmia.wire.osmia.RemoveContainerResponse;
 import io.osmia.wire.osmia.RenameContainerRequest;
-import io.osmia.wire.osmia.WatchContainersRequest;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -42,7 +42,6 @@ public final class ContainerService extends ContainersGrpc.ContainersImplBase {
     private static final int PER_MESSAGE = 200;
 
     private final Store store;
-    private final ContainerEvents events = new ContainerEvents();
     private final ContainerTracker tracker;
     private final ContainerWrites writes;
 
@@ -56,7 +55,7 @@ public final class ContainerService extends ContainersGrpc.ContainersImplBase {
             @Reference TaskObjections objections) {
         this.store = store;
         StoreAccess access = new StoreAccess(store, leadership.term(), clock.steady(), ids);
-        tracker = new ContainerTracker(access, events);
+        tracker = new ContainerTracker(access);
         writes = new ContainerWrites(access, tracker, rules, objections);
     }
 
@@ -95,8 +94,8 @@ public final class ContainerService extends ContainersGrpc.ContainersImplBase {
     }
 
     @Override
-    public void watchContainers(WatchContainersRequest request, StreamObserver<ContainerEvent> client) {
-        events.watch(request, (ServerCallStreamObserver<ContainerEvent>) client);
+    public void countContainers(CountContainersRequest request, StreamObserver<CountContainersResponse> answer) {
+        Answers.unary(request, _ -> NodeLoads.count(store.view(), tracker), answer);
     }
 
     @Override
@@ -107,6 +106,5 @@ public final class ContainerService extends ContainersGrpc.ContainersImplBase {
     @Deactivate
     public void close() {
         tracker.close();
-        events.close();
     }
 }

@@ -38,13 +38,12 @@ import org.jspecify.annotations.Nullable;
 /** Writes the reports of the nodes to the store, sends the nodes their tasks, and wakes the calls that wait for a task. */
 final class ContainerTracker implements Reactor, AutoCloseable {
 
-    static final Status NOT_LEADING = Status.UNAVAILABLE.withDescription("this manager does not lead any more");
+    private static final Status NOT_LEADING = Status.UNAVAILABLE.withDescription("this manager does not lead any more");
 
     private static final Duration REFRESH_LIMIT = Duration.ofSeconds(2);
 
     private final StoreAccess access;
     private final StoreLoop loop;
-    private final ContainerEvents events;
     private final Map<String, ReportingNode> nodes = new ConcurrentHashMap<>();
     private final Map<String, TaskWait> waits = new ConcurrentHashMap<>();
     private volatile boolean closed;
@@ -52,9 +51,8 @@ final class ContainerTracker implements Reactor, AutoCloseable {
     /** The nodes with new reports or changed tasks. Only used by the loop's thread. */
     private final Set<String> changed = new HashSet<>();
 
-    ContainerTracker(StoreAccess access, ContainerEvents events) {
+    ContainerTracker(StoreAccess access) {
         this.access = access;
-        this.events = events;
         loop = new StoreLoop("container-tracker", access.store(), access.clock(), this).start();
     }
 
@@ -62,6 +60,7 @@ final class ContainerTracker implements Reactor, AutoCloseable {
     StreamObserver<ContainerReport> attend(String nodeId, ServerCallStreamObserver<ContainerOrders> orders) {
         ReportingNode node = new ReportingNode(orders);
         orders.setOnCancelHandler(() -> {}); // with a handler, a message to a node that has left is dropped
+        orders.onNext(ContainerOrders.getDefaultInstance());
         if (nodes.put(nodeId, node) instanceof ReportingNode former) {
             former.end(Status.ABORTED.withDescription("the node has called again"));
         }
@@ -72,9 +71,6 @@ final class ContainerTracker implements Reactor, AutoCloseable {
             @Override
             public void onNext(ContainerReport report) {
                 node.take(report);
-                if (access.store().view().get(Table.NODES, nodeId) instanceof Node known) {
-                    report.getEventsList().forEach(event -> events.add(event, known));
-                }
                 loop.post(() -> changed.add(nodeId));
             }
 

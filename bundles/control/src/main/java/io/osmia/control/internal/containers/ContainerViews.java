@@ -31,7 +31,6 @@ import java.util.stream.Stream;
 /** Lists and finds containers, from one state of the store and the reports of the nodes. It asks no node. */
 record ContainerViews(View view, ContainerTracker tracker) {
 
-    private static final String UNREACHABLE = "unreachable";
     private static final Set<String> STOPPED = Set.of("created", "exited", "dead", "removing");
     private static final Pattern SLOT = Pattern.compile("(.+)\\.(\\d{1,18})");
     private static final Pattern ID_PREFIX = Pattern.compile("[0-9a-f]{1,64}|[0-9a-z]{12,25}");
@@ -53,17 +52,20 @@ record ContainerViews(View view, ContainerTracker tracker) {
                 ? By.ALL
                 : By.or(List.of(new By.Runtime(ContainerTasks.KIND), By.observed(TaskState.STARTING),
                         By.observed(TaskState.RUNNING)));
-        return Stream.concat(view.find(Table.TASKS, tasks).stream().filter(ContainerViews::isListed).map(this::of),
+        return Stream.concat(view.find(Table.TASKS, tasks).stream().filter(this::isListed).map(this::of),
                 shared(_ -> true))
                 .filter(container -> all || !STOPPED.contains(container.getEngine().getState()))
                 .sorted(NEWEST_FIRST)
                 .toList();
     }
 
-    private static boolean isListed(Task task) {
+    private boolean isListed(Task task) {
         if (ContainerTasks.is(task)) {
-            return TaskFacts.isWanted(task)
-                    && (!ContainerTasks.isCreating(task) || ContainerTasks.record(task).getMoves() > 0);
+            // The report of a removal comes before the task is deleted.
+            return TaskFacts.isWanted(task) && (ContainerTasks.isCreating(task)
+                    ? ContainerTasks.record(task).getMoves() > 0
+                    : tracker.containers(view.get(Table.NODES, task.getNodeId()))
+                            .map(reported -> reported.containsKey(id(task))).orElse(true));
         }
         return !task.getServiceId().isEmpty()
                 && (task.getStatus().getState() == TaskState.RUNNING || !ContainerTasks.containerId(task).isEmpty());
@@ -110,7 +112,7 @@ record ContainerViews(View view, ContainerTracker tracker) {
                 : view.find(Table.SERVICES, By.name(slot.group(1))).stream()
                         .flatMap(service -> view
                                 .find(Table.TASKS, By.slot(service.getId(), Long.parseLong(slot.group(2)))).stream())
-                        .filter(ContainerViews::isListed)
+                        .filter(this::isListed)
                         .sorted(Comparator.comparing((Task task) -> !TaskFacts.isRunning(task))
                                 .thenComparing(TaskFacts.BY_SLOT))
                         .limit(1)
@@ -173,7 +175,7 @@ record ContainerViews(View view, ContainerTracker tracker) {
             away = !ContainerTasks.isCreating(task);
         }
         if (away) {
-            container.getEngineBuilder().setState(UNREACHABLE);
+            container.getEngineBuilder().setState(ContainerTasks.UNREACHABLE);
             container.setProblem("node " + container.getNodeName()
                     + (node != null && node.getStatus().getState() == NodeStatus.State.READY
                             ? " does not report its containers"

@@ -6,8 +6,8 @@ import io.osmia.client.NodeName;
 import io.osmia.client.engine.EngineCall;
 import io.osmia.docker.api.Request;
 import io.osmia.docker.api.Routes;
-import io.osmia.docker.api.host.ContainerFinder.Location;
 import io.osmia.wire.engine.GoJson;
+import io.osmia.wire.osmia.Container;
 import io.osmia.wire.osmia.EnginePair;
 import io.osmia.wire.osmia.EngineRequest;
 import io.osmia.wire.swarmkit.Node;
@@ -20,38 +20,53 @@ final class ContainerRoutes {
 
     private static final List<String> PASSED = List.of(
             "GET logs", "GET stats", "GET top", "GET changes", "GET export", "HEAD archive", "GET archive",
-            "PUT archive", "POST start", "POST stop", "POST restart", "POST kill", "POST pause", "POST unpause",
-            "POST wait", "POST attach", "POST resize", "POST update");
+            "PUT archive", "POST attach", "POST resize", "POST update");
+
+    /** After these, the container has another state. */
+    private static final List<String> CHANGES = List.of("start", "stop", "restart", "kill", "pause", "unpause", "wait");
 
     private static final Set<String> ANY_ADDRESS = Set.of("", "0.0.0.0");
 
-    private final ContainerFinder finder;
+    private ContainerRoutes() {}
 
-    ContainerRoutes(ContainerFinder finder) {
-        this.finder = finder;
-    }
-
-    void addTo(Routes routes) {
+    static void addTo(Routes routes) {
+        CHANGES.forEach(action -> routes.add("POST /containers/{}/" + action,
+                request -> change(request, new ClusterContainers(request).inEngine(request.argument()), "/" + action)));
         for (String route : PASSED) {
             String action = route.substring(route.indexOf(' ') + 1);
             routes.add(route.replace(" ", " /containers/{}/"),
                     request -> EngineRelay.pass(request, passed(request, action)));
         }
-        routes.add("GET /containers/{}/json", this::inspect)
+        routes.add("GET /containers/{}/json", ContainerRoutes::inspect)
                 .add("POST /containers/{}/exec", request -> ExecRoutes.create(request, passed(request, "exec")))
-                .add("POST /commit", this::commit)
+                .add("POST /commit", ContainerRoutes::commit)
                 .add("GET /containers/{}/attach/ws", Routes.refusal(501,
                         "a cluster does not attach over WebSocket; use POST /containers/ID/attach"));
         List.of("GET", "POST", "DELETE").forEach(method -> routes.add(method + " /containers/{}/checkpoints(/.+)?",
                 Routes.refusal(501, "a cluster has no checkpoints; use the engine of the container's node")));
     }
 
-    private EngineRequest.Builder passed(Request request, String action) throws IOException {
-        Location container = finder.get(request, request.argument());
-        return EngineRelay.request(request, container.nodeId(), "/containers/" + container.engineId() + "/" + action);
+    private static EngineRequest.Builder passed(Request request, String action) throws IOException {
+        return passed(request, new ClusterContainers(request).inEngine(request.argument()), "/" + action);
     }
 
-    private void inspect(Request request) throws IOException {
+    private static EngineRequest.Builder passed(Request request, Container container, String suffix)
+            throws IOException {
+        return EngineRelay.request(request, container.getNodeId(),
+                "/containers/" + container.getEngine().getId() + suffix);
+    }
+
+    /** Passes a request, and answers when the cluster's list of containers shows its effect. */
+    static void change(Request request, Container container, String suffix) throws IOException {
+        ClusterContainers containers = new ClusterContainers(request);
+        EngineRelay.pass(request, passed(request, container, suffix), () -> {
+            if (container.getServiceId().isEmpty()) {
+                containers.refresh(container.getNodeId(), container.getEngine().getId());
+            }
+        });
+    }
+
+    private static void inspect(Request request) throws IOException {
         EngineRequest.Builder passed = passed(request, "json");
         JsonObject container = EngineRelay.fetch(request, passed);
         Node node = request.client().nodes().get(passed.getNodeId());
@@ -86,12 +101,13 @@ final class ContainerRoutes {
     }
 
     /** The image is made on the container's node. */
-    private void commit(Request request) throws IOException {
-        Location container = finder.get(request, request.parameter("container"));
-        EngineRequest.Builder passed = EngineRelay.request(request, container.nodeId(), "/commit");
+    private static void commit(Request request) throws IOException {
+        Container container = new ClusterContainers(request).inEngine(request.parameter("container"));
+        EngineRequest.Builder passed = EngineRelay.request(request, container.getNodeId(), "/commit");
         List<EnginePair> others =
                 passed.getQueryList().stream().filter(pair -> !pair.getName().equals("container")).toList();
         EngineRelay.pass(request,
-                passed.clearQuery().addAllQuery(others).addQuery(EngineCall.pair("container", container.engineId())));
+                passed.clearQuery().addAllQuery(others)
+                        .addQuery(EngineCall.pair("container", container.getEngine().getId())));
     }
 }

@@ -52,12 +52,17 @@ final class EngineRelay {
 
     /** Streams both directions: the client's archive or input, and the answer. */
     static void pass(Request request, EngineRequest.Builder passed) throws IOException {
+        pass(request, passed, () -> {});
+    }
+
+    /** @param done runs before the client gets the end of a short answer, or of a wait */
+    static void pass(Request request, EngineRequest.Builder passed, Runnable done) throws IOException {
         try (EngineCall call = EngineCall.open(request.client().channel(), passed)) {
             if (EngineRoute.has(passed, Trait.ARCHIVE)) {
                 // The engine may answer before it has read the whole archive.
-                whileSending(request.exchange().body(), call, () -> answer(request, passed, call));
+                whileSending(request.exchange().body(), call, () -> answer(request, passed, call, done));
             } else {
-                answer(request, passed, call);
+                answer(request, passed, call, done);
             }
         } catch (StatusRuntimeException e) {
             throw Errors.plain(e);
@@ -82,7 +87,8 @@ final class EngineRelay {
         }
     }
 
-    private static void answer(Request request, EngineRequest.Builder passed, EngineCall call) throws IOException {
+    private static void answer(Request request, EngineRequest.Builder passed, EngineCall call, Runnable done)
+            throws IOException {
         HttpExchange exchange = request.exchange();
         EngineAnswer answer = call.answer();
         answer.getHeadersList().stream()
@@ -94,11 +100,12 @@ final class EngineRelay {
             HttpExchange.Upgraded client = exchange.upgrade(type);
             whileSending(client.input(), call, () -> copyOutput(call, client.output()));
         } else if (call.isComplete()) {
+            done.run();
             exchange.respond(answer.getStatus(), type, call.body().readAllBytes());
         } else if (output) {
             copyOutput(call, exchange.stream(answer.getStatus(), type));
         } else if (passed.getPath().endsWith("/wait")) {
-            copyExit(call, exchange.stream(answer.getStatus(), type));
+            copyExit(call, exchange.stream(answer.getStatus(), type), done);
         } else {
             copy(call.body(), exchange.stream(answer.getStatus(), type));
         }
@@ -129,9 +136,11 @@ final class EngineRelay {
     }
 
     /** Docker's command line ends with 125 when its daemon fails. */
-    private static void copyExit(EngineCall call, OutputStream client) throws IOException {
+    private static void copyExit(EngineCall call, OutputStream client, Runnable done) throws IOException {
         try {
-            client.write(call.body().readAllBytes());
+            byte[] exit = call.body().readAllBytes();
+            done.run();
+            client.write(exit);
         } catch (StatusRuntimeException e) {
             JsonObject error = new JsonObject();
             error.addProperty("Message", Errors.plain(e).getMessage());

@@ -8,7 +8,9 @@ public final class HostRoutes {
     private HostRoutes() {}
 
     public static void addTo(Routes routes) {
-        new ContainerRoutes(new TaskFinder()).addTo(routes);
+        ContainerList.addTo(routes);
+        ContainerRoutes.addTo(routes);
+        LifecycleRoutes.addTo(routes);
         ExecRoutes.addTo(routes);
     }
 }

@@ -1,0 +1,54 @@
+package io.osmia.docker.api.host;
+
+import io.osmia.docker.api.Request;
+import io.osmia.docker.api.Routes;
+import io.osmia.listener.http.HttpException;
+import io.osmia.wire.ContainerTasks;
+import io.osmia.wire.osmia.Container;
+import io.osmia.wire.osmia.EngineOutcome;
+import io.osmia.wire.osmia.RemoveContainerRequest;
+import io.osmia.wire.osmia.RenameContainerRequest;
+import java.io.IOException;
+
+/** The routes that give and take the names of containers: create, rename and remove. */
+final class LifecycleRoutes {
+
+    private LifecycleRoutes() {}
+
+    static void addTo(Routes routes) {
+        routes.add("POST /containers/create", request -> new ContainerCreation(request).answer())
+                .add("POST /containers/{}/rename", LifecycleRoutes::rename)
+                .add("DELETE /containers/{}", LifecycleRoutes::remove);
+    }
+
+    private static void rename(Request request) throws IOException {
+        ClusterContainers containers = new ClusterContainers(request);
+        Container container = containers.inEngine(request.argument());
+        if (!ClusterContainers.isOwn(container)) {
+            ContainerRoutes.change(request, container, "/rename");
+            return;
+        }
+        EngineOutcome outcome = containers.call(leader -> leader.renameContainer(RenameContainerRequest.newBuilder()
+                .setTaskId(container.getTaskId()).setName(request.parameter("name").replaceFirst("^/", "")).build()));
+        if (ContainerTasks.isRefusal(outcome)) {
+            throw new HttpException(outcome.getStatus(), outcome.getMessage());
+        }
+        request.response().empty(204);
+    }
+
+    private static void remove(Request request) throws IOException {
+        ClusterContainers containers = new ClusterContainers(request);
+        Container container = containers.get(request.argument());
+        boolean unreachable = container.getEngine().getState().equals(ContainerTasks.UNREACHABLE);
+        if (!ClusterContainers.isOwn(container) || (!unreachable && ClusterContainers.isInEngine(container))) {
+            ContainerRoutes.change(request, container, "");
+        } else if (unreachable && !request.flag("force")) {
+            throw new HttpException(503, "cannot remove container " + request.argument() + ": " + container.getProblem()
+                    + "; with --force its name is free at once, and the node removes it when it returns");
+        } else {
+            containers.call(leader -> leader
+                    .removeContainer(RemoveContainerRequest.newBuilder().setTaskId(container.getTaskId()).build()));
+            request.response().empty(204);
+        }
+    }
+}
