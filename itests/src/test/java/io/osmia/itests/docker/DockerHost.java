@@ -22,7 +22,7 @@ import java.util.Map;
 public record DockerHost(Path socket) {
 
     /** Debian's command, unless the property names another one. */
-    private static final String COMMAND = System.getProperty("osmia.docker.command", "/usr/bin/docker");
+    static final String COMMAND = System.getProperty("osmia.docker.command", "/usr/bin/docker");
 
     public record Answer(int status, String body) {
         public JsonElement json() {

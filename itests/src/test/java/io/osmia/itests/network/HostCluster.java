@@ -204,7 +204,8 @@ public final class HostCluster implements AutoCloseable {
         }
     }
 
-    private static long sessions(Node node) throws IOException {
+    /** The number of sessions that the node has had with managers. */
+    public static long sessions(Node node) throws IOException {
         return node.logText().lines().filter(line -> line.matches(".*session with .* at .*")).count();
     }
 

@@ -33,7 +33,7 @@ final class RequestGate {
 
     /** The settings of an update that a container reserves on its node. */
     private static final List<String> RESERVED =
-            List.of("Memory", "MemoryReservation", "NanoCpus", "CpuShares", "CpuQuota", "CpuPeriod");
+            List.of("Memory", "MemoryReservation", "NanoCpus", "CpuQuota", "CpuPeriod");
 
     /** @param multiplexed whether the answer consists of frames */
     record Admitted(EngineRoute route, EngineRequest request, boolean multiplexed) {}
