@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
@@ -84,6 +85,17 @@ final class History {
         lock.lock();
         try {
             return start;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    SortedMap<Long, List<Change<?>>> upTo(long version) {
+        lock.lock();
+        try {
+            SortedMap<Long, List<Change<?>>> copy = new TreeMap<>();
+            commits.headMap(version, true).forEach((key, kept) -> copy.put(key, kept.changes()));
+            return copy;
         } finally {
             lock.unlock();
         }

@@ -5,6 +5,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.osmia.control.internal.rules.RefusedException;
 import io.osmia.roles.ManagerRole;
+import io.osmia.store.Change;
 import io.osmia.store.Store;
 import io.osmia.store.Subscription;
 import io.osmia.store.Table;
@@ -13,15 +14,17 @@ import io.osmia.wire.swarmkit.WatchMessage;
 import io.osmia.wire.swarmkit.WatchRequest;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.SortedMap;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
 /** {@code docker.swarmkit.v1.Watch} on every manager, from its own copy of the state (rule 9.2). */
-@Component(service = BindableService.class)
-public final class WatchServer extends WatchGrpc.WatchImplBase {
+@Component(service = {BindableService.class, RecentChanges.class})
+public final class WatchServer extends WatchGrpc.WatchImplBase implements RecentChanges {
 
     /** Capacity of the store subscription, in commits. Appending to the history is fast, so the queue stays short. */
     private static final int WAITING = 10_000;
@@ -122,6 +125,17 @@ public final class WatchServer extends WatchGrpc.WatchImplBase {
                 commits.wakeFor(Set.of());
             }
         }
+    }
+
+    @Override
+    public SortedMap<Long, List<Change<?>>> upTo(long version) {
+        commits.wake();
+        try {
+            history.reaches(version, patience);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return history.upTo(version);
     }
 
     /** Number of watches in progress. */
