@@ -1,0 +1,133 @@
+package io.osmia.itests.dashboard;
+
+import com.google.gson.JsonElement;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionTimeoutException;
+
+/** The dashboard as a user sees it: by the texts of the page and the names of its controls. Skips the test without Chromium. */
+public final class Browser implements AutoCloseable {
+
+    private static final Duration BOUND = Duration.ofSeconds(90);
+
+    /** An open dialog hides the rest of the page. A field is named by its label. */
+    private static final String FIND = """
+            const [selector, name] = arguments;
+            const names = (e) => [e.getAttribute('aria-label'), e.innerText, e.labels?.[0]?.innerText.split('\\n')[0]];
+            return [...(document.querySelector('dialog[open]') ?? document).querySelectorAll(selector)]
+              .find((e) => !e.disabled && names(e).some((own) => own?.trim() === name)) ?? null;""";
+
+    private final WebDriver driver;
+
+    /** @param dir for the profile and the log */
+    public Browser(Path dir) throws IOException {
+        driver = new WebDriver(dir);
+    }
+
+    public Browser open(String url) {
+        driver.post("/url", Map.of("url", url));
+        return this;
+    }
+
+    /** @param route such as {@code /services} */
+    public Browser go(String route) {
+        script("location.hash = arguments[0]", route);
+        return this;
+    }
+
+    /** Runs the body of a function in the page, and waits if the result is a promise. */
+    public JsonElement script(String body, Object... arguments) {
+        return driver.post("/execute/sync", Map.of("script", body, "args", List.of(arguments)));
+    }
+
+    public String text() {
+        return script("return document.body.innerText").getAsString();
+    }
+
+    /** Waits until the page shows all of these texts at once. */
+    public Browser await(String... texts) {
+        return await("the page shows " + List.of(texts), () -> Stream.of(texts).allMatch(text()::contains));
+    }
+
+    public Browser awaitGone(String text) {
+        return await("the page no longer shows " + text, () -> !text().contains(text));
+    }
+
+    /** A page may replace an element at any time, so a refused command is tried again. */
+    public Browser await(String what, Callable<Boolean> condition) {
+        try {
+            Awaitility.await(what).atMost(BOUND).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(50))
+                    .ignoreException(WebDriver.RefusedException.class)
+                    .until(condition);
+            return this;
+        } catch (ConditionTimeoutException e) {
+            throw new AssertionError("not reached: " + what + "\nerrors: " + errors() + "\npage:\n" + text(), e);
+        }
+    }
+
+    /** Waits for an enabled button or link with exactly this name, and clicks it. */
+    public Browser click(String name) {
+        return use("button, a, summary, input", name, "/click", Map.of());
+    }
+
+    /** Replaces the content of the field with this label; for a file field, the text is a path. */
+    public Browser type(String label, String text) {
+        await("a field " + label, () -> !script(FIND, "input, textarea", label).isJsonNull());
+        script("arguments[0].select()", script(FIND, "input, textarea", label));
+        return use("input, textarea", label, "/value", Map.of("text", text));
+    }
+
+    private Browser use(String selector, String name, String command, Map<String, ?> parameters) {
+        return await("a control named " + name, () -> {
+            JsonElement element = script(FIND, selector, name);
+            if (!element.isJsonNull()) {
+                String id = element.getAsJsonObject().asMap().values().iterator().next().getAsString();
+                driver.post("/element/" + id + command, parameters);
+            }
+            return !element.isJsonNull();
+        });
+    }
+
+    public boolean hasButton(String name) {
+        return !script(FIND, "button", name).isJsonNull();
+    }
+
+    /** The errors of scripts, loads and the content security policy since the last call. */
+    public List<String> errors() {
+        return driver.post("/se/log", Map.of("type", "browser")).getAsJsonArray().asList().stream()
+                .map(entry -> entry.getAsJsonObject().get("message").getAsString())
+                .toList();
+    }
+
+    /** Runs a command of the DevTools protocol. */
+    public JsonElement devTools(String command, Map<String, ?> parameters) {
+        return driver.post("/goog/cdp/execute", Map.of("cmd", command, "params", parameters));
+    }
+
+    /** Sets the size of the page in pixels, and the preferred colours. */
+    public Browser look(int width, int height, boolean dark) {
+        devTools("Emulation.setDeviceMetricsOverride",
+                Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
+        devTools("Emulation.setEmulatedMedia",
+                Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", dark ? "dark" : "light"))));
+        return this;
+    }
+
+    public void screenshot(Path png) throws IOException {
+        Files.createDirectories(png.toAbsolutePath().getParent());
+        Files.write(png, Base64.getDecoder().decode(driver.send("GET", "/screenshot", Map.of()).getAsString()));
+    }
+
+    @Override
+    public void close() {
+        driver.close();
+    }
+}
