@@ -20,17 +20,19 @@ import { Volumes } from './views/volumes.js';
  * The views for #/NAME and for #/NAME/ID/TAB. Each gets the properties `id`, `tab` and `summary`.
  * @type {Map<string, unknown[]>}
  */
-const VIEWS = new Map(Object.entries({
-  cluster: [Cluster],
-  services: [Services, Service],
-  stacks: [Services, Stack],
-  nodes: [Nodes, Node],
-  networks: [Networks, Networks],
-  secrets: [Secrets, Secrets],
-  configs: [Configs, Configs],
-  volumes: [Volumes, Volumes],
-  events: [Events],
-}));
+const VIEWS = new Map(
+  Object.entries({
+    cluster: [Cluster],
+    services: [Services, Service],
+    stacks: [Services, Stack],
+    nodes: [Nodes, Node],
+    networks: [Networks, Networks],
+    secrets: [Secrets, Secrets],
+    configs: [Configs, Configs],
+    volumes: [Volumes, Volumes],
+    events: [Events],
+  }),
+);
 
 const Unknown = () => html`
   <${Page} title="No such page">

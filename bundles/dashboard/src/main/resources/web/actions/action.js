@@ -70,7 +70,11 @@ function Dialog({ label, subject, explanation, field, prepare, onClose }) {
       await change.apply();
       dialog.current?.close();
     } catch (problem) {
-      setFailure(problem instanceof Outdated ? `${subject} has changed meanwhile. This is the new plan.` : /** @type {Error} */ (problem).message);
+      setFailure(
+        problem instanceof Outdated
+          ? `${subject} has changed meanwhile. This is the new plan.`
+          : /** @type {Error} */ (problem).message,
+      );
       setAsked({ value });
       setApplying(false);
     }

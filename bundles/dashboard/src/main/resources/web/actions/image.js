@@ -4,7 +4,8 @@ import { call } from '../api.js';
 /** @typedef {import('../api.js').Message} Message */
 
 /** The host in the reference of an image. @param {string} image */
-export const registry = (image) => /^(localhost|[^/]*[.:A-Z][^/]*)\//.exec(image)?.[1] ?? (/^osmia\/host(:|$)/.test(image) ? '' : 'docker.io');
+export const registry = (image) =>
+  /^(localhost|[^/]*[.:A-Z][^/]*)\//.exec(image)?.[1] ?? (/^osmia\/host(:|$)/.test(image) ? '' : 'docker.io');
 
 /**
  * Sets the image with the digest and the platforms that its registry names now.
@@ -17,8 +18,14 @@ export async function setImage(task, image) {
   if (registry(image) !== registry(container.image)) container.pullOptions = undefined;
   // The platforms were resolved with the former digest.
   if (task.placement && container.image.includes('@') && container.image !== image) task.placement.platforms = [];
-  const { digest, platforms, problem } = await call('Registries/ResolveImage', { image, registryAuth: container.pullOptions?.registryAuth });
-  container.image = digest && !image.includes('@') ? `${image}${/:[^/]*$/.test(image) ? '' : ':latest'}@${digest}` : image;
+  const { digest, platforms, problem } = await call('Registries/ResolveImage', {
+    image,
+    registryAuth: container.pullOptions?.registryAuth,
+  });
+  container.image =
+    digest && !image.includes('@') ? `${image}${/:[^/]*$/.test(image) ? '' : ':latest'}@${digest}` : image;
   if (platforms.length) task.placement = { ...task.placement, platforms };
-  return problem && `The image could not be resolved: ${problem}. Each node pulls it, or uses its local image of that name.`;
+  return (
+    problem && `The image could not be resolved: ${problem}. Each node pulls it, or uses its local image of that name.`
+  );
 }

@@ -5,7 +5,8 @@ import { update } from './update.js';
 
 /** @param {{node: import('../ui/overview.js').NodeSummary}} props */
 export function NodeActions({ node }) {
-  const set = (/** @type {string} */ availability) => () => update('Node', node.id, (spec) => Object.assign(spec, { availability }));
+  const set = (/** @type {string} */ availability) => () =>
+    update('Node', node.id, (spec) => Object.assign(spec, { availability }));
   return html`
     <${Action} label="Activate" subject=${nodeName(node)} offered=${node.availability !== 'ACTIVE'} prepare=${set('ACTIVE')}
       explanation="The node gets tasks again. Running tasks do not move back until their service is rebalanced." />

@@ -21,7 +21,9 @@ const MOST_STEPS = 6;
 /** @param {{plan: PlanResponse}} props */
 export function Plan({ plan }) {
   const fields = (plan.changes ?? []).flatMap((change) => change.fields ?? []);
-  const services = (plan.services ?? []).toSorted((a, b) => Number(a.converges ?? false) - Number(b.converges ?? false));
+  const services = (plan.services ?? []).toSorted(
+    (a, b) => Number(a.converges ?? false) - Number(b.converges ?? false),
+  );
   return html`
     <${Outcome} outcome=${plan.outcome} />
     ${fields.length > 0 && html`<${Changes} fields=${fields} />`}
@@ -51,23 +53,30 @@ function Tasks({ service }) {
           Running: ${count(service.runningBefore)} now, at least ${count(service.fewestRunning)} meanwhile, ${count(service.runningAfter)} at the end
         </p>
       </div>
-      ${service.pending?.map((pending) => html`
+      ${service.pending?.map(
+        (pending) => html`
         <div class="warn">
           <strong class="toned">${counted(pending.count, 'task')} would wait:</strong> <${Text} value=${pending.reason} />
           <ul class="muted">${pending.details?.map((detail) => html`<li><${Text} value=${detail} /></li>`)}</ul>
-        </div>`)}
-      ${waves.length > 0 && html`
+        </div>`,
+      )}
+      ${
+        waves.length > 0 &&
+        html`
         <ol class="steps">
-          ${waves.map(([wave, steps]) => html`
+          ${waves.map(
+            ([wave, steps]) => html`
             <li>
               <span class="muted">Wave ${wave}</span>
               <ul class="tags">
                 ${steps.slice(0, MOST_STEPS).map((step) => html`<${Step} step=${step} />`)}
                 ${steps.length > MOST_STEPS && html`<li class="muted">and ${count(steps.length - MOST_STEPS)} more</li>`}
               </ul>
-            </li>`)}
+            </li>`,
+          )}
           ${more > 0 && html`<li><span /><span class="muted">and ${counted(more, 'more wave')}</span></li>`}
-        </ol>`}
+        </ol>`
+      }
       ${service.awaitsPromotion && html`<p>Then the update waits for its promotion.</p>`}
     </div>`;
 }

@@ -16,11 +16,14 @@ const MOST_REPLICAS = 100_000;
 export function ServiceActions({ service, stored }) {
   const { id, name } = service;
   const { replicated, task } = stored.spec;
-  const scale = (/** @type {string} */ replicas) => update('Service', id, (spec) => Object.assign(spec.replicated, { replicas: Number(replicas) }));
-  const restart = () => update('Service', id, (spec) => Object.assign(spec.task, { forceUpdate: `${BigInt(spec.task.forceUpdate) + 1n}` }));
+  const scale = (/** @type {string} */ replicas) =>
+    update('Service', id, (spec) => Object.assign(spec.replicated, { replicas: Number(replicas) }));
+  const restart = () =>
+    update('Service', id, (spec) => Object.assign(spec.task, { forceUpdate: `${BigInt(spec.task.forceUpdate) + 1n}` }));
   const rollBack = () => update('Service', id, () => {}, { rollback: 'PREVIOUS' });
   // Unlike Promotions/PromoteService, an update with this label can be planned, and promotes only the planned spec.
-  const promote = () => update('Service', id, (spec) => Object.assign(spec.annotations.labels, { 'osmia.promote': 'now' }));
+  const promote = () =>
+    update('Service', id, (spec) => Object.assign(spec.annotations.labels, { 'osmia.promote': 'now' }));
   async function changeImage(/** @type {string} */ image) {
     let warning = '';
     const change = await update('Service', id, async (spec) => {
@@ -43,15 +46,19 @@ export function ServiceActions({ service, stored }) {
 
 /** As `osmia service rollback --to`. @param {{service: ServiceSummary, number: string, spec: Message}} props */
 export function RestoreAction({ service, number, spec: former }) {
-  const restore = () => update('Service', service.id, (spec) => {
-    const { replicated, task: { container } } = spec;
-    for (const field of Object.keys(spec)) delete spec[field];
-    Object.assign(spec, structuredClone(former), replicated && { replicated });
-    // The history holds no credentials.
-    if (container && spec.task.container && registry(container.image) === registry(spec.task.container.image)) {
-      spec.task.container.pullOptions = container.pullOptions;
-    }
-  });
+  const restore = () =>
+    update('Service', service.id, (spec) => {
+      const {
+        replicated,
+        task: { container },
+      } = spec;
+      for (const field of Object.keys(spec)) delete spec[field];
+      Object.assign(spec, structuredClone(former), replicated && { replicated });
+      // The history holds no credentials.
+      if (container && spec.task.container && registry(container.image) === registry(spec.task.container.image)) {
+        spec.task.container.pullOptions = container.pullOptions;
+      }
+    });
   return html`
     <${Action} label="Roll back to ${number}" subject=${service.name} prepare=${restore}
       explanation="Updates the service to the spec of this revision. The number of replicas stays." />`;

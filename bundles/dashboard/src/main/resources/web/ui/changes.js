@@ -9,12 +9,14 @@ const MOST = 50;
 /** @param {{fields: FieldChange[]}} props */
 export const Changes = ({ fields }) => html`
   <ul class="changes mono">
-    ${fields.slice(0, MOST).map(({ path, before, after }) => html`
+    ${fields.slice(0, MOST).map(
+      ({ path, before, after }) => html`
       <li>
         <span class="muted"><${Text} value=${path} /></span>
         ${before && html`<del class="bad"><${Text} value=${before} /></del>`}
         ${after && html`<ins class="good"><${Text} value=${after} /></ins>`}
-      </li>`)}
+      </li>`,
+    )}
     ${fields.length > MOST && html`<li class="muted">and ${count(fields.length - MOST)} more</li>`}
   </ul>`;
 
@@ -29,7 +31,8 @@ export function differences(before, after, path = '') {
   if (!old.size && !next.size) return [{ path, before: text(before), after: text(after) }];
   const list = Array.isArray(before ?? after);
   return [...new Set([...old.keys(), ...next.keys()])].flatMap((key) =>
-    differences(old.get(key), next.get(key), list ? `${path}[${key}]` : path ? `${path}.${key}` : key));
+    differences(old.get(key), next.get(key), list ? `${path}[${key}]` : path ? `${path}.${key}` : key),
+  );
 }
 
 /** @param {unknown} value */

@@ -16,18 +16,23 @@ export function Concerns({ concerns, total = concerns.length }) {
   return html`
     <ul class="concerns card" aria-label="Needs attention">
       ${(all ? concerns : concerns.slice(0, FOLDED)).map((concern) => html`<${Item} concern=${concern} />`)}
-      ${concerns.length > FOLDED && html`
+      ${
+        concerns.length > FOLDED &&
+        html`
         <li class="row muted">
           <button aria-expanded=${all} onClick=${() => setAll(!all)}>${all ? 'Show fewer' : `Show ${concerns.length - FOLDED} more`}</button>
           ${total > concerns.length && `${count(total)} in all; these are the most severe.`}
-        </li>`}
+        </li>`
+      }
     </ul>`;
 }
 
 /** @param {{concern: Concern}} props */
 function Item({ concern }) {
   const tone = concern.severity === 'CRITICAL' ? 'bad' : 'warn';
-  const name = concern.id ? link(concern.kind, concern.id, concern.name) : html`<${Text} value=${concern.name || concern.kind} />`;
+  const name = concern.id
+    ? link(concern.kind, concern.id, concern.name)
+    : html`<${Text} value=${concern.name || concern.kind} />`;
   return html`
     <li class="concern ${tone}">
       <${Icon} name=${tone} /><span class="unseen">${concern.severity.toLowerCase()}</span>

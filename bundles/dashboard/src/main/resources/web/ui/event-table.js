@@ -22,20 +22,33 @@ function change({ kind, action, state, detail }) {
 /** @type {import('./table.js').Column<Row>[]} */
 const COLUMNS = [
   {
-    name: 'Time', width: '5.75rem',
-    cell: ({ event: { time } }) => time && html`<time class="mono muted" datetime=${time} title=${new Date(time).toLocaleString()}>${clock(time)}</time>`,
+    name: 'Time',
+    width: '5.75rem',
+    cell: ({ event: { time } }) =>
+      time &&
+      html`<time class="mono muted" datetime=${time} title=${new Date(time).toLocaleString()}>${clock(time)}</time>`,
   },
   { name: 'Kind', width: '6rem', from: 'medium', cell: ({ event }) => event.kind },
-  { name: 'Name', width: '28%', cell: ({ event }) => (event.action === 'remove' ? event.name : link(event.kind, event.id, event.name)) },
+  {
+    name: 'Name',
+    width: '28%',
+    cell: ({ event }) => (event.action === 'remove' ? event.name : link(event.kind, event.id, event.name)),
+  },
   { name: 'Change', cell: ({ event }) => change(event) },
 ];
 
 /** The events of the cluster or of one object, the newest first. @param {{id?: string}} props */
 export function EventTable({ id = '' }) {
-  const { data, error } = useStream('Overviews/WatchEvents', { id }, (/** @type {Row[] | undefined} */ old, /** @type {{events: ClusterEvent[]}} */ message) =>
-    [...message.events.map((event) => ({ id: `${++lastRow}`, event })).reverse(), ...(old ?? [])].slice(0, KEPT));
+  const { data, error } = useStream(
+    'Overviews/WatchEvents',
+    { id },
+    (/** @type {Row[] | undefined} */ old, /** @type {{events: ClusterEvent[]}} */ message) =>
+      [...message.events.map((event) => ({ id: `${++lastRow}`, event })).reverse(), ...(old ?? [])].slice(0, KEPT),
+  );
   const found = useFound(data ?? [], ({ event }) => [event.name, event.kind, event.detail, `${event.action}d`]);
   if (!data) return html`<${Pending} error=${error} />`;
   if (!data.length) return html`<${Empty} title="No recent events">Changes appear here as they happen.<//>`;
-  return found.length ? html`<${Table} label="Events" columns=${COLUMNS} rows=${found} />` : html`<${Empty} title="No event matches" />`;
+  return found.length
+    ? html`<${Table} label="Events" columns=${COLUMNS} rows=${found} />`
+    : html`<${Empty} title="No event matches" />`;
 }

@@ -23,7 +23,8 @@ export function bytes(amount) {
 }
 
 /** @param {Amount} nanoCpus */
-export const cores = (nanoCpus) => `${FINE.format(number(nanoCpus) / 1e9)} ${number(nanoCpus) === 1e9 ? 'core' : 'cores'}`;
+export const cores = (nanoCpus) =>
+  `${FINE.format(number(nanoCpus) / 1e9)} ${number(nanoCpus) === 1e9 ? 'core' : 'cores'}`;
 
 /** @param {Amount} part @param {Amount} whole */
 export const percent = (part, whole) => `${number(whole) ? Math.round((100 * number(part)) / number(whole)) : 0} %`;

@@ -66,10 +66,17 @@ export function Frame({ section, summary, children }) {
       </header>
       <div>
         <div class="connection" aria-live="assertive">
-          ${lost && html`
-            <${Notice} tone="warn"><strong>The connection to the manager is lost.</strong> This page shows the last known state, and reconnects by itself.<//>`}
-          ${!lost && summary?.leaderId === '' && html`
-            <${Notice} tone="warn"><strong>The cluster has no leader.</strong> Tasks keep running, but nothing can be changed.<//>`}
+          ${
+            lost &&
+            html`
+            <${Notice} tone="warn"><strong>The connection to the manager is lost.</strong> This page shows the last known state, and reconnects by itself.<//>`
+          }
+          ${
+            !lost &&
+            summary?.leaderId === '' &&
+            html`
+            <${Notice} tone="warn"><strong>The cluster has no leader.</strong> Tasks keep running, but nothing can be changed.<//>`
+          }
         </div>
         <main tabindex="-1">${children}</main>
       </div>
@@ -77,7 +84,9 @@ export function Frame({ section, summary, children }) {
 }
 
 /** @param {{summary: import('./overview.js').ClusterSummary}} props */
-const ConcernCount = ({ summary }) => summary.concernsTotal > 0 && html`
+const ConcernCount = ({ summary }) =>
+  summary.concernsTotal > 0 &&
+  html`
   <span class="badge ${summary.concerns[0]?.severity === 'CRITICAL' ? 'bad' : 'warn'}">
     ${summary.concernsTotal}<span class="unseen"> to attend to</span>
   </span>`;

@@ -29,12 +29,16 @@ export const useOperator = () => useConnection().user?.role === 'operator';
  */
 export function useStream(method, request, reduce = (_, message) => message) {
   const [live, setLive] = useState(/** @type {Live<T>} */ ({}));
-  useEffect(() => watch(
-    method,
-    request,
-    (message, first) => setLive((old) => ({ data: reduce(first ? undefined : old.data, message) })),
-    (error) => error && setLive({ error }),
-  ), [method, JSON.stringify(request)]);
+  useEffect(
+    () =>
+      watch(
+        method,
+        request,
+        (message, first) => setLive((old) => ({ data: reduce(first ? undefined : old.data, message) })),
+        (error) => error && setLive({ error }),
+      ),
+    [method, JSON.stringify(request)],
+  );
   return live;
 }
 
@@ -50,14 +54,18 @@ function useSummaries(method, request, name) {
     for (const id of message.removed) items.delete(id);
     return items;
   });
-  return useMemo(() => ({ ...live, data: live.data && [...live.data.values()].sort((a, b) => byName(name(a), name(b))) }), [live]);
+  return useMemo(
+    () => ({ ...live, data: live.data && [...live.data.values()].sort((a, b) => byName(name(a), name(b))) }),
+    [live],
+  );
 }
 
 /** By name. @param {Message} request @returns {Live<import('./overview.js').NodeSummary[]>} */
 export const useNodes = (request = {}) => useSummaries('Overviews/WatchNodes', request, (node) => node.hostname);
 
 /** By name. @param {Message} request @returns {Live<import('./overview.js').ServiceSummary[]>} */
-export const useServices = (request = {}) => useSummaries('Overviews/WatchServices', request, (service) => service.name);
+export const useServices = (request = {}) =>
+  useSummaries('Overviews/WatchServices', request, (service) => service.name);
 
 /**
  * The answer to a call, which is made again when `trigger` changes, and every `period` milliseconds while the page is visible.
@@ -71,7 +79,10 @@ export function useCall(method, request, trigger, period) {
     let wanted = true;
     async function ask() {
       /** @type {Live<any>} */
-      const answer = await call(method, request).then((data) => ({ data }), (error) => ({ error }));
+      const answer = await call(method, request).then(
+        (data) => ({ data }),
+        (error) => ({ error }),
+      );
       if (!wanted) return;
       const transient = answer.error?.code === 'UNAVAILABLE';
       setLive((old) => (transient && old.data ? old : answer));
@@ -93,8 +104,12 @@ export function useCall(method, request, trigger, period) {
 /** A trigger for `useCall` that changes with each event of a kind, and after a lost connection. @param {string} kind */
 export function useChanges(kind) {
   const [changes, setChanges] = useState(0);
-  useEffect(() => watch('Overviews/WatchEvents', {}, (/** @type {{events: {kind: string}[]}} */ { events }, first) => {
-    if (first || events.some((event) => event.kind === kind)) setChanges((old) => old + 1);
-  }), [kind]);
+  useEffect(
+    () =>
+      watch('Overviews/WatchEvents', {}, (/** @type {{events: {kind: string}[]}} */ { events }, first) => {
+        if (first || events.some((event) => event.kind === kind)) setChanges((old) => old + 1);
+      }),
+    [kind],
+  );
   return changes;
 }

@@ -39,7 +39,9 @@ function Output({ selector, tasks }) {
   useLayoutEffect(() => {
     if (!held) panel.current?.scrollTo(0, panel.current.scrollHeight);
   });
-  function scrolled(/** @type {{currentTarget: HTMLElement}} */ { currentTarget: { scrollHeight, scrollTop, clientHeight } }) {
+  function scrolled(
+    /** @type {{currentTarget: HTMLElement}} */ { currentTarget: { scrollHeight, scrollTop, clientHeight } },
+  ) {
     if (!held && scrollHeight - scrollTop - clientHeight > 40) setHeld(lines);
   }
   const tools = html`
@@ -59,7 +61,9 @@ function Output({ selector, tasks }) {
 /** @param {{line: Line, name?: string, find: string}} props */
 function LogLine({ line, name, find }) {
   return useMemo(() => {
-    const parts = find ? line.text.split(new RegExp(`(${find.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&')})`, 'i')) : [line.text];
+    const parts = find
+      ? line.text.split(new RegExp(`(${find.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&')})`, 'i'))
+      : [line.text];
     return html`
       <div class=${line.stderr ? 'stderr' : ''}>
         ${line.time && html`<time datetime=${line.time}>${clock(line.time)}</time>`}
@@ -89,11 +93,16 @@ function useLines(selector, tasks) {
     setProblem('');
     // A tail of -N-1 asks for the last N lines of each task.
     const options = { follow: true, tail: -Math.ceil(KEPT_LINES / 4 / Math.max(1, tasks)) - 1 };
-    const cancel = watch('Logs/SubscribeLogs', { selector, options }, (message, first) => {
-      if (first) kept = [];
-      kept.push(...message.messages.slice(-KEPT_LINES).map(toLine));
-      timer ||= setTimeout(draw, DRAW_MILLIS);
-    }, (error) => setProblem(error?.message ?? ''));
+    const cancel = watch(
+      'Logs/SubscribeLogs',
+      { selector, options },
+      (message, first) => {
+        if (first) kept = [];
+        kept.push(...message.messages.slice(-KEPT_LINES).map(toLine));
+        timer ||= setTimeout(draw, DRAW_MILLIS);
+      },
+      (error) => setProblem(error?.message ?? ''),
+    );
     return () => {
       cancel();
       clearTimeout(timer);
@@ -122,7 +131,10 @@ function useTaskNames(lines) {
       asked.add(taskId);
       const short = taskId.slice(0, 12);
       call('Control/GetTask', { taskId })
-        .then(({ task }) => `${task.serviceAnnotations.name}.${Number(task.slot) || short}`, () => short)
+        .then(
+          ({ task }) => `${task.serviceAnnotations.name}.${Number(task.slot) || short}`,
+          () => short,
+        )
         .then((name) => setNames((old) => ({ ...old, [taskId]: name })));
     }
   }, [lines]);

@@ -35,19 +35,28 @@ export function NodeBoxes({ groups }) {
   if (groups.reduce((sum, group) => sum + group.nodes.length, 0) <= FEW_NODES) {
     return html`
       <div class="groups" ref=${ref}>
-        ${groups.map((group) => html`
+        ${groups.map(
+          (group) => html`
           <div key=${group.name} style=${{ '--columns': Math.min(columns, group.nodes.length) }}>
             ${group.name && html`<${Heading} group=${group} />`}<${Row} nodes=${group.nodes} named />
-          </div>`)}
+          </div>`,
+        )}
       </div>`;
   }
   const { rows, height } = layOut(groups, columns);
   return html`
     <div class="rows" ref=${ref} style=${{ height: `${height}px`, '--columns': columns }}>
-      ${width > 0 && rows.filter((row) => row.top >= from && row.top < to).map(({ top, group, nodes }) => html`
+      ${
+        width > 0 &&
+        rows
+          .filter((row) => row.top >= from && row.top < to)
+          .map(
+            ({ top, group, nodes }) => html`
         <div key=${nodes?.[0]?.id ?? group.name} style=${{ top: `${top}px` }}>
           ${nodes ? html`<${Row} nodes=${nodes} />` : html`<${Heading} group=${group} />`}
-        </div>`)}
+        </div>`,
+          )
+      }
     </div>`;
 }
 
@@ -72,7 +81,10 @@ function layOut(groups, columns) {
 const Heading = ({ group }) => html`
   <h3 class="group clip">
     <${Text} value=${group.name} />
-    <span class="muted">${counted(group.nodes.length, 'node')}, ${counted(group.nodes.reduce((sum, node) => sum + active(node.tasks), 0), 'task')}</span>
+    <span class="muted">${counted(group.nodes.length, 'node')}, ${counted(
+      group.nodes.reduce((sum, node) => sum + active(node.tasks), 0),
+      'task',
+    )}</span>
   </h3>`;
 
 /** @param {{nodes: NodeSummary[], named?: boolean}} props */
@@ -80,14 +92,17 @@ function Row({ nodes, named }) {
   const detailed = useNodes({ nodeIds: nodes.map((node) => node.id) }).data;
   return html`
     <ul class="boxes">
-      ${nodes.map((node) => html`
-        <${Box} key=${node.id} node=${node} services=${detailed?.find((each) => each.id === node.id)?.services} named=${named} />`)}
+      ${nodes.map(
+        (node) => html`
+        <${Box} key=${node.id} node=${node} services=${detailed?.find((each) => each.id === node.id)?.services} named=${named} />`,
+      )}
     </ul>`;
 }
 
 /** @param {{node: NodeSummary, services?: ServiceTasks[], named?: boolean}} props */
 function Box({ node, services, named }) {
-  return useMemo(() => html`
+  return useMemo(
+    () => html`
     <li class="box ${node.state === 'DOWN' ? 'down' : node.availability === 'ACTIVE' ? '' : 'inactive'}">
       <header>
         <a class="clip" href=${href('nodes', node.id)}><${Text} value=${nodeName(node)} /></a>
@@ -99,7 +114,9 @@ function Box({ node, services, named }) {
         <${Free} name="CPU" reserved=${node.reservedNanoCpus} capacity=${node.nanoCpus} format=${cores} />
         <${Free} name="Memory" reserved=${node.reservedMemoryBytes} capacity=${node.memoryBytes} format=${bytes} />
       </footer>
-    </li>`, [node, services, named]);
+    </li>`,
+    [node, services, named],
+  );
 }
 
 /** @param {{node: NodeSummary, services?: ServiceTasks[], named?: boolean}} props */
@@ -109,13 +126,15 @@ function Tasks({ node, services, named }) {
   if (named && services.length <= NAMED_SERVICES) {
     return html`
       <ul class="named">
-        ${services.map((service) => html`
+        ${services.map(
+          (service) => html`
           <li>
             <a href=${href('services', service.serviceId)} title=${describe(service)} aria-label=${describe(service)}>
               <span class="clip"><${Text} value=${service.serviceName} /></span>
               <${Cells} services=${[service]} most=${CELLS_OF_SERVICE} />
             </a>
-          </li>`)}
+          </li>`,
+        )}
       </ul>`;
   }
   return html`<${Cells} services=${services} most=${CELLS_OF_NODE} label=${states(node.tasks)} />`;
@@ -130,9 +149,11 @@ function Cells({ services, most, label }) {
     for (const service of services) {
       const classes = `cell ${state} ${hue(service.serviceId)}`;
       for (let n = 0; n < service.tasks[state] && cells.length < room; n++) {
-        cells.push(label
-          ? html`<a class=${classes} tabindex="-1" href=${href('services', service.serviceId)} title=${describe(service)} />`
-          : html`<span class=${classes} />`);
+        cells.push(
+          label
+            ? html`<a class=${classes} tabindex="-1" href=${href('services', service.serviceId)} title=${describe(service)} />`
+            : html`<span class=${classes} />`,
+        );
       }
     }
   }
@@ -140,7 +161,10 @@ function Cells({ services, most, label }) {
 }
 
 /** @param {import('./overview.js').TaskCounts} tasks */
-const states = (tasks) => CELL_STATES.filter((state) => tasks[state]).map((state) => `${count(tasks[state])} ${state}`).join(', ');
+const states = (tasks) =>
+  CELL_STATES.filter((state) => tasks[state])
+    .map((state) => `${count(tasks[state])} ${state}`)
+    .join(', ');
 
 /** @param {ServiceTasks} service */
 const describe = (service) => `${visible(service.serviceName, 80)}: ${states(service.tasks)}`;

@@ -31,20 +31,33 @@ const nameOf = (object) => object.spec.annotations.name;
 
 /** @param {{kind: Kind, id?: string}} props */
 export function Objects({ kind, id }) {
-  const { data, error } = useCall(`Control/List${kind.title}`, id ? { filters: { idPrefixes: [id] } } : {}, useChanges(kind.name));
+  const { data, error } = useCall(
+    `Control/List${kind.title}`,
+    id ? { filters: { idPrefixes: [id] } } : {},
+    useChanges(kind.name),
+  );
   const services = useServices().data;
-  const users = useMemo(() => Map.groupBy(
-    (services ?? []).flatMap((service) => kind.references(service).map((key) => ({ key, service }))),
-    (use) => use.key,
-  ), [services]);
+  const users = useMemo(
+    () =>
+      Map.groupBy(
+        (services ?? []).flatMap((service) => kind.references(service).map((key) => ({ key, service }))),
+        (use) => use.key,
+      ),
+    [services],
+  );
   if (!data || !services) return html`<${Pending} error=${error} />`;
   /** @type {Message[]} */
-  const objects = data[`${kind.name}s`].toSorted((/** @type {Message} */ a, /** @type {Message} */ b) => byName(nameOf(a), nameOf(b)));
-  const usersOf = (/** @type {Message} */ object) =>
-    [...new Set((kind.keys?.(object) ?? [object.id]).flatMap((key) => users.get(key) ?? []).map((use) => use.service))];
+  const objects = data[`${kind.name}s`].toSorted((/** @type {Message} */ a, /** @type {Message} */ b) =>
+    byName(nameOf(a), nameOf(b)),
+  );
+  const usersOf = (/** @type {Message} */ object) => [
+    ...new Set((kind.keys?.(object) ?? [object.id]).flatMap((key) => users.get(key) ?? []).map((use) => use.service)),
+  ];
   if (!id) return html`<${List} kind=${kind} objects=${objects} usersOf=${usersOf} />`;
   const object = objects.find((each) => each.id === id);
-  return object ? html`<${One} kind=${kind} object=${object} users=${usersOf(object)} />` : html`<${Gone} kind=${kind.name} id=${id} />`;
+  return object
+    ? html`<${One} kind=${kind} object=${object} users=${usersOf(object)} />`
+    : html`<${Gone} kind=${kind.name} id=${id} />`;
 }
 
 /** @param {{kind: Kind, objects: Message[], usersOf: (object: Message) => ServiceSummary[]}} props */
@@ -58,7 +71,12 @@ function List({ kind, objects, usersOf }) {
     { name: 'Name', cell: (object) => link(kind.name, object.id, nameOf(object)) },
     ...kind.columns,
     { name: 'Used by', cell: (object) => usedBy(usersOf(object)) },
-    { name: 'Created', from: 'wide', width: '7.5rem', cell: (object) => html`<span class="muted"><${Time} value=${object.meta.createdAt} /></span>` },
+    {
+      name: 'Created',
+      from: 'wide',
+      width: '7.5rem',
+      cell: (object) => html`<span class="muted"><${Time} value=${object.meta.createdAt} /></span>`,
+    },
   ];
   return html`
     <${Page} title=${kind.title} actions=${html`<${Search} label="Find a ${kind.name}" />`}>
@@ -84,8 +102,10 @@ const One = ({ kind, object, users }) => html`
     }} />
     ${kind.Details && html`<${kind.Details} object=${object} />`}
     <${Section} title="Used by">
-      ${users.length
-        ? html`<${ServiceTable} services=${users} />`
-        : html`<${Empty} title="No service uses this ${kind.name}" command="osmia service update SERVICE ${kind.attach(nameOf(object))}" />`}
+      ${
+        users.length
+          ? html`<${ServiceTable} services=${users} />`
+          : html`<${Empty} title="No service uses this ${kind.name}" command="osmia service update SERVICE ${kind.attach(nameOf(object))}" />`
+      }
     <//>
   <//>`;

@@ -40,6 +40,11 @@ export const portText = (port) =>
 
 /** The texts by which a search finds a node. @param {NodeSummary} node */
 export const nodeTexts = (node) => [
-  node.hostname, node.id, node.address, nodeRole(node), node.state, node.availability,
+  node.hostname,
+  node.id,
+  node.address,
+  nodeRole(node),
+  node.state,
+  node.availability,
   ...Object.entries(node.labels).map(([key, value]) => `${key}=${value}`),
 ];

@@ -15,10 +15,13 @@ export function Page({ title, crumbs, state, actions, children }) {
   return html`
     <header class="page-head">
       <div>
-        ${crumbs && html`
+        ${
+          crumbs &&
+          html`
           <nav class="crumbs" aria-label="Path">
             ${crumbs.map(([name, address]) => html`<a class="clip" href=${address}><${Text} value=${name} /></a>`)}
-          </nav>`}
+          </nav>`
+        }
         <div class="row"><h1><${Text} value=${title} limit=${120} /></h1>${state}</div>
       </div>
       <div class="row">${actions}</div>
@@ -45,9 +48,13 @@ export const Tabs = ({ base, names, current = '' }) => html`
 /** Names and values. A string counts as users' text; an entry without a value is left out. @param {{facts: Record<string, unknown>}} props */
 export const Facts = ({ facts }) => html`
   <dl class="facts card">
-    ${Object.entries(facts).filter(([, value]) => value).map(([name, value]) => html`
+    ${Object.entries(facts)
+      .filter(([, value]) => value)
+      .map(
+        ([name, value]) => html`
       <dt>${name}</dt>
-      <dd>${typeof value === 'string' ? html`<${Text} value=${value} limit=${1000} />` : value}</dd>`)}
+      <dd>${typeof value === 'string' ? html`<${Text} value=${value} limit=${1000} />` : value}</dd>`,
+      )}
   </dl>`;
 
 /** @param {{title: string, command?: string, children?: unknown}} props */
@@ -59,9 +66,10 @@ export const Empty = ({ title, command, children }) => html`
   </div>`;
 
 /** Stands in for data that has not arrived, or shows why it will not. @param {{error?: Error}} props */
-export const Pending = ({ error }) => (error
-  ? html`<${Notice} tone="bad"><${Text} value=${error.message} limit=${1000} /><//>`
-  : html`<p class="loading" role="status">Loading…</p>`);
+export const Pending = ({ error }) =>
+  error
+    ? html`<${Notice} tone="bad"><${Text} value=${error.message} limit=${1000} /><//>`
+    : html`<p class="loading" role="status">Loading…</p>`;
 
 /** A search field for the parameter "find" of the address. The key / moves the focus here. @param {{label: string}} props */
 export function Search({ label }) {

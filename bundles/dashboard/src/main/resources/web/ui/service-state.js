@@ -19,8 +19,10 @@ const UPDATES = {
 export const isUpdating = (service) => Boolean(UPDATES[service.updateStatus?.state ?? '']);
 
 // SwarmKit's protocol has no states for these kinds of update, so the message of the status names them.
-const says = (/** @type {RegExp} */ message) => (/** @type {ServiceSummary} */ { updateStatus: status }) =>
-  status?.state === 'UPDATING' && message.test(status.message);
+const says =
+  (/** @type {RegExp} */ message) =>
+  (/** @type {ServiceSummary} */ { updateStatus: status }) =>
+    status?.state === 'UPDATING' && message.test(status.message);
 export const awaitsPromotion = says(/^waiting for promotion/);
 export const isOnTrial = says(/^(waiting for promotion|starting the (canaries|new set))/);
 export const isRebalancing = says(/^rebalance/);
@@ -35,7 +37,8 @@ export function condition(service) {
   if (tasks.failed) return ['bad', 'failing'];
   if (tasks.waiting) return ['warn', 'waiting'];
   if (tasks.starting) return ['busy', 'starting'];
-  if (isJob(service)) return active(tasks) ? ['busy', 'running'] : tasks.completed ? ['good', 'completed'] : ['idle', 'idle'];
+  if (isJob(service))
+    return active(tasks) ? ['busy', 'running'] : tasks.completed ? ['good', 'completed'] : ['idle', 'idle'];
   if (tasks.running < desired) return ['warn', 'short of tasks'];
   return desired ? ['good', 'running'] : ['idle', 'no tasks'];
 }

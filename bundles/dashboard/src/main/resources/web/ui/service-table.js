@@ -13,7 +13,12 @@ const COLUMNS = [
   { name: 'Service', cell: (service) => link('service', service.id, service.name) },
   { name: 'State', width: '8.75rem', cell: (service) => html`<${ServiceState} service=${service} />` },
   { name: 'Tasks', width: '18%', cell: (service) => html`<${ServiceProgress} service=${service} />` },
-  { name: 'Stack', from: 'medium', width: '11%', cell: (service) => service.stack && link('stack', service.stack, service.stack) },
+  {
+    name: 'Stack',
+    from: 'medium',
+    width: '11%',
+    cell: (service) => service.stack && link('stack', service.stack, service.stack),
+  },
   { name: 'Mode', from: 'wide', width: '7.5rem', cell: (service) => service.mode.replace('-', ' ') },
   { name: 'Image', from: 'medium', cell: (service) => imageName(service.image) },
   { name: 'Ports', from: 'wide', width: '11%', cell: (service) => service.ports.map(portText).join(', ') },

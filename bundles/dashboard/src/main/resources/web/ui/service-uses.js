@@ -7,14 +7,26 @@ import { Text, tags } from './text.js';
 
 /** The ports and objects of services, as entries for Facts. @param {import('./overview.js').ServiceSummary[]} services */
 export function uses(services) {
-  const all = (/** @type {'networkIds' | 'secretIds' | 'configIds' | 'volumes'} */ field) => [...new Set(services.flatMap((service) => service[field]))];
+  const all = (/** @type {'networkIds' | 'secretIds' | 'configIds' | 'volumes'} */ field) => [
+    ...new Set(services.flatMap((service) => service[field])),
+  ];
   return {
     Ports: tags(services.flatMap((service) => service.ports.map(portText))),
-    Networks: listed(all('networkIds').map((id) => html`<${Named} key=${id} kind="network" method="Control/GetNetwork" id=${id} />`)),
-    Secrets: listed(all('secretIds').map((id) => html`<${Named} key=${id} kind="secret" method="Control/GetSecret" id=${id} />`)),
-    Configs: listed(all('configIds').map((id) => html`<${Named} key=${id} kind="config" method="Control/GetConfig" id=${id} />`)),
-    Volumes: listed(all('volumes').map((source) => html`
-      <a href="${href('volumes')}?${new URLSearchParams({ find: source.replace(/^group:/, '') })}"><${Text} value=${source} /></a>`)),
+    Networks: listed(
+      all('networkIds').map((id) => html`<${Named} key=${id} kind="network" method="Control/GetNetwork" id=${id} />`),
+    ),
+    Secrets: listed(
+      all('secretIds').map((id) => html`<${Named} key=${id} kind="secret" method="Control/GetSecret" id=${id} />`),
+    ),
+    Configs: listed(
+      all('configIds').map((id) => html`<${Named} key=${id} kind="config" method="Control/GetConfig" id=${id} />`),
+    ),
+    Volumes: listed(
+      all('volumes').map(
+        (source) => html`
+      <a href="${href('volumes')}?${new URLSearchParams({ find: source.replace(/^group:/, '') })}"><${Text} value=${source} /></a>`,
+      ),
+    ),
   };
 }
 

@@ -18,7 +18,8 @@ const TASK_TONES = {
 };
 
 /** A state as a shape, a colour and a word. @param {{tone: Tone, children: unknown}} props */
-export const State = ({ tone, children }) => html`<span class="state ${tone}"><${Icon} name=${tone} /><span class="clip">${children}</span></span>`;
+export const State = ({ tone, children }) =>
+  html`<span class="state ${tone}"><${Icon} name=${tone} /><span class="clip">${children}</span></span>`;
 
 /** @param {string} state a TaskState @returns {Tone} */
 export const taskTone = (state) => TASK_TONES[state] ?? 'busy';

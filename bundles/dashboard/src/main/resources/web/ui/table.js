@@ -31,7 +31,8 @@ export function Table({ label, columns, rows, offset = 0, total = rows.length, o
   useEffect(() => onRange?.(wanted), [wanted.offset, wanted.limit]);
   const first = Math.min(total, Math.max(offset, wanted.offset));
   const shown = rows.slice(first - offset, Math.max(0, wanted.offset + wanted.limit - offset));
-  const gap = (/** @type {number} */ size) => size > 0 && html`<tr class="gap" aria-hidden="true" style=${{ height: `${size * ROW_HEIGHT}px` }}><td /></tr>`;
+  const gap = (/** @type {number} */ size) =>
+    size > 0 && html`<tr class="gap" aria-hidden="true" style=${{ height: `${size * ROW_HEIGHT}px` }}><td /></tr>`;
   return html`
     <div class="table" ref=${ref}>
       <table aria-label=${label} aria-rowcount=${total + 1}>
@@ -42,8 +43,10 @@ export function Table({ label, columns, rows, offset = 0, total = rows.length, o
         </thead>
         <tbody>
           ${gap(first)}
-          ${shown.map((row, index) => html`
-            <tr key=${'id' in row ? row.id : first + index} aria-rowindex=${first + index + 2}>${columns.map((column) => cell(column, row))}</tr>`)}
+          ${shown.map(
+            (row, index) => html`
+            <tr key=${'id' in row ? row.id : first + index} aria-rowindex=${first + index + 2}>${columns.map((column) => cell(column, row))}</tr>`,
+          )}
           ${gap(total - first - shown.length)}
         </tbody>
       </table>

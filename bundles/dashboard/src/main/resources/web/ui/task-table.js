@@ -19,30 +19,53 @@ const stopping = (task) => task.state === 'RUNNING' && ['SHUTDOWN', 'REMOVE'].in
 const COLUMNS = [
   { name: 'Task', cell: (task) => link('task', task.id, task.name) },
   {
-    name: 'State', width: '7.5rem',
-    cell: (task) => (stopping(task) ? html`<${State} tone="busy">stopping<//>` : html`<${TaskState} state=${task.state} />`),
+    name: 'State',
+    width: '7.5rem',
+    cell: (task) =>
+      stopping(task) ? html`<${State} tone="busy">stopping<//>` : html`<${TaskState} state=${task.state} />`,
   },
-  { name: 'Since', width: '7rem', from: 'medium', cell: (task) => html`<span class="muted"><${Time} value=${task.since} /></span>` },
+  {
+    name: 'Since',
+    width: '7rem',
+    from: 'medium',
+    cell: (task) => html`<span class="muted"><${Time} value=${task.since} /></span>`,
+  },
   { name: 'Node', cell: (task) => task.nodeId && link('node', task.nodeId, task.hostname) },
   {
-    name: 'Image', from: 'wide', width: '22%',
-    cell: (task) => html`${task.outdated && html`<span class="badge">former spec</span> `}<${Text} value=${imageName(task.image)} />`,
+    name: 'Image',
+    from: 'wide',
+    width: '22%',
+    cell: (task) =>
+      html`${task.outdated && html`<span class="badge">former spec</span> `}<${Text} value=${imageName(task.image)} />`,
   },
-  { name: 'Message', from: 'medium', width: '30%', cell: (task) => task.err || (task.state === 'RUNNING' ? '' : task.message) },
+  {
+    name: 'Message',
+    from: 'medium',
+    width: '30%',
+    cell: (task) => task.err || (task.state === 'RUNNING' ? '' : task.message),
+  },
 ];
 
 /** The tasks of a service or a node. The manager sends only the rows near the screen. @param {{owner: {serviceId?: string, nodeId?: string}, title: string}} props */
 export function TaskTable({ owner, title }) {
   const [history, setHistory] = useParameter('history');
   const [range, setRange] = useState({ offset: 0, limit: 0 });
-  const { data, error } = useStream('Overviews/WatchTasks', { ...owner, history: Boolean(history), offset: range.offset, limit: Math.min(MOST_ROWS, range.limit) });
+  const { data, error } = useStream('Overviews/WatchTasks', {
+    ...owner,
+    history: Boolean(history),
+    offset: range.offset,
+    limit: Math.min(MOST_ROWS, range.limit),
+  });
   const columns = COLUMNS.filter((column) => !(owner.nodeId && column.name === 'Node'));
   return html`
     <${Section} title=${html`${title} <span class="muted">${data && count(data.total)}</span>`}
       tools=${html`<${Checkbox} checked=${Boolean(history)} onChange=${(/** @type {boolean} */ on) => setHistory(on ? 'yes' : '')}>Show ended tasks<//>`}>
       ${!data && html`<${Pending} error=${error} />`}
       ${data?.total === 0 && html`<${Empty} title="No tasks" />`}
-      ${data?.total > 0 && html`
-        <${Table} label=${title} columns=${columns} rows=${data.tasks} offset=${data.offset} total=${data.total} onRange=${setRange} />`}
+      ${
+        data?.total > 0 &&
+        html`
+        <${Table} label=${title} columns=${columns} rows=${data.tasks} offset=${data.offset} total=${data.total} onRange=${setRange} />`
+      }
     <//>`;
 }

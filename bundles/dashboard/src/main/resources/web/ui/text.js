@@ -9,10 +9,13 @@ const INVISIBLE = /[^\P{Cc}\t\n]|[\p{Bidi_Control}\u2028\u2029]/gu;
  * @param {string | undefined} text
  */
 export function visible(text = '', limit = 300) {
-  const shown = text.slice(0, limit).toWellFormed().replace(INVISIBLE, (character) => {
-    const code = character.charCodeAt(0);
-    return code < 256 ? `\\x${code.toString(16).padStart(2, '0')}` : `\\u${code.toString(16).padStart(4, '0')}`;
-  });
+  const shown = text
+    .slice(0, limit)
+    .toWellFormed()
+    .replace(INVISIBLE, (character) => {
+      const code = character.charCodeAt(0);
+      return code < 256 ? `\\x${code.toString(16).padStart(2, '0')}` : `\\u${code.toString(16).padStart(4, '0')}`;
+    });
   return text.length > limit ? `${shown}… (${count(text.length - limit)} more characters)` : shown;
 }
 
@@ -46,4 +49,9 @@ export const Tags = ({ values }) => html`
 export const tags = (values) => (values?.length ? html`<${Tags} values=${values} />` : undefined);
 
 /** @param {Record<string, string> | undefined} labels */
-export const labelTags = (labels) => tags(Object.entries(labels ?? {}).map(([key, value]) => (value ? `${key}=${value}` : key)).sort());
+export const labelTags = (labels) =>
+  tags(
+    Object.entries(labels ?? {})
+      .map(([key, value]) => (value ? `${key}=${value}` : key))
+      .sort(),
+  );

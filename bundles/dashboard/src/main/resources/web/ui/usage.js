@@ -20,9 +20,13 @@ const histories = new Map();
 /** @param {{selector: Selector, running: number, command: string}} props */
 export const Usage = ({ selector, running, command }) => html`
   <${Section} title="Use">
-    ${running === 0 ? html`<${Empty} title="No task runs" />`
-      : running > MOST_TASKS ? html`<${Empty} title="This page measures up to ${count(MOST_TASKS)} tasks" command=${command} />`
-      : html`<${Charts} selector=${selector} />`}
+    ${
+      running === 0
+        ? html`<${Empty} title="No task runs" />`
+        : running > MOST_TASKS
+          ? html`<${Empty} title="This page measures up to ${count(MOST_TASKS)} tasks" command=${command} />`
+          : html`<${Charts} selector=${selector} />`
+    }
   <//>`;
 
 /** @param {{selector: Selector}} props */
@@ -30,9 +34,18 @@ function Charts({ selector }) {
   const { data, error } = useCall('Statistics/ListUsage', selector, undefined, PERIOD_MILLIS);
   /** @type {TaskUsage[]} */
   const tasks = data?.tasks ?? [];
-  const samples = useMemo(() => record(JSON.stringify(selector), tasks.filter((task) => !task.problem)), [data]);
+  const samples = useMemo(
+    () =>
+      record(
+        JSON.stringify(selector),
+        tasks.filter((task) => !task.problem),
+      ),
+    [data],
+  );
   const unmeasured = tasks.filter((task) => task.problem);
-  const problem = error?.message ?? (unmeasured[0] && `No figures for ${counted(unmeasured.length, 'task')}: ${unmeasured[0].problem}`);
+  const problem =
+    error?.message ??
+    (unmeasured[0] && `No figures for ${counted(unmeasured.length, 'task')}: ${unmeasured[0].problem}`);
   return html`
     <div class="charts card">
       <${Chart} name="Processor, in % of a core" least=${10} format=${(/** @type {number} */ value) => `${value.toFixed(1)} %`}
@@ -46,7 +59,8 @@ function Charts({ selector }) {
 function record(key, tasks) {
   const time = Date.now();
   const samples = (histories.get(key) ?? []).filter((sample) => sample.time > time - KEPT_MILLIS);
-  const sum = (/** @type {'nanoCpus' | 'memoryBytes'} */ field) => tasks.reduce((total, task) => total + number(task[field]), 0);
+  const sum = (/** @type {'nanoCpus' | 'memoryBytes'} */ field) =>
+    tasks.reduce((total, task) => total + number(task[field]), 0);
   if (tasks.length) samples.push({ time, cpu: sum('nanoCpus'), memory: sum('memoryBytes') });
   histories.set(key, samples);
   return samples;

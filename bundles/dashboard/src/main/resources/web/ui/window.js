@@ -14,7 +14,9 @@ export function useWindow() {
     if (!box) return;
     const from = Math.max(0, Math.floor(-box.top / STEP) - 1) * STEP;
     const to = from + innerHeight + 3 * STEP;
-    setRange((old) => (old.from === from && old.to === to && old.width === box.width ? old : { from, to, width: box.width }));
+    setRange((old) =>
+      old.from === from && old.to === to && old.width === box.width ? old : { from, to, width: box.width },
+    );
   }
   useLayoutEffect(measure);
   useLayoutEffect(() => {

@@ -42,8 +42,11 @@ export function Cluster({ summary }) {
     <${Page} title="Cluster" state=${!summary.concernsTotal && html`<${State} tone="good">nothing needs attention<//>`}
       actions=${html`<${RebalanceAction} subject="all services" serviceIds=${[]} offered=${summary.services > 0 && summary.nodes > 1} />`}>
       <${Figures} summary=${summary} nodes=${nodes} />
-      ${summary.concernsTotal > 0 && html`
-        <${Section} title="Needs attention"><${Concerns} concerns=${summary.concerns} total=${summary.concernsTotal} /><//>`}
+      ${
+        summary.concernsTotal > 0 &&
+        html`
+        <${Section} title="Needs attention"><${Concerns} concerns=${summary.concerns} total=${summary.concernsTotal} /><//>`
+      }
       <${Section} title="Nodes" tools=${tools}>
         ${found.length ? html`<${NodeBoxes} groups=${grouped(found, key)} />` : html`<${Empty} title="No node matches" />`}
       <//>
@@ -54,8 +57,11 @@ export function Cluster({ summary }) {
 /** @param {{title: string, prefix: string, labels: Record<string, string>[]}} props */
 function Keys({ title, prefix, labels }) {
   const keys = [...new Set(labels.flatMap((each) => Object.keys(each)))].sort(byName);
-  return keys.length > 0 && html`
-    <optgroup label=${title}>${keys.map((key) => html`<option value=${prefix + key}>${visible(key, 40)}</option>`)}</optgroup>`;
+  return (
+    keys.length > 0 &&
+    html`
+    <optgroup label=${title}>${keys.map((key) => html`<option value=${prefix + key}>${visible(key, 40)}</option>`)}</optgroup>`
+  );
 }
 
 /** @param {NodeSummary[]} nodes @param {string} key as in a constraint @returns {import('../ui/node-boxes.js').Group[]} */
@@ -77,9 +83,12 @@ function grouped(nodes, key) {
 /** @param {{summary: ClusterSummary, nodes: NodeSummary[]}} props */
 function Figures({ summary, nodes }) {
   const usable = nodes.filter((node) => node.state === 'READY' && node.availability !== 'DRAIN');
-  const sum = (/** @type {keyof NodeSummary} */ field) => usable.reduce((total, node) => total + Number(node[field]), 0);
+  const sum = (/** @type {keyof NodeSummary} */ field) =>
+    usable.reduce((total, node) => total + Number(node[field]), 0);
   const { waiting, starting, failed, running } = summary.tasks;
-  const others = Object.entries({ waiting, starting, failed }).filter(([, tasks]) => tasks).map(([state, tasks]) => `${count(tasks)} ${state}`);
+  const others = Object.entries({ waiting, starting, failed })
+    .filter(([, tasks]) => tasks)
+    .map(([state, tasks]) => `${count(tasks)} ${state}`);
   return html`
     <dl class="figures card">
       <div><dt>Nodes ready</dt><dd><strong>${count(summary.readyNodes)} of ${count(summary.nodes)}</strong></dd></div>

@@ -5,7 +5,10 @@ import { Objects } from '../ui/objects.js';
 function traits({ spec }) {
   const { ingress, internal, attachable } = spec;
   const encrypted = 'encrypted' in (spec.driverConfig?.options ?? {});
-  return Object.entries({ ingress, internal, attachable, encrypted }).filter(([, set]) => set).map(([trait]) => trait).join(', ');
+  return Object.entries({ ingress, internal, attachable, encrypted })
+    .filter(([, set]) => set)
+    .map(([trait]) => trait)
+    .join(', ');
 }
 
 /** @type {import('../ui/objects.js').Kind} */
@@ -17,8 +20,18 @@ const NETWORKS = {
   attach: (name) => `--network-add ${name}`,
   references: (service) => service.networkIds,
   columns: [
-    { name: 'Driver', from: 'wide', width: '7rem', cell: (network) => network.driverState?.name || network.spec.driverConfig?.name },
-    { name: 'Subnet', width: '8.5rem', cell: (network) => network.ipam?.configs.map((/** @type {{subnet: string}} */ config) => config.subnet).join(', ') },
+    {
+      name: 'Driver',
+      from: 'wide',
+      width: '7rem',
+      cell: (network) => network.driverState?.name || network.spec.driverConfig?.name,
+    },
+    {
+      name: 'Subnet',
+      width: '8.5rem',
+      cell: (network) =>
+        network.ipam?.configs.map((/** @type {{subnet: string}} */ config) => config.subnet).join(', '),
+    },
     { name: 'Options', from: 'medium', cell: traits },
   ],
 };

@@ -11,18 +11,35 @@ import { Table } from '../ui/table.js';
 /** @type {import('../ui/table.js').Column<import('../ui/overview.js').NodeSummary>[]} */
 const COLUMNS = [
   { name: 'Node', cell: (node) => link('node', node.id, nodeName(node)) },
-  { name: 'State', width: '7.5rem', cell: (node) => html`<${NodeState} state=${node.state} availability=${node.availability} />` },
+  {
+    name: 'State',
+    width: '7.5rem',
+    cell: (node) => html`<${NodeState} state=${node.state} availability=${node.availability} />`,
+  },
   { name: 'Role', width: '6rem', cell: nodeRole },
   { name: 'Address', from: 'wide', width: '9rem', cell: (node) => node.address },
-  { name: 'Labels', from: 'wide', cell: (node) => Object.entries(node.labels).map(([key, value]) => `${key}=${value}`).sort().join(', ') },
+  {
+    name: 'Labels',
+    from: 'wide',
+    cell: (node) =>
+      Object.entries(node.labels)
+        .map(([key, value]) => `${key}=${value}`)
+        .sort()
+        .join(', '),
+  },
   { name: 'Tasks', width: '4.25rem', number: true, cell: (node) => count(active(node.tasks)) },
   {
-    name: 'CPU reserved', from: 'medium', width: '9rem',
+    name: 'CPU reserved',
+    from: 'medium',
+    width: '9rem',
     cell: (node) => html`<${Gauge} reserved=${node.reservedNanoCpus} capacity=${node.nanoCpus} format=${cores} />`,
   },
   {
-    name: 'Memory reserved', from: 'medium', width: '9rem',
-    cell: (node) => html`<${Gauge} reserved=${node.reservedMemoryBytes} capacity=${node.memoryBytes} format=${bytes} />`,
+    name: 'Memory reserved',
+    from: 'medium',
+    width: '9rem',
+    cell: (node) =>
+      html`<${Gauge} reserved=${node.reservedMemoryBytes} capacity=${node.memoryBytes} format=${bytes} />`,
   },
 ];
 
@@ -33,7 +50,10 @@ export function Nodes() {
   return html`
     <${Page} title="Nodes" actions=${html`<${Search} label="Find a node" />`}>
       ${found.length ? html`<${Table} label="Nodes" columns=${COLUMNS} rows=${found} />` : html`<${Empty} title="No node matches" />`}
-      ${nodes.length === 1 && html`
-        <${Empty} title="The cluster has one node" command="osmia cluster join-token worker">This command prints how another machine joins.<//>`}
+      ${
+        nodes.length === 1 &&
+        html`
+        <${Empty} title="The cluster has one node" command="osmia cluster join-token worker">This command prints how another machine joins.<//>`
+      }
     <//>`;
 }

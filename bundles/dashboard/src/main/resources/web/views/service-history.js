@@ -16,7 +16,8 @@ export function History({ service }) {
   const revisions = data.revisions.toReversed();
   return html`
     <ol class="stack" aria-label="Revisions">
-      ${revisions.map((revision, index) => html`
+      ${revisions.map(
+        (revision, index) => html`
         <li key=${revision.number} class="revision card stack">
           <div class="row">
             <h2>Revision ${revision.number}</h2>
@@ -25,14 +26,17 @@ export function History({ service }) {
             ${index > 0 && revision.spec && html`<${RestoreAction} service=${service} number=${revision.number} spec=${revision.spec} />`}
           </div>
           <${Difference} revision=${revision} former=${revisions[index + 1]} />
-        </li>`)}
+        </li>`,
+      )}
     </ol>`;
 }
 
 /** @param {{revision: Revision, former?: Revision}} props */
 function Difference({ revision, former }) {
-  if (!former) return html`<p class="muted">${revision.number === '1' ? 'The service was created.' : 'Earlier revisions are not kept.'}</p>`;
-  if (!revision.spec || !former.spec) return html`<p class="muted">A spec was too large to keep, so the differences are unknown.</p>`;
+  if (!former)
+    return html`<p class="muted">${revision.number === '1' ? 'The service was created.' : 'Earlier revisions are not kept.'}</p>`;
+  if (!revision.spec || !former.spec)
+    return html`<p class="muted">A spec was too large to keep, so the differences are unknown.</p>`;
   // Scaling makes no revision, so a difference of the replicas does not belong to this one.
   return html`<${Changes} fields=${differences(former.spec, { ...revision.spec, replicated: former.spec.replicated })} />`;
 }

@@ -20,18 +20,34 @@ const COLUMNS = [
   { name: 'Run', width: '3.5rem', cell: (run) => run.started && run.iteration },
   { name: 'Result', cell: (run) => html`<${State} tone=${TONES[run.result] ?? 'idle'}>${words(run.result)}<//>` },
   { name: 'Due', cell: (run) => html`<${Time} value=${run.due} />${run.requested && ', by hand'}` },
-  { name: 'Duration', width: '5.5rem', number: true, cell: (run) => run.started && run.ended && span(Date.parse(run.ended) - Date.parse(run.started)) },
+  {
+    name: 'Duration',
+    width: '5.5rem',
+    number: true,
+    cell: (run) => run.started && run.ended && span(Date.parse(run.ended) - Date.parse(run.started)),
+  },
 ];
 
 /** @param {{service: import('../ui/overview.js').ServiceSummary}} props */
 export function Runs({ service }) {
-  const { data, error } = useCall('Jobs/ListJobRuns', { serviceIds: [service.id] }, `${service.version} ${service.tasks.completed}`, PERIOD_MILLIS);
+  const { data, error } = useCall(
+    'Jobs/ListJobRuns',
+    { serviceIds: [service.id] },
+    `${service.version} ${service.tasks.completed}`,
+    PERIOD_MILLIS,
+  );
   const job = data?.jobs[0];
-  const next = job && html`<span class="muted">${job.nextDue ? html`next run <${Time} value=${job.nextDue} />` : 'the schedule is suspended'}</span>`;
+  const next =
+    job &&
+    html`<span class="muted">${job.nextDue ? html`next run <${Time} value=${job.nextDue} />` : 'the schedule is suspended'}</span>`;
   return html`
     <${Section} title="Runs" tools=${next}>
-      ${!data ? html`<${Pending} error=${error} />`
-        : job?.runs.length ? html`<${Table} label="Runs" columns=${COLUMNS} rows=${job.runs.toReversed()} />`
-        : html`<${Empty} title="No run yet" command="osmia service run ${service.name}" />`}
+      ${
+        !data
+          ? html`<${Pending} error=${error} />`
+          : job?.runs.length
+            ? html`<${Table} label="Runs" columns=${COLUMNS} rows=${job.runs.toReversed()} />`
+            : html`<${Empty} title="No run yet" command="osmia service run ${service.name}" />`
+      }
     <//>`;
 }

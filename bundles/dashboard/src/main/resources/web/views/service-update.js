@@ -15,12 +15,15 @@ import { Text, Time } from '../ui/text.js';
 const MOST_CELLS = 120;
 
 /** @param {UpdateConfig} config */
-export const updateSettings = (config) => [
-  number(config.parallelism) ? `${count(config.parallelism)} at a time` : 'all at once',
-  words(config.order),
-  Number.parseFloat(config.delay ?? '0') && `${config.delay} apart`,
-  `${words(config.failureAction)} on failure`,
-].filter(Boolean).join(', ');
+export const updateSettings = (config) =>
+  [
+    number(config.parallelism) ? `${count(config.parallelism)} at a time` : 'all at once',
+    words(config.order),
+    Number.parseFloat(config.delay ?? '0') && `${config.delay} apart`,
+    `${words(config.failureAction)} on failure`,
+  ]
+    .filter(Boolean)
+    .join(', ');
 
 /** @param {{service: ServiceSummary, spec: {update?: UpdateConfig, rollback?: UpdateConfig}}} props */
 export function Update({ service, spec }) {
@@ -43,18 +46,30 @@ export function Update({ service, spec }) {
   const size = number((rollback ? spec.rollback : spec.update)?.parallelism ?? 1) || Math.max(1, total);
   const last = Math.ceil(total / size);
   const current = Math.min(last, Math.floor(done / size) + 1);
-  const waves = () => (trial
-    ? [{ name: 'new', cells: cells.slice(0, total - former), current: true }, { name: 'old', cells: cells.slice(total - former) }]
-    : Array.from({ length: last }, (_, n) => ({ name: `${n + 1}`, cells: cells.slice(n * size, (n + 1) * size), current: n + 1 === current })));
-  const title = trial ? 'Update: new tasks beside the old ones'
-    : isRebalancing(service) ? 'Rebalance'
-    : `${rollback ? 'Rollback' : 'Update'}: wave ${count(current)} of ${count(last)}`;
+  const waves = () =>
+    trial
+      ? [
+          { name: 'new', cells: cells.slice(0, total - former), current: true },
+          { name: 'old', cells: cells.slice(total - former) },
+        ]
+      : Array.from({ length: last }, (_, n) => ({
+          name: `${n + 1}`,
+          cells: cells.slice(n * size, (n + 1) * size),
+          current: n + 1 === current,
+        }));
+  const title = trial
+    ? 'Update: new tasks beside the old ones'
+    : isRebalancing(service)
+      ? 'Rebalance'
+      : `${rollback ? 'Rollback' : 'Update'}: wave ${count(current)} of ${count(last)}`;
   return html`
     <${Section} title=${title} tools=${html`<span class="muted">started <${Time} value=${status.startedAt} /></span>`}>
       <div class="card stack">
-        ${cells.length
-          ? html`<${Waves} waves=${waves()} />`
-          : html`<${Meter} whole=${total} parts=${parts.slice(0, -1).map((part) => [part.size, part.tone])} />`}
+        ${
+          cells.length
+            ? html`<${Waves} waves=${waves()} />`
+            : html`<${Meter} whole=${total} parts=${parts.slice(0, -1).map((part) => [part.size, part.tone])} />`
+        }
         <ul class="legend row">
           ${parts.map((part) => part.size > 0 && html`<li><${Cell} part=${part} />${count(part.size)} ${part.text}</li>`)}
           <li class="muted"><${Text} value=${status.message} /></li>
@@ -69,6 +84,8 @@ const Cell = ({ part }) => html`<span class="cell ${part.shape} ${part.tone}" />
 /** The legend has the same numbers as text. @param {{waves: Wave[]}} props */
 const Waves = ({ waves }) => html`
   <ol class="waves" aria-hidden="true">
-    ${waves.map(({ name, cells, current }) => html`
-      <li class=${current ? 'current' : ''}><div class="cells">${cells.map((part) => html`<${Cell} part=${part} />`)}</div>${name}</li>`)}
+    ${waves.map(
+      ({ name, cells, current }) => html`
+      <li class=${current ? 'current' : ''}><div class="cells">${cells.map((part) => html`<${Cell} part=${part} />`)}</div>${name}</li>`,
+    )}
   </ol>`;

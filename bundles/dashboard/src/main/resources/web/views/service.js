@@ -27,7 +27,10 @@ export function Service({ id, tab, summary }) {
   const stored = useCall('Control/GetService', { serviceId: id }, service?.version).data?.service;
   if (!data) return html`<${Pending} error=${error} />`;
   if (!service) return html`<${Gone} kind="service" id=${id} />`;
-  const crumbs = [['Services', href('services')], ...(service.stack ? [[service.stack, href('stacks', service.stack)]] : [])];
+  const crumbs = [
+    ['Services', href('services')],
+    ...(service.stack ? [[service.stack, href('stacks', service.stack)]] : []),
+  ];
   return html`
     <${Page} title=${service.name} crumbs=${crumbs} state=${html`<${ServiceState} service=${service} />`}
       actions=${stored && html`<${ServiceActions} service=${service} stored=${stored} />`}>
@@ -40,16 +43,19 @@ export function Service({ id, tab, summary }) {
 /** @param {{tab?: string, service: ServiceSummary, stored?: Message}} props stored: the Service of the control API; absent without a leader */
 function Tab({ tab, service, stored }) {
   const selector = { serviceIds: [service.id] };
-  if (tab === 'logs') return html`<${Logs} selector=${selector} tasks=${active(service.tasks)} command="osmia service logs ${service.name}" />`;
+  if (tab === 'logs')
+    return html`<${Logs} selector=${selector} tasks=${active(service.tasks)} command="osmia service logs ${service.name}" />`;
   if (tab === 'history') return html`<${History} service=${service} />`;
   if (tab === 'events') return html`<${EventTable} id=${service.id} />`;
   return html`
     ${stored && html`<${Update} service=${service} spec=${stored.spec} />`}
     <div class="columns">
       <${Section} title="Details"><${Details} service=${service} stored=${stored} /><//>
-      ${stored?.spec.annotations.labels['osmia.schedule']
-        ? html`<${Runs} service=${service} />`
-        : html`<${Usage} selector=${selector} running=${service.tasks.running} command="osmia service top ${service.name}" />`}
+      ${
+        stored?.spec.annotations.labels['osmia.schedule']
+          ? html`<${Runs} service=${service} />`
+          : html`<${Usage} selector=${selector} running=${service.tasks.running} command="osmia service top ${service.name}" />`
+      }
     </div>
     <${TaskTable} owner=${{ serviceId: service.id }} title=${service.mode === 'replicated' ? 'Slots' : 'Tasks'} />`;
 }
@@ -77,6 +83,8 @@ function Details({ service, stored }) {
 
 /** @param {{nanoCpus?: string, memoryBytes?: string}} resources */
 function amounts({ nanoCpus, memoryBytes } = {}) {
-  const text = [number(nanoCpus) && cores(nanoCpus), number(memoryBytes) && bytes(memoryBytes)].filter(Boolean).join(', ');
+  const text = [number(nanoCpus) && cores(nanoCpus), number(memoryBytes) && bytes(memoryBytes)]
+    .filter(Boolean)
+    .join(', ');
   return text && `${text} for each task`;
 }

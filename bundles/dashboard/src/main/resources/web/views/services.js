@@ -6,7 +6,12 @@ import { NoServices, ServiceTable } from '../ui/service-table.js';
 
 export function Services() {
   const { data: services, error } = useServices();
-  const found = useFound(services ?? [], (service) => [service.name, service.stack, service.image, condition(service)[1]]);
+  const found = useFound(services ?? [], (service) => [
+    service.name,
+    service.stack,
+    service.image,
+    condition(service)[1],
+  ]);
   if (!services) return html`<${Pending} error=${error} />`;
   if (!services.length) return html`<${Page} title="Services"><${NoServices} /><//>`;
   return html`

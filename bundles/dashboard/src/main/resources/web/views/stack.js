@@ -22,13 +22,17 @@ export function Stack({ id, tab, summary }) {
     <${Page} title=${id} crumbs=${[['Services', href('services')]]} state=${html`<span class="badge">stack</span>`}>
       <${Concerns} concerns=${summary.concerns.filter((concern) => serviceIds.includes(concern.id))} />
       <${Tabs} base=${['stacks', id]} names=${['Overview', 'Logs']} current=${tab} />
-      ${tab === 'logs' ? html`<${Logs} selector=${{ serviceIds }} tasks=${tasks} command="osmia service logs ${services[0]?.name}" />` : html`
+      ${
+        tab === 'logs'
+          ? html`<${Logs} selector=${{ serviceIds }} tasks=${tasks} command="osmia service logs ${services[0]?.name}" />`
+          : html`
         <${Section} title="Services"><${ServiceTable} services=${services} inStack /><//>
         <div class="columns">
           <${Section} title="Details">
             <${Facts} facts=${{ Size: `${counted(services.length, 'service')}, ${count(running)} of ${counted(tasks, 'task')} running`, ...uses(services) }} />
           <//>
           <${Usage} selector=${{ serviceIds }} running=${running} command="osmia service top" />
-        </div>`}
+        </div>`
+      }
     <//>`;
 }

@@ -17,13 +17,19 @@ const TROUBLE_MILLIS = 5000;
 function state(volume) {
   if (volume.pendingDelete) return html`<${State} tone="busy">removing<//>`;
   if (!volume.volumeInfo) return html`<${State} tone="warn">not created<//>`;
-  if (volume.spec.availability !== 'ACTIVE') return html`<${State} tone="idle">${volume.spec.availability === 'DRAIN' ? 'drained' : 'paused'}<//>`;
+  if (volume.spec.availability !== 'ACTIVE')
+    return html`<${State} tone="idle">${volume.spec.availability === 'DRAIN' ? 'drained' : 'paused'}<//>`;
   return html`<${State} tone="good">${volume.publishStatus.length ? 'in use' : 'created'}<//>`;
 }
 
 /** @param {{object: Message}} props */
 function Details({ object: volume }) {
-  const trouble = useCall('Volumes/ListVolumeTroubles', { volumeIds: [volume.id] }, volume.meta.version.index, TROUBLE_MILLIS).data?.volumes[0];
+  const trouble = useCall(
+    'Volumes/ListVolumeTroubles',
+    { volumeIds: [volume.id] },
+    volume.meta.version.index,
+    TROUBLE_MILLIS,
+  ).data?.volumes[0];
   return html`
     ${trouble && html`<${Notice} tone="bad"><${Text} value=${trouble.reason} limit=${1000} /><//>`}
     ${volume.publishStatus.length > 0 && html`<${Section} title="Nodes"><${Publications} rows=${volume.publishStatus} /><//>`}`;
@@ -34,8 +40,14 @@ function Publications({ rows }) {
   const nodes = useNodes().data;
   /** @type {import('../ui/table.js').Column<Message>[]} */
   const columns = [
-    { name: 'Node', cell: (row) => link('node', row.nodeId, nodes?.find((node) => node.id === row.nodeId)?.hostname ?? '') },
-    { name: 'State', cell: (row) => html`<${State} tone=${row.state === 'PUBLISHED' ? 'good' : 'busy'}>${words(row.state)}<//>` },
+    {
+      name: 'Node',
+      cell: (row) => link('node', row.nodeId, nodes?.find((node) => node.id === row.nodeId)?.hostname ?? ''),
+    },
+    {
+      name: 'State',
+      cell: (row) => html`<${State} tone=${row.state === 'PUBLISHED' ? 'good' : 'busy'}>${words(row.state)}<//>`,
+    },
     { name: 'Message', cell: (row) => row.message },
   ];
   return html`<${Table} label="Nodes" columns=${columns} rows=${rows} />`;
@@ -54,8 +66,18 @@ const VOLUMES = {
     { name: 'State', width: '8rem', cell: state },
     { name: 'Driver', from: 'medium', cell: (volume) => volume.spec.driver?.name },
     { name: 'Group', from: 'wide', width: '7rem', cell: (volume) => volume.spec.group },
-    { name: 'Access', from: 'wide', cell: ({ spec: { accessMode } }) => accessMode && words(`${accessMode.scope}, sharing ${accessMode.sharing}`) },
-    { name: 'Size', from: 'medium', width: '6rem', number: true, cell: ({ volumeInfo }) => number(volumeInfo?.capacityBytes) > 0 && bytes(volumeInfo.capacityBytes) },
+    {
+      name: 'Access',
+      from: 'wide',
+      cell: ({ spec: { accessMode } }) => accessMode && words(`${accessMode.scope}, sharing ${accessMode.sharing}`),
+    },
+    {
+      name: 'Size',
+      from: 'medium',
+      width: '6rem',
+      number: true,
+      cell: ({ volumeInfo }) => number(volumeInfo?.capacityBytes) > 0 && bytes(volumeInfo.capacityBytes),
+    },
   ],
   Details,
 };
