@@ -2,6 +2,7 @@ package io.osmia.docker.api;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.osmia.docker.api.host.ContainerEvents;
 import io.osmia.wire.swarmkit.WatchActionKind;
 import io.osmia.wire.swarmkit.WatchGrpc;
 import io.osmia.wire.swarmkit.WatchMessage;
@@ -15,11 +16,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** {@code GET /events}: the changes of a watch, one line for each. */
+/** {@code GET /events}: the changes of a watch and the events of containers, one line for each. */
 final class EventRoutes {
 
     private static final List<String> TYPES = List.of("service", "node", "network", "secret", "config");
-    /** Keys that select objects of an engine, none of which has events here. */
+    /** Keys that select objects of an engine, and so exclude the changes of the watch. */
     private static final List<String> ENGINE_TYPES = List.of("container", "image", "volume", "plugin", "daemon");
     private static final int ALL_ACTIONS = WatchActionKind.WATCH_ACTION_CREATE_VALUE
             | WatchActionKind.WATCH_ACTION_UPDATE_VALUE | WatchActionKind.WATCH_ACTION_REMOVE_VALUE;
@@ -33,6 +34,7 @@ final class EventRoutes {
     private static void events(Request request) throws IOException {
         Filters filters = request.filters(Stream.of(TYPES, ENGINE_TYPES, List.of("type", "event", "scope", "label"))
                 .flatMap(List::stream).toArray(String[]::new));
+        Instant start = Instant.now();
         Instant since = request.time("since").orElse(Instant.MIN);
         Optional<Instant> until = request.time("until");
         WatchGrpc.WatchBlockingStub watch = WatchGrpc.newBlockingStub(request.client().channel());
@@ -45,14 +47,26 @@ final class EventRoutes {
         // The first message confirms the watch, so a client that has the headers misses no change.
         boolean open = hasNext(messages);
         OutputStream out = request.exchange().stream(200, "application/json");
-        for (; open; open = hasNext(messages)) {
-            for (WatchMessage.Event change : messages.next().getEventsList()) {
-                Event event = Event.of(change, Instant.now());
-                if (!event.time().isBefore(since) && matches(filters, event)) {
-                    out.write(Response.line(event));
+        out.flush();
+        ContainerEvents.Lines lines = line -> {
+            synchronized (out) {
+                out.write(line);
+                out.flush();
+            }
+        };
+        try (ContainerEvents containers = new ContainerEvents(request, filters, start, lines)) {
+            for (; open; open = hasNext(messages)) {
+                for (WatchMessage.Event change : messages.next().getEventsList()) {
+                    Event event = Event.of(change, Instant.now());
+                    if (!event.time().isBefore(since) && matches(filters, event)) {
+                        lines.write(Response.line(event));
+                    }
+                    if (change.getObject().hasNode()) {
+                        containers.changed(change.getObject().getNode(), event.action().equals("remove"));
+                    }
                 }
             }
-            out.flush();
+            containers.finish();
         }
     }
 

@@ -1,6 +1,7 @@
 package io.osmia.docker.api;
 
 import com.google.gson.stream.JsonWriter;
+import io.osmia.docker.api.host.ClusterStatus;
 import io.osmia.listener.http.HttpExchange;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Node;
@@ -70,8 +71,9 @@ record SystemRoutes(String release, String hostname, Supplier<Optional<String>> 
         String id = nodeId.get().orElse("");
         Node self =
                 nodes.stream().filter(node -> node.getId().equals(id)).findFirst().orElse(Node.getDefaultInstance());
+        ClusterStatus status = new ClusterStatus(request, nodes, cluster.orElse(Cluster.getDefaultInstance()));
         request.response().json(200, out -> {
-            out.beginObject().name("ID").value(id);
+            status.writeTo(out.beginObject().name("ID").value(id));
             machine(out, self.getDescription());
             out.name("Swarm").beginObject().name("NodeID").value(id).name("NodeAddr").value(self.getStatus().getAddr());
             out.name("LocalNodeState").value(id.isEmpty() ? "pending" : "active");
@@ -87,10 +89,7 @@ record SystemRoutes(String release, String hostname, Supplier<Optional<String>> 
 
     private void machine(JsonWriter out, NodeDescription node) throws IOException {
         out.name("Name").value(hostname).name("ServerVersion").value(engineVersion());
-        for (String count : List.of("Containers", "ContainersRunning", "ContainersPaused", "ContainersStopped",
-                "Images")) {
-            out.name(count).value(0);
-        }
+        out.name("Images").value(0);
         // The docker command warns of each of these that is missing.
         for (String ability : List.of("MemoryLimit", "SwapLimit", "CpuCfsPeriod", "CpuCfsQuota", "CPUShares", "CPUSet",
                 "PidsLimit", "OomKillDisable", "IPv4Forwarding", "BridgeNfIptables", "BridgeNfIp6tables")) {
