@@ -87,6 +87,13 @@ public final class ContainerTasks {
         return changed.build();
     }
 
+    /** The task with a new name, so that its node renames the container. */
+    public static Task renamed(Task task, String name) {
+        Task.Builder renamed = with(task, record -> record.setRenaming(true)).toBuilder();
+        renamed.getAnnotationsBuilder().setName(name);
+        return renamed.build();
+    }
+
     /** The task without its name, so that its node removes the container. */
     public static Task discarded(Task task) {
         return with(task, record -> record.clearBody().clearRenaming()).toBuilder()

@@ -4,6 +4,7 @@ import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.osmia.dispatcher.internal.Dispatching;
 import io.osmia.transport.Caller;
+import io.osmia.wire.ContainerTasks;
 import io.osmia.wire.ExecutorClaims;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.AssignmentChange;
@@ -99,6 +100,10 @@ final class Agent {
 
     boolean running() {
         return running;
+    }
+
+    boolean isReachable() {
+        return running && !cutOff;
     }
 
     /** The workloads that run on this machine, including those that the agent or the manager has lost track of. */
@@ -368,6 +373,7 @@ final class Agent {
     }
 
     private void apply(Task task, boolean removed) {
+        Rules.require(!ContainerTasks.is(task), "an agent gets no task of a container", task);
         SimulatedTask job = jobs.get(task.getId());
         if (removed) {
             remove(task.getId());

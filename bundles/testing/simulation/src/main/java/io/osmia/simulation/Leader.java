@@ -13,6 +13,7 @@ import io.osmia.dispatcher.internal.StatusWriter;
 import io.osmia.dispatcher.internal.Timing;
 import io.osmia.metric.load.ProcessorMetric;
 import io.osmia.orchestrator.internal.ConstraintEnforcer;
+import io.osmia.orchestrator.internal.ContainerSupervisor;
 import io.osmia.orchestrator.internal.GlobalOrchestrator;
 import io.osmia.orchestrator.internal.JobOrchestrator;
 import io.osmia.orchestrator.internal.JobTimer;
@@ -92,6 +93,13 @@ final class Leader implements AutoCloseable {
         if (cluster.hasVolumes()) {
             runVolumes();
         }
+        if (cluster.hasContainers()) {
+            runContainers();
+        }
+    }
+
+    void runContainers() {
+        add("containers", mortal, new ContainerSupervisor(cluster.ids()));
     }
 
     void runVolumes() {

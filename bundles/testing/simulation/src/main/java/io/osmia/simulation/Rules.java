@@ -9,6 +9,7 @@ import io.osmia.store.Commit;
 import io.osmia.store.Subscription;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.wire.ContainerTasks;
 import io.osmia.wire.MinRunning;
 import io.osmia.wire.RolloutLabels;
 import io.osmia.wire.StagingLabels;
@@ -109,6 +110,9 @@ final class Rules {
                 Task former = change.former() instanceof Task before ? before : null;
                 services.computeIfAbsent(task.getServiceId(), any -> new ArrayList<>())
                         .add(new Change<>(Table.TASKS, change.kind(), task, former));
+                if (ContainerTasks.is(task) && change.kind() != Change.Kind.REMOVE) {
+                    ContainerInvariants.look(task, former, commit.after());
+                }
                 if (former != null) {
                     grows(former, task);
                     suits(former, task, commit.after());
@@ -183,7 +187,8 @@ final class Rules {
                         && task.getStatus().getStateValue() >= former.getStatus().getStateValue(),
                 "a state never goes back",
                 task);
-        require(task.getSpec().equals(former.getSpec()) && task.getSlot() == former.getSlot(),
+        require(ContainerTasks.is(task)
+                || (task.getSpec().equals(former.getSpec()) && task.getSlot() == former.getSlot()),
                 "a task stays what it is", task);
     }
 

@@ -49,6 +49,7 @@ final class SimulatedCluster {
     private boolean schedules;
     private boolean autoscaling;
     private boolean volumes;
+    private boolean containers;
 
     SimulatedCluster(long seed) {
         this.chance = new Chance(seed);
@@ -225,6 +226,18 @@ final class SimulatedCluster {
 
     boolean hasVolumes() {
         return volumes;
+    }
+
+    /** Enables the loop for containers; see {@link #haveJobs}. */
+    void haveContainers() {
+        if (!containers && leader != null) {
+            leader.runContainers();
+        }
+        containers = true;
+    }
+
+    boolean hasContainers() {
+        return containers;
     }
 
     Storage storage() {

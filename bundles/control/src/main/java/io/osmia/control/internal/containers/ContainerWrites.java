@@ -172,9 +172,7 @@ record ContainerWrites(StoreAccess access, ContainerTracker tracker, PlacementRu
                     throw unreachable(tx, task, "renamed");
                 }
                 claim(tx, request.getName(), id);
-                Task.Builder renamed = ContainerTasks.with(task, record -> record.setRenaming(true)).toBuilder();
-                renamed.getAnnotationsBuilder().setName(request.getName());
-                return tx.update(Table.TASKS, renamed.build());
+                return tx.update(Table.TASKS, ContainerTasks.renamed(task, request.getName()));
             });
             for (Instant start = access.clock().now(); ContainerTasks.record(existing(view(), id)).getRenaming(); wait
                     .pause()) {
