@@ -13,21 +13,30 @@ import io.osmia.ca.internal.client.TlsChannels;
 import io.osmia.itests.harness.Pki;
 import io.osmia.roles.Channels;
 import io.osmia.roles.Credentials;
+import io.osmia.wire.Times;
+import io.osmia.wire.swarmkit.AssignmentChange;
 import io.osmia.wire.swarmkit.AssignmentsMessage;
 import io.osmia.wire.swarmkit.AssignmentsRequest;
 import io.osmia.wire.swarmkit.CAGrpc;
 import io.osmia.wire.swarmkit.DispatcherGrpc;
+import io.osmia.wire.swarmkit.EngineDescription;
 import io.osmia.wire.swarmkit.GetRootCACertificateRequest;
 import io.osmia.wire.swarmkit.HeartbeatRequest;
 import io.osmia.wire.swarmkit.IssueNodeCertificateRequest;
+import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeCAGrpc;
 import io.osmia.wire.swarmkit.NodeCertificateStatusRequest;
-import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeDescription;
 import io.osmia.wire.swarmkit.NodeStatus;
+import io.osmia.wire.swarmkit.Resources;
 import io.osmia.wire.swarmkit.SessionMessage;
 import io.osmia.wire.swarmkit.SessionRequest;
+import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
+import io.osmia.wire.swarmkit.UpdateTaskStatusRequest;
+import io.osmia.wire.swarmkit.UpdateTaskStatusResponse;
 import java.security.KeyPair;
+import java.time.Instant;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
@@ -43,7 +52,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Agents that behave like real ones towards the manager: each has its own certificate, a connection with mutual TLS, a
- * session, assignments and heartbeats. They run no tasks.
+ * session, assignments and heartbeats. They report each assigned task as running, and run nothing.
  */
 final class SimulatedAgents implements AutoCloseable {
 
@@ -139,8 +148,12 @@ final class SimulatedAgents implements AutoCloseable {
     }
 
     private void open(ManagedChannel channel, CountDownLatch sessions) {
+        int number = names.incrementAndGet();
         SessionRequest request = SessionRequest.newBuilder()
-                .setDescription(NodeDescription.newBuilder().setHostname("simulated-" + names.incrementAndGet()))
+                .setDescription(NodeDescription.newBuilder()
+                        .setHostname("simulated-" + number)
+                        .setResources(Resources.newBuilder().setNanoCpus(32_000_000_000L).setMemoryBytes(128L << 30))
+                        .setEngine(EngineDescription.newBuilder().putLabels("zone", "zone-" + number % 4)))
                 .build();
         DispatcherGrpc.newStub(channel).session(request, new Observer<SessionMessage>() {
             private boolean first = true;
@@ -152,11 +165,36 @@ final class SimulatedAgents implements AutoCloseable {
                     sessions.countDown();
                     AssignmentsRequest wanted =
                             AssignmentsRequest.newBuilder().setSessionId(message.getSessionId()).build();
-                    DispatcherGrpc.newStub(channel).assignments(wanted, new Observer<AssignmentsMessage>());
+                    DispatcherGrpc.newStub(channel).assignments(wanted, new Observer<AssignmentsMessage>() {
+                        @Override
+                        public void onNext(AssignmentsMessage assignments) {
+                            report(channel, message.getSessionId(), assignments);
+                        }
+                    });
                     calls.execute(() -> beat(channel, message.getSessionId()));
                 }
             }
         });
+    }
+
+    private void report(ManagedChannel channel, String session, AssignmentsMessage assignments) {
+        UpdateTaskStatusRequest.Builder request = UpdateTaskStatusRequest.newBuilder().setSessionId(session);
+        for (AssignmentChange change : assignments.getChangesList()) {
+            Task task = change.getAssignment().getTask();
+            int wanted = Math.min(task.getDesiredStateValue(), TaskState.SHUTDOWN_VALUE);
+            if (change.getAction() == AssignmentChange.AssignmentAction.UPDATE
+                    && task.getStatus().getStateValue() < wanted) {
+                request.addUpdatesBuilder().setTaskId(task.getId()).getStatusBuilder()
+                        .setStateValue(wanted)
+                        .setTimestamp(Times.of(Instant.now()));
+            }
+        }
+        if (request.getUpdatesCount() > 0) {
+            DispatcherGrpc.newStub(channel).updateTaskStatus(request.build(), new Observer<UpdateTaskStatusResponse>() {
+                @Override
+                public void onCompleted() {}
+            });
+        }
     }
 
     /** Sends the next heartbeat after the time from the response (rule 6.5.1). */
