@@ -10,10 +10,12 @@ import { Events } from './views/events.js';
 import { Networks } from './views/networks.js';
 import { Node } from './views/node.js';
 import { Nodes } from './views/nodes.js';
+import { Plugins } from './views/plugins.js';
 import { Secrets } from './views/secrets.js';
 import { Service } from './views/service.js';
 import { Services } from './views/services.js';
 import { Stack } from './views/stack.js';
+import { Task } from './views/task.js';
 import { Volumes } from './views/volumes.js';
 
 /**
@@ -30,6 +32,8 @@ const VIEWS = new Map(
     secrets: [Secrets, Secrets],
     configs: [Configs, Configs],
     volumes: [Volumes, Volumes],
+    tasks: [Services, Task],
+    plugins: [Plugins, Plugins],
     events: [Events],
   }),
 );

@@ -54,7 +54,7 @@ final class EventLog implements Feed<ClusterEvents> {
             return true;
         }
         if (change.object() instanceof Task task) {
-            return TaskIndex.hasFailed(task) && change.kind() == Change.Kind.UPDATE
+            return TaskIndex.hasFailed(task) && change.former() instanceof Task former && !TaskIndex.hasFailed(former)
                     && (id.isEmpty() || id.equals(task.getServiceId()) || id.equals(task.getNodeId()));
         }
         return id.isEmpty();

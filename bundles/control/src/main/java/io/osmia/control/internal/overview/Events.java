@@ -58,8 +58,10 @@ final class Events {
         }
         if (change.object() instanceof Task task && change.kind() != Change.Kind.REMOVE) {
             TaskStatus status = task.getStatus();
-            event.setStateValue(status.getStateValue())
-                    .setDetail(Texts.cut(status.getErr().isEmpty() ? status.getMessage() : status.getErr()));
+            event.setStateValue(status.getStateValue());
+            if (!(change.former() instanceof Task former && former.getStatus().equals(status))) {
+                event.setDetail(Texts.cut(status.getErr().isEmpty() ? status.getMessage() : status.getErr()));
+            }
         }
         return Optional.of(event.build());
     }
@@ -95,7 +97,8 @@ final class Events {
                             "role", node.getRole()),
                     node.getSpec());
             case Task task -> new Subject("task", Texts.name(task, view), task.getMeta(),
-                    Map.of("state", task.getStatus().getState()), task.getStatus().getErr());
+                    Map.of("state", task.getStatus().getState(), "desired state", task.getDesiredState()),
+                    task.getStatus().getErr());
             case Network network ->
                 plain("network", network.getSpec().getAnnotations(), network.getMeta(), network.getSpec());
             case Secret secret ->

@@ -1,0 +1,138 @@
+// A program beside a task, as with `osmia task exec`.
+import { fromBytes, open, toBytes } from '../api.js';
+import { html, useEffect, useRef, useState } from '../lib/preact.js';
+import { Empty, Section } from '../ui/page.js';
+import { Notice } from '../ui/state.js';
+import { Text } from '../ui/text.js';
+
+/** @typedef {{tone: import('../ui/state.js').Tone, text: string}} Outcome */
+
+const XTERM = '/lib/xterm/xterm';
+const INPUT_BYTES = 32 * 1024;
+
+/** The class Terminal of xterm.js, which only this view needs. @type {Promise<any> | undefined} */
+let loaded;
+
+async function load() {
+  const global = /** @type {any} */ (window);
+  const sheet = Object.assign(document.createElement('link'), { rel: 'stylesheet', href: `${XTERM}.css` });
+  await Promise.all([
+    import(`${XTERM}.js`),
+    new Promise((resolve) => {
+      sheet.onload = sheet.onerror = resolve;
+      document.head.append(sheet);
+    }),
+  ]);
+  // xterm.js writes this entity into empty rows for screen readers. All other HTML stays forbidden.
+  global.trustedTypes?.createPolicy('default', {
+    createHTML: (/** @type {string} */ text) => (text === '&nbsp;' ? text : null),
+  });
+  return global.Terminal;
+}
+
+/** @param {{taskId: string, running: boolean}} props */
+export function Terminal({ taskId, running }) {
+  const [command, setCommand] = useState('sh');
+  // Each new object starts the program again.
+  const [start, setStart] = useState(/** @type {{command: string[]} | null} */ (null));
+  const [outcome, setOutcome] = useState(/** @type {Outcome | null} */ (null));
+  const screen = useRef(/** @type {HTMLElement | null} */ (null));
+  useEffect(() => {
+    const element = screen.current;
+    if (!start || !element) return undefined;
+    loaded ??= load();
+    const ending = loaded.then(
+      (Xterm) => attach(Xterm, element, { taskId, ...start }, setOutcome),
+      () => setOutcome({ tone: 'bad', text: 'The terminal could not be loaded. Load the page again.' }),
+    );
+    return () => ending.then((end) => end?.());
+  }, [start]);
+  if (!running && !start) return html`<${Empty} title="The task does not run">A terminal needs a running task.<//>`;
+
+  function submit(/** @type {Event} */ event) {
+    event.preventDefault();
+    setOutcome(null);
+    setStart({ command: command.trim().split(/\s+/) });
+  }
+  const tools = html`
+    <form class="row" onSubmit=${submit}>
+      <input class="mono" aria-label="Command" required spellcheck=${false} autocapitalize="off" value=${command}
+        onInput=${(/** @type {{currentTarget: HTMLInputElement}} */ event) => setCommand(event.currentTarget.value)} />
+      <button class=${start && !outcome ? '' : 'primary'} disabled=${!running}>${start ? 'Start again' : 'Start'}</button>
+    </form>`;
+  return html`
+    <${Section} title="Terminal" tools=${tools}>
+      ${outcome && html`<${Notice} tone=${outcome.tone}><${Text} value=${outcome.text} limit=${1000} /><//>`}
+      ${
+        start
+          ? html`<div class="screen"><div ref=${screen} /></div><p class="muted">F6 moves the focus out of the terminal. Leaving the page ends the program.</p>`
+          : html`<${Empty} title="No program runs yet">Start runs the command with the files, the network and the user of the task. The audit record names it.<//>`
+      }
+    <//>`;
+}
+
+/**
+ * Runs the program in a new terminal that fills the element.
+ * @param {any} Xterm @param {HTMLElement} element @param {{taskId: string, command: string[]}} start
+ * @param {(outcome: Outcome) => void} onEnd
+ * @returns {() => void} ends the program and removes the terminal
+ */
+function attach(Xterm, element, start, onEnd) {
+  const { fontFamily, backgroundColor, color } = getComputedStyle(element);
+  const terminal = new Xterm({
+    fontFamily,
+    fontSize: 13,
+    screenReaderMode: true,
+    minimumContrastRatio: 4.5,
+    theme: { background: backgroundColor, foreground: color },
+  });
+  terminal.open(element);
+  fit(terminal, element);
+  let exitCode = 0;
+  const call = open('TaskExecs/Exec', {
+    onMessage(output) {
+      exitCode = output.exitCode ?? exitCode;
+      terminal.write(toBytes(output.stdout ?? output.stderr ?? ''));
+    },
+    onEnd: (error) =>
+      onEnd(
+        error
+          ? { tone: 'bad', text: error.message }
+          : { tone: 'idle', text: `The program has ended with exit code ${exitCode}.` },
+      ),
+  });
+  const size = () => ({ columns: terminal.cols, rows: terminal.rows });
+  call.send({ start: { ...start, env: ['TERM=xterm-256color'], tty: true, stdin: true, size: size() } });
+  terminal.onData((/** @type {string} */ text) => {
+    const input = new TextEncoder().encode(text);
+    for (let at = 0; at < input.length; at += INPUT_BYTES)
+      call.send({ stdin: fromBytes(input.subarray(at, at + INPUT_BYTES)) });
+  });
+  terminal.onResize(() => call.send({ size: size() }));
+  // The program gets the Tab key, so another key has to leave.
+  terminal.attachCustomKeyEventHandler((/** @type {KeyboardEvent} */ event) => {
+    if (event.key !== 'F6') return true;
+    event.preventDefault();
+    document.querySelector('main')?.focus();
+    return false;
+  });
+  const resizes = new ResizeObserver(() => fit(terminal, element));
+  resizes.observe(element);
+  terminal.focus();
+  return () => {
+    resizes.disconnect();
+    call.cancel();
+    terminal.dispose();
+  };
+}
+
+/** @param {any} terminal @param {HTMLElement} element */
+function fit(terminal, element) {
+  const drawn = element.querySelector('.xterm-screen');
+  const scrollbar = 16;
+  if (!drawn?.clientWidth) return;
+  terminal.resize(
+    Math.max(2, Math.floor(((element.clientWidth - scrollbar) * terminal.cols) / drawn.clientWidth)),
+    Math.max(1, Math.floor((element.clientHeight * terminal.rows) / drawn.clientHeight)),
+  );
+}

@@ -1,0 +1,136 @@
+import { html } from '../lib/preact.js';
+import { clock, count, counted, span, words } from '../ui/format.js';
+import { link } from '../ui/links.js';
+import { useCall, useNodes, useOperator, useStream } from '../ui/live.js';
+import { Logs } from '../ui/logs.js';
+import { Facts, Gone, Page, Pending, Search, Section, Tabs, useFound } from '../ui/page.js';
+import { href } from '../ui/route.js';
+import { Notice, TaskState, taskTone } from '../ui/state.js';
+import { Table } from '../ui/table.js';
+import { Text, Time, tags } from '../ui/text.js';
+import { Terminal } from './task-terminal.js';
+
+/** @typedef {import('../api.js').Message} Message */
+/** @typedef {import('../ui/overview.js').ClusterEvent} ClusterEvent */
+/** @typedef {{state: string, time: string, detail: string, lasted?: number}} Step */
+
+// The reasons change with other tasks and with nodes, which no event of this task announces.
+const OBJECTIONS_MILLIS = 2000;
+
+/** @param {{id: string, tab?: string}} props */
+export function Task({ id, tab }) {
+  const events = useStream(
+    'Overviews/WatchEvents',
+    { id },
+    (/** @type {ClusterEvent[] | undefined} */ old, message) => [...(old ?? []), ...message.events],
+  ).data;
+  const { data, error } = useCall('Control/GetTask', { taskId: id }, events?.length);
+  const operator = useOperator();
+  if (error?.code === 'NOT_FOUND') return html`<${Gone} kind="task" id=${id} />`;
+  if (!data) return html`<${Pending} error=${error} />`;
+  const { task } = data;
+  const service = task.serviceAnnotations.name;
+  const crumbs = [
+    ['Services', href('services')],
+    [service, href('services', task.serviceId)],
+  ];
+  return html`
+    <${Page} title="${service}.${Number(task.slot) || id.slice(0, 12)}" crumbs=${crumbs} state=${html`<${TaskState} state=${task.status.state} />`}>
+      ${task.status.err && html`<${Notice} tone=${taskTone(task.status.state) === 'bad' ? 'bad' : 'warn'}><${Text} value=${task.status.err} limit=${1000} /><//>`}
+      <${Tabs} base=${['tasks', id]} names=${['Overview', 'Logs', ...(operator ? ['Terminal'] : [])]} current=${tab} />
+      <${Tab} tab=${tab === 'terminal' && !operator ? '' : tab} task=${task} events=${events ?? []} />
+    <//>`;
+}
+
+/** @param {{tab?: string, task: Message, events: ClusterEvent[]}} props */
+function Tab({ tab, task, events }) {
+  if (tab === 'logs') return html`<${Logs} selector=${{ taskIds: [task.id] }} tasks=${task.nodeId ? 1 : 0} />`;
+  if (tab === 'terminal') return html`<${Terminal} taskId=${task.id} running=${task.status.state === 'RUNNING'} />`;
+  return html`
+    <div class="columns">
+      <${Section} title="Details"><${Details} task=${task} /><//>
+      <${Section} title="States"><${Table} label="States" columns=${STEP_COLUMNS} rows=${steps(task, events)} /><//>
+    </div>
+    ${task.status.state === 'PENDING' && task.desiredState !== 'SHUTDOWN' && html`<${Objections} taskId=${task.id} />`}`;
+}
+
+/** @param {{task: Message}} props */
+function Details({ task }) {
+  const node = useNodes({ nodeIds: [task.nodeId] }).data?.[0];
+  const { container, generic } = task.spec;
+  const command = [...(container?.command ?? []), ...(container?.args ?? [])].join(' ');
+  const { pid, exitCode } = task.status.container ?? {};
+  return html`
+    <${Facts} facts=${{
+      Service: link('service', task.serviceId, task.serviceAnnotations.name),
+      Node: task.nodeId ? link('node', task.nodeId, node?.hostname ?? '') : 'none yet',
+      'Desired state': words(task.desiredState),
+      Image: container?.image ?? generic?.kind,
+      Command: command && html`<code><${Text} value=${command} /></code>`,
+      Addresses: tags(task.networks.flatMap((/** @type {Message} */ attachment) => attachment.addresses)),
+      'Process id': task.status.state === 'RUNNING' && pid && `${pid}`,
+      'Exit code': exitCode && `${exitCode}`,
+      Created: html`<${Time} value=${task.meta.createdAt} />`,
+      Id: html`<code>${task.id}</code>`,
+    }} />`;
+}
+
+/** @type {import('../ui/table.js').Column<Step>[]} */
+const STEP_COLUMNS = [
+  { name: 'State', width: '7.5rem', cell: (step) => html`<${TaskState} state=${step.state} />` },
+  {
+    name: 'Time',
+    width: '5.75rem',
+    cell: ({ time }) =>
+      html`<time class="mono muted" datetime=${time} title=${new Date(time).toLocaleString()}>${clock(time)}</time>`,
+  },
+  {
+    name: 'Lasted',
+    width: '5.5rem',
+    number: true,
+    cell: ({ lasted }) => lasted !== undefined && (lasted < 2000 ? `${count(lasted)} ms` : span(lasted)),
+  },
+  { name: 'Message', from: 'medium', cell: (step) => step.detail },
+];
+
+/**
+ * The task records only its creation and its present state. The states between them are known while the manager has their events.
+ * @param {Message} task @param {ClusterEvent[]} events @returns {Step[]}
+ */
+function steps({ meta, status }, events) {
+  const known = [
+    { state: 'NEW', time: meta.createdAt, detail: 'created' },
+    ...events.flatMap(({ action, state, time, detail }) =>
+      action === 'update' && time ? [{ state, time, detail }] : [],
+    ),
+    {
+      state: status.state,
+      time: status.appliedAt ?? status.timestamp ?? meta.updatedAt,
+      detail: status.err || status.message,
+    },
+  ].filter((step, index, all) => all.findIndex((other) => other.state === step.state) === index);
+  return known.map((step, index) => ({
+    ...step,
+    lasted: known[index + 1] && Math.max(0, Date.parse(known[index + 1].time) - Date.parse(step.time)),
+  }));
+}
+
+/** @type {import('../ui/table.js').Column<{id: string, name: string, reason: string}>[]} */
+const OBJECTION_COLUMNS = [
+  { name: 'Node', width: '25%', cell: (row) => link('node', row.id, row.name) },
+  { name: 'Reason', cell: (row) => row.reason },
+];
+
+/** @param {{taskId: string}} props */
+function Objections({ taskId }) {
+  const { data, error } = useCall('Placements/ListObjections', { taskId }, undefined, OBJECTIONS_MILLIS);
+  const reasons = new Map(data?.nodes.map((/** @type {Message} */ node) => [node.nodeId, node.reasons.join('; ')]));
+  const rows = (useNodes().data ?? [])
+    .filter((node) => reasons.has(node.id))
+    .map((node) => ({ id: node.id, name: node.hostname, reason: reasons.get(node.id) || 'no objection' }));
+  const found = useFound(rows, (row) => [row.name, row.reason]);
+  return html`
+    <${Section} title=${html`Why it waits <span class="muted">${data && counted(rows.length, 'node')}</span>`} tools=${html`<${Search} label="Search the nodes" />`}>
+      ${data ? html`<${Table} label="Why it waits" columns=${OBJECTION_COLUMNS} rows=${found} />` : html`<${Pending} error=${error} />`}
+    <//>`;
+}
