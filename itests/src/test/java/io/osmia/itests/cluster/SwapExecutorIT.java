@@ -16,6 +16,7 @@ import io.osmia.wire.swarmkit.RestartPolicy;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -90,6 +91,7 @@ class SwapExecutorIT {
                 }
             }
             await("their ends are reported", () -> failed(node).size() == ENDING);
+            await("the running tasks have no threads", () -> !hasExecutorThreads(node));
 
             Map<String, Identity> after = HostProcesses.live(node.stateDir());
             for (Task task : node.tasks()) {
@@ -222,5 +224,18 @@ class SwapExecutorIT {
 
     private static void await(String what, Callable<Boolean> condition) {
         Awaitility.await(what).atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(100)).until(condition);
+    }
+
+    private static boolean hasExecutorThreads(Node node) {
+        try (Stream<Path> threads = Files.list(Path.of("/proc/" + node.process().pid() + "/task"))) {
+            for (Path thread : threads.toList()) {
+                if (Files.readString(thread.resolve("comm")).startsWith("executor-")) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (IOException threadHasEnded) {
+            return true;
+        }
     }
 }

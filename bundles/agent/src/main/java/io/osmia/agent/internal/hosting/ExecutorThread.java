@@ -1,28 +1,33 @@
 package io.osmia.agent.internal.hosting;
 
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The thread on which an executor is called for one task. It is a platform thread, because a call that spins must not
- * block a carrier thread that all virtual threads share. The thread ends when this is closed and its last call has
- * returned; thread locals that the executor left behind go with it.
+ * block a carrier thread that all virtual threads share. The thread ends when it has no call for a moment, and the
+ * next call gets a new one; thread locals that the executor left behind go with it.
  */
 public final class ExecutorThread {
 
     /** Stack size in bytes. This is address space only: a waiting call touches a few pages of it. */
     private static final long STACK = 512 << 10;
 
-    private final ExecutorService thread;
+    /** Long enough for the steps of a start to share a thread. */
+    private static final long IDLE_MILLIS = 200;
+
+    private final ThreadPoolExecutor thread;
 
     public ExecutorThread(String name) {
         this(factory(name));
     }
 
     public ExecutorThread(ThreadFactory threads) {
-        thread = Executors.newSingleThreadExecutor(threads);
+        thread = new ThreadPoolExecutor(1, 1, IDLE_MILLIS, TimeUnit.MILLISECONDS, new LinkedBlockingQueue<>(), threads);
+        thread.allowCoreThreadTimeOut(true);
     }
 
     /** Makes the threads on which executors are called. */

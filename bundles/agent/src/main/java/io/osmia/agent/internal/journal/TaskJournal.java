@@ -55,6 +55,8 @@ public final class TaskJournal {
      */
     private final Semaphore writers = new Semaphore(WRITERS);
 
+    private final SharedSync renames = new SharedSync(this::syncDirectory);
+
     /** Creates the directory when it does not exist. */
     public TaskJournal(Path directory) throws IOException {
         this.directory = Files.createDirectories(directory);
@@ -147,7 +149,7 @@ public final class TaskJournal {
         }
         Files.move(temporary, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
         if (durable) {
-            syncDirectory();
+            renames.await();
         }
     }
 

@@ -4,9 +4,11 @@ import io.osmia.agent.internal.hosting.ExecutorCall;
 import io.osmia.agent.internal.hosting.ExecutorThread;
 import io.osmia.agent.internal.hosting.InstalledExecutor;
 import io.osmia.api.executor.ExecutorException;
+import io.osmia.api.executor.ExitNotice;
 import io.osmia.api.executor.TaskController;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +26,9 @@ final class ExecutorLease {
     private volatile @Nullable InstalledExecutor installed;
     private volatile @Nullable TaskController controller;
     private @Nullable ExecutorThread executorThread;
+
+    /** Whether the controller has given its {@link ExitNotice}; null until it was asked for one. */
+    private @Nullable AtomicBoolean noticed;
 
     /**
      * @param released called after the executor was released
@@ -63,6 +68,33 @@ final class ExecutorLease {
 
     void take(TaskController made) {
         controller = made;
+        noticed = null;
+    }
+
+    /**
+     * Whether it is time to call {@link TaskController#await}: at once, unless the controller has an {@link ExitNotice}.
+     *
+     * @param then called when the notice arrives, on any thread
+     */
+    boolean isAwaitDue(Runnable then) throws AbandonedException, InterruptedException {
+        if (!(controller instanceof ExitNotice notice)) {
+            return true;
+        }
+        if (noticed != null) {
+            return noticed.get();
+        }
+        AtomicBoolean arrived = new AtomicBoolean();
+        noticed = arrived;
+        try {
+            promptly("exit notice", () -> notice.exitNotice().whenComplete((_, _) -> {
+                arrived.set(true);
+                then.run();
+            }));
+        } catch (ExecutorException e) {
+            LOG.warn("task {}: its controller gives no exit notice: {}", taskId, e.toString());
+            arrived.set(true);
+        }
+        return arrived.get();
     }
 
     /**

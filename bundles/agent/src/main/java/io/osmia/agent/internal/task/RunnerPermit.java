@@ -45,10 +45,15 @@ final class RunnerPermit {
         this.queues = queues;
     }
 
-    /** Waits for a start permit. */
+    /** Waits for a start permit, unless this runner has a permit. */
     void take() throws InterruptedException {
-        queues.beginning().acquire();
-        held.set(queues.beginning());
+        if (!isHeld()) {
+            queues.beginning().acquire();
+            // A stop permit may have arrived meanwhile.
+            if (!held.compareAndSet(null, queues.beginning())) {
+                queues.beginning().release();
+            }
+        }
     }
 
     /**

@@ -182,6 +182,11 @@ final class RunnerRequests {
         }
     }
 
+    /** Waits for a start permit, unless the runner has a permit. */
+    void awaitTurn() throws InterruptedException {
+        permit.take();
+    }
+
     /** Releases the permit, when the task needs no further step for now. */
     void settled() {
         permit.release();

@@ -3,6 +3,7 @@ package io.osmia.agent.internal.task;
 import io.osmia.agent.internal.hosting.InstalledExecutor;
 import io.osmia.agent.internal.hosting.NodeNetworks;
 import io.osmia.agent.internal.journal.JournalEntry;
+import io.osmia.agent.internal.task.RunnerRequests.Force;
 import io.osmia.agent.internal.task.RunnerRequests.Request;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExecutorTask;
@@ -128,6 +129,9 @@ final class TaskLifecycle {
         } else if (binder.complete()) {
             advance(request, desired, lease.controller().orElseThrow());
         } else {
+            if (!stopping) {
+                requests.awaitTurn(); // after a swap, all tasks of the executor arrive here at once
+            }
             binder.attach(request, desired);
         }
     }
@@ -175,7 +179,7 @@ final class TaskLifecycle {
             lease.installed().ifPresent(InstalledExecutor::tried);
             requests.settled();
         }
-        if (step == Step.REST) {
+        if (step == Step.REST || (step == Step.AWAIT && !lease.isAwaitDue(() -> requests.nudge(Force.NONE)))) {
             requests.awaitChange(request.version());
             return;
         }

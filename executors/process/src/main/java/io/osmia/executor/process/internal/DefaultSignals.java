@@ -20,16 +20,14 @@ final class DefaultSignals {
     /** Signals 1 to 31; the C library reserves the next ones. */
     private static final long STANDARD = 0x7fff_ffffL;
 
-    private volatile @Nullable List<String> words;
+    private @Nullable List<String> words;
 
     /** The command to put before a program; empty when no signal is ignored, or when {@code env} is too old for it. */
-    List<String> words() throws InterruptedException {
-        @Nullable List<String> known = words;
-        if (known == null) {
-            known = ignoresAny() && canReset() ? RESET : List.of();
-            words = known;
+    synchronized List<String> words() throws InterruptedException {
+        if (words == null) {
+            words = ignoresAny() && canReset() ? RESET : List.of();
         }
-        return known;
+        return words;
     }
 
     private static boolean ignoresAny() {

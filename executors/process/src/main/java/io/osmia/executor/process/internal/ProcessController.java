@@ -2,6 +2,7 @@ package io.osmia.executor.process.internal;
 
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExecutorTask;
+import io.osmia.api.executor.ExitNotice;
 import io.osmia.api.executor.Health;
 import io.osmia.api.executor.TaskController;
 import io.osmia.api.executor.TaskExit;
@@ -18,12 +19,13 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Controls one task's process. All of its state is on disk, so a new object can replace this one at any time. */
-final class ProcessController implements TaskController {
+final class ProcessController implements TaskController, ExitNotice {
 
     private static final Duration START_BOUND = Duration.ofSeconds(30);
     private static final Duration PATIENCE = Duration.ofSeconds(1);
@@ -124,6 +126,18 @@ final class ProcessController implements TaskController {
                         host.cgroups().create(id, task.resources().limits(), task.workload().pidsLimit());
                 host.supervisor().start(id, spec, host.users().become(spec.user()), procs);
             }
+        }
+    }
+
+    /** Health checks run in {@link #await}, so a task that has one gets its notice at once. */
+    @Override
+    public CompletionStage<?> exitNotice() {
+        try {
+            return plan().isEmpty() && host.files().prepared(id)
+                    ? host.watch().ended(id)
+                    : CompletableFuture.completedStage(true);
+        } catch (IOException e) {
+            return CompletableFuture.failedStage(e);
         }
     }
 
