@@ -69,6 +69,8 @@ function Dialog({ label, subject, explanation, field, prepare, onClose }) {
     try {
       await change.apply();
       dialog.current?.close();
+      // The change may remove the button, to which the browser has returned the focus.
+      document.querySelector('main')?.focus({ preventScroll: true });
     } catch (problem) {
       setFailure(
         problem instanceof Outdated

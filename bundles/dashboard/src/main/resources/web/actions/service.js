@@ -15,7 +15,7 @@ const MOST_REPLICAS = 100_000;
 /** @param {{service: ServiceSummary, stored: Message}} props stored: the Service of the control API */
 export function ServiceActions({ service, stored }) {
   const { id, name } = service;
-  const { replicated, task } = stored.spec;
+  const { annotations, replicated, task } = stored.spec;
   const scale = (/** @type {string} */ replicas) =>
     update('Service', id, (spec) => Object.assign(spec.replicated, { replicas: Number(replicas) }));
   const restart = () =>
@@ -38,7 +38,8 @@ export function ServiceActions({ service, stored }) {
       field=${{ label: 'Replicas', initial: replicated?.replicas, attributes: { type: 'number', min: 0, max: MOST_REPLICAS } }} />
     <${Action} label="Change image" subject=${name} offered=${Boolean(task.container)} prepare=${changeImage}
       field=${{ label: 'Image', initial: imageName(task.container?.image), planOnSubmit: true, attributes: { spellcheck: false, autocapitalize: 'off' } }} />
-    <${Action} label="Restart" subject=${name} prepare=${restart} explanation="Replaces each task, with the update settings of the service." />
+    <${Action} label="Restart" subject=${name} offered=${!annotations.labels['osmia.schedule']} prepare=${restart}
+      explanation="Replaces each task, with the update settings of the service." />
     <${RebalanceAction} subject=${name} serviceIds=${[id]} offered=${Boolean(replicated) && !isUpdating(service)} />
     <${Action} label="Roll back" subject=${name} offered=${Boolean(stored.previousSpec)} prepare=${rollBack}
       explanation="Takes back the last change of the service." />`;

@@ -12,12 +12,18 @@ export function Chart({ name, samples, least, format }) {
   const peak = Math.max(0, ...samples.map((sample) => sample.value));
   const top = Math.max(least, peak * 1.15);
   const x = (/** @type {number} */ time) => 100 - (100 * ((last?.time ?? 0) - time)) / length;
-  const points = samples.map((sample) => `${x(sample.time)},${100 - (100 * sample.value) / top}`).join('L');
+  const points = samples.map((sample) => `${x(sample.time)},${100 - (100 * sample.value) / top}`);
   return html`
     <figure class="chart">
       <figcaption><span class="muted">${name}</span><strong>${last ? format(last.value) : 'measuring…'}</strong></figcaption>
       <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
-        ${first && html`<path class="area" d="M${points}V100H${x(first.time)}z" /><path class="curve" d="M${points}h0" />`}
+        ${
+          first &&
+          html`
+          <path class="area" d="M${points.join('L')}V100H${x(first.time)}z" />
+          <path class="curve" d="M${points.join('L')}" />
+          <path class="curve latest" d="M${points.at(-1)}h0" />`
+        }
       </svg>
       <div class="axis"><span>${span(length)} ago</span><span>${last && `peak ${format(peak)}`}</span><span>now</span></div>
     </figure>`;

@@ -36,7 +36,7 @@ function Item({ concern }) {
   return html`
     <li class="concern ${tone}">
       <${Icon} name=${tone} /><span class="unseen">${concern.severity.toLowerCase()}</span>
-      <div><strong>${name}</strong>${' '}<${Text} value=${concern.reason} /></div>
+      <div><strong>${name}</strong>: <${Text} value=${concern.reason} /></div>
       <p class="muted">
         <${Text} value=${concern.nextStep} />${' '}
         ${concern.taskId && html`<a href=${href('tasks', concern.taskId)}>Show a task</a>${' '}`}

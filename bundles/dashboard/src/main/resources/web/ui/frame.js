@@ -56,10 +56,8 @@ export function Frame({ section, summary, children }) {
           })}
         </nav>
         <div class="session">
-          <div>
-            ${user && html`<span class="clip muted"><${Text} value=${user.name} /> · ${user.role}</span>`}
-            <${State} tone=${state === 'open' ? 'good' : 'warn'}>${state === 'open' ? 'live' : lost ? 'offline' : 'connecting'}<//>
-          </div>
+          ${user && html`<span class="user clip muted"><${Text} value=${user.name} /> · ${user.role}</span>`}
+          <${State} tone=${state === 'open' ? 'good' : 'warn'}>${state === 'open' ? 'live' : lost ? 'offline' : 'connecting'}<//>
           <button title="Light or dark" aria-label="Light or dark" onClick=${switchTheme}><${Icon} name="theme" /></button>
           <button title="Sign out" aria-label="Sign out" onClick=${signOut}><${Icon} name="leave" /></button>
         </div>

@@ -5,16 +5,19 @@ import { portText } from './overview.js';
 import { href } from './route.js';
 import { Text, tags } from './text.js';
 
+const NONE = html`<span class="muted">none</span>`;
+
 /** The ports and objects of services, as entries for Facts. @param {import('./overview.js').ServiceSummary[]} services */
 export function uses(services) {
   const all = (/** @type {'networkIds' | 'secretIds' | 'configIds' | 'volumes'} */ field) => [
     ...new Set(services.flatMap((service) => service[field])),
   ];
   return {
-    Ports: tags(services.flatMap((service) => service.ports.map(portText))),
-    Networks: listed(
-      all('networkIds').map((id) => html`<${Named} key=${id} kind="network" method="Control/GetNetwork" id=${id} />`),
-    ),
+    Ports: tags(services.flatMap((service) => service.ports.map(portText))) ?? NONE,
+    Networks:
+      listed(
+        all('networkIds').map((id) => html`<${Named} key=${id} kind="network" method="Control/GetNetwork" id=${id} />`),
+      ) ?? NONE,
     Secrets: listed(
       all('secretIds').map((id) => html`<${Named} key=${id} kind="secret" method="Control/GetSecret" id=${id} />`),
     ),

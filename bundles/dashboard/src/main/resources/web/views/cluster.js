@@ -94,7 +94,7 @@ function Figures({ summary, nodes }) {
       <div><dt>Nodes ready</dt><dd><strong>${count(summary.readyNodes)} of ${count(summary.nodes)}</strong></dd></div>
       <div><dt>Managers reachable</dt><dd><strong>${summary.reachableManagers} of ${summary.managers}</strong></dd></div>
       <div><dt>Services</dt><dd><strong>${count(summary.services)}</strong></dd></div>
-      <div><dt>Tasks running</dt><dd><strong>${count(running)}</strong>${others.join(', ')}</dd></div>
+      <div><dt>Tasks running</dt><dd><span class="row"><strong>${count(running)}</strong>${others.join(', ')}</span></dd></div>
       <${Reserved} name="CPU" reserved=${sum('reservedNanoCpus')} capacity=${sum('nanoCpus')} format=${cores} />
       <${Reserved} name="Memory" reserved=${sum('reservedMemoryBytes')} capacity=${sum('memoryBytes')} format=${bytes} />
     </dl>`;

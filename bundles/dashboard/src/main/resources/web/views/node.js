@@ -27,17 +27,35 @@ export function Node({ id, tab, summary }) {
     <${Page} title=${nodeName(node)} crumbs=${[['Nodes', href('nodes')]]}
       state=${html`<${NodeState} state=${node.state} availability=${node.availability} />`} actions=${html`<${NodeActions} node=${node} />`}>
       <${Concerns} concerns=${summary.concerns.filter((concern) => concern.id === id)} />
-      <${Tabs} base=${['nodes', id]} names=${['Overview', 'Events']} current=${tab} />
-      ${tab === 'events' ? html`<${EventTable} id=${id} />` : html`<${Overview} node=${node} />`}
+      <${Tabs} base=${['nodes', id]} names=${['Overview', 'Engine', 'Events']} current=${tab} />
+      <${Tab} tab=${tab} node=${node} />
     <//>`;
+}
+
+/** @param {{tab?: string, node: NodeSummary}} props */
+function Tab({ tab, node }) {
+  if (tab === 'events') return html`<${EventTable} id=${node.id} />`;
+  return tab === 'engine' ? html`<${Engine} node=${node} />` : html`<${Overview} node=${node} />`;
+}
+
+/** @param {{node: NodeSummary}} props */
+function Engine({ node }) {
+  const description = useCall('Control/GetNode', { nodeId: node.id }, JSON.stringify(node.engineLabels)).data?.node
+    .description;
+  /** @type {{type: string, name: string}[] | undefined} */
+  const plugins = description?.engine?.plugins;
+  return html`
+    <${Facts} facts=${{
+      Version: description?.engine?.engineVersion,
+      Platform: description?.platform && `${description.platform.os}/${description.platform.architecture}`,
+      Drivers: tags(plugins?.map((plugin) => `${plugin.type.toLowerCase()}: ${plugin.name}`)),
+      'Engine labels': labelTags(node.engineLabels),
+    }} />`;
 }
 
 /** @param {{node: NodeSummary}} props */
 function Overview({ node }) {
-  const description = useCall('Control/GetNode', { nodeId: node.id }, node.state).data?.node.description;
   const evidence = useCall('Nodes/ListEvidence', { nodeIds: [node.id] }, node.state, EVIDENCE_MILLIS).data?.nodes[0];
-  /** @type {{type: string, name: string}[] | undefined} */
-  const plugins = description?.engine?.plugins;
   return html`
     <div class="columns">
       <${Section} title="Details">
@@ -47,13 +65,9 @@ function Overview({ node }) {
           Status: node.message,
           Heartbeat: evidence?.lastHeartbeat && html`<${Time} value=${evidence.lastHeartbeat} />`,
           'Last error': evidence?.lastError,
-          Platform: description?.platform && `${description.platform.os}/${description.platform.architecture}`,
-          Version: description?.engine?.engineVersion,
           'CPU reserved': reserved(node.reservedNanoCpus, node.nanoCpus, cores),
           'Memory reserved': reserved(node.reservedMemoryBytes, node.memoryBytes, bytes),
           Labels: labelTags(node.labels),
-          'Engine labels': labelTags(node.engineLabels),
-          Drivers: tags(plugins?.map((plugin) => `${plugin.type.toLowerCase()}: ${plugin.name}`)),
           Id: html`<code>${node.id}</code>`,
         }} />
       <//>

@@ -5,6 +5,7 @@ import { Meter } from '../ui/meter.js';
 import { active } from '../ui/overview.js';
 import { Section } from '../ui/page.js';
 import { isOnTrial, isRebalancing, isUpdating } from '../ui/service-state.js';
+import { Notice } from '../ui/state.js';
 import { Text, Time } from '../ui/text.js';
 
 /** @typedef {import('../ui/overview.js').ServiceSummary} ServiceSummary */
@@ -25,9 +26,13 @@ export const updateSettings = (config) =>
     .filter(Boolean)
     .join(', ');
 
-/** @param {{service: ServiceSummary, spec: {update?: UpdateConfig, rollback?: UpdateConfig}}} props */
+/** @param {{service: ServiceSummary, spec: import('../api.js').Message}} props */
 export function Update({ service, spec }) {
   const { updateStatus: status, desired, tasks, outdated } = service;
+  const blueGreen = spec.annotations.labels['osmia.update.order'] === 'blue-green';
+  if (blueGreen && status?.state === 'COMPLETED' && tasks.running > desired) {
+    return html`<${Notice} tone="idle">The old set of tasks runs on without traffic, so a rollback is instant.<//>`;
+  }
   if (!status || !isUpdating(service)) return null;
   const rollback = status.state.startsWith('ROLLBACK');
   const trial = isOnTrial(service);

@@ -20,6 +20,8 @@ import { Update, updateSettings } from './service-update.js';
 /** @typedef {import('../ui/overview.js').ServiceSummary} ServiceSummary */
 /** @typedef {import('../api.js').Message} Message */
 
+const AUTOSCALING_MILLIS = 5000;
+
 /** @param {{id: string, tab?: string, summary: import('../ui/overview.js').ClusterSummary}} props */
 export function Service({ id, tab, summary }) {
   const { data, error } = useServices({ serviceId: id });
@@ -68,6 +70,8 @@ function Details({ service, stored }) {
     <${Facts} facts=${{
       Tasks: html`<${ServiceProgress} service=${service} />`,
       Mode: service.mode.replace('-', ' '),
+      Autoscaling: stored?.spec.annotations.labels['osmia.autoscale'] && html`<${Autoscaling} service=${service} />`,
+      'Last run': stored?.jobStatus?.lastExecution && html`<${Time} value=${stored.jobStatus.lastExecution} />`,
       Image: service.image,
       Command: command && html`<code><${Text} value=${command} /></code>`,
       ...uses([service]),
@@ -79,6 +83,17 @@ function Details({ service, stored }) {
       Changed: stored && html`<${Time} value=${stored.meta.updatedAt} />`,
       Id: html`<code>${service.id}</code>`,
     }} />`;
+}
+
+/** @param {{service: ServiceSummary}} props */
+function Autoscaling({ service }) {
+  const { data } = useCall(
+    'Autoscaling/GetAutoscaling',
+    { serviceId: service.id },
+    service.version,
+    AUTOSCALING_MILLIS,
+  );
+  return html`<${Text} value=${data?.state} />`;
 }
 
 /** @param {{nanoCpus?: string, memoryBytes?: string}} resources */
