@@ -15,6 +15,7 @@ let lastRow = 0;
 
 /** @param {ClusterEvent} event */
 function change({ kind, action, state, detail }) {
+  if (kind !== 'task' && action === 'update' && detail) return detail;
   const what = kind === 'task' && action !== 'remove' ? html`<${TaskState} state=${state} />` : `${action}d`;
   return html`${what} <span class="muted"><${Text} value=${detail} /></span>`;
 }

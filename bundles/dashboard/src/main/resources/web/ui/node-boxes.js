@@ -1,13 +1,13 @@
 // Nodes as boxes with their tasks. Each row of boxes asks for its tasks while it is near the screen.
 import { html, useMemo } from '../lib/preact.js';
-import { bytes, cores, count, counted, number } from './format.js';
-import { hue } from './links.js';
+import { bytes, cores, counted, number } from './format.js';
 import { useNodes } from './live.js';
 import { ReservedMeter } from './meter.js';
+import { NodeTasks } from './node-tasks.js';
 import { active, nodeName, nodeRole } from './overview.js';
 import { href } from './route.js';
 import { NodeState } from './state.js';
-import { Text, visible } from './text.js';
+import { Text } from './text.js';
 import { useWindow } from './window.js';
 
 /** @typedef {import('./overview.js').NodeSummary} NodeSummary */
@@ -21,15 +21,9 @@ const HEADING_HEIGHT = 32;
 
 // Up to this many boxes are all drawn, grow with their content, and name their services.
 const FEW_NODES = 24;
-const NAMED_SERVICES = 14;
-const CELLS_OF_SERVICE = 8;
-const CELLS_OF_NODE = 105;
 
-/** The states of a task on a node, the most urgent first. */
-export const CELL_STATES = /** @type {const} */ (['failed', 'starting', 'running']);
-
-/** @param {{groups: Group[]}} props */
-export function NodeBoxes({ groups }) {
+/** @param {{groups: Group[], marked: string}} props marked: the id of a service that stands out, or empty */
+export function NodeBoxes({ groups, marked }) {
   const { ref, from, to, width } = useWindow();
   const columns = Math.max(1, Math.floor(width / BOX_WIDTH));
   if (groups.reduce((sum, group) => sum + group.nodes.length, 0) <= FEW_NODES) {
@@ -38,7 +32,7 @@ export function NodeBoxes({ groups }) {
         ${groups.map(
           (group) => html`
           <div key=${group.name} style=${{ '--columns': Math.min(columns, group.nodes.length) }}>
-            ${group.name && html`<${Heading} group=${group} />`}<${Row} nodes=${group.nodes} named />
+            ${group.name && html`<${Heading} group=${group} />`}<${Row} nodes=${group.nodes} marked=${marked} named />
           </div>`,
         )}
       </div>`;
@@ -53,7 +47,7 @@ export function NodeBoxes({ groups }) {
           .map(
             ({ top, group, nodes }) => html`
         <div key=${nodes?.[0]?.id ?? group.name} style=${{ top: `${top}px` }}>
-          ${nodes ? html`<${Row} nodes=${nodes} />` : html`<${Heading} group=${group} />`}
+          ${nodes ? html`<${Row} nodes=${nodes} marked=${marked} />` : html`<${Heading} group=${group} />`}
         </div>`,
           )
       }
@@ -78,29 +72,30 @@ function layOut(groups, columns) {
 }
 
 /** @param {{group: Group}} props */
-const Heading = ({ group }) => html`
-  <h3 class="group clip">
-    <${Text} value=${group.name} />
-    <span class="muted">${counted(group.nodes.length, 'node')}, ${counted(
-      group.nodes.reduce((sum, node) => sum + active(node.tasks), 0),
-      'task',
-    )}</span>
-  </h3>`;
+function Heading({ group: { name, nodes } }) {
+  const tasks = nodes.reduce((sum, node) => sum + active(node.tasks), 0);
+  return html`
+    <h3 class="group clip">
+      <${Text} value=${name} limit=${120} />
+      <span class="muted">${counted(nodes.length, 'node')}, ${counted(tasks, 'task')}</span>
+    </h3>`;
+}
 
-/** @param {{nodes: NodeSummary[], named?: boolean}} props */
-function Row({ nodes, named }) {
+/** @param {{nodes: NodeSummary[], marked: string, named?: boolean}} props */
+function Row({ nodes, marked, named }) {
   const detailed = useNodes({ nodeIds: nodes.map((node) => node.id) }).data;
   return html`
     <ul class="boxes">
       ${nodes.map(
         (node) => html`
-        <${Box} key=${node.id} node=${node} services=${detailed?.find((each) => each.id === node.id)?.services} named=${named} />`,
+        <${Box} key=${node.id} node=${node} services=${detailed?.find((each) => each.id === node.id)?.services}
+          marked=${marked} named=${named} />`,
       )}
     </ul>`;
 }
 
-/** @param {{node: NodeSummary, services?: ServiceTasks[], named?: boolean}} props */
-function Box({ node, services, named }) {
+/** @param {{node: NodeSummary, services?: ServiceTasks[], marked: string, named?: boolean}} props */
+function Box({ node, services, marked, named }) {
   return useMemo(
     () => html`
     <li class="box ${node.state === 'DOWN' ? 'down' : node.availability === 'ACTIVE' ? '' : 'inactive'}">
@@ -109,65 +104,15 @@ function Box({ node, services, named }) {
         ${node.role === 'MANAGER' && html`<span class="badge clip">${nodeRole(node)}</span>`}
         <${NodeState} state=${node.state} availability=${node.availability} />
       </header>
-      <${Tasks} node=${node} services=${services?.filter((service) => active(service.tasks))} named=${named} />
+      <${NodeTasks} tasks=${node.tasks} services=${services} marked=${marked} named=${named} />
       <footer>
         <${Free} name="CPU" reserved=${node.reservedNanoCpus} capacity=${node.nanoCpus} format=${cores} />
         <${Free} name="Memory" reserved=${node.reservedMemoryBytes} capacity=${node.memoryBytes} format=${bytes} />
       </footer>
     </li>`,
-    [node, services, named],
+    [node, services, marked, named],
   );
 }
-
-/** @param {{node: NodeSummary, services?: ServiceTasks[], named?: boolean}} props */
-function Tasks({ node, services, named }) {
-  const total = active(node.tasks);
-  if (!total || !services) return html`<p class="muted">${total ? counted(total, 'task') : 'No tasks'}</p>`;
-  if (named && services.length <= NAMED_SERVICES) {
-    return html`
-      <ul class="named">
-        ${services.map(
-          (service) => html`
-          <li>
-            <a href=${href('services', service.serviceId)} title=${describe(service)} aria-label=${describe(service)}>
-              <span class="clip"><${Text} value=${service.serviceName} /></span>
-              <${Cells} services=${[service]} most=${CELLS_OF_SERVICE} />
-            </a>
-          </li>`,
-        )}
-      </ul>`;
-  }
-  return html`<${Cells} services=${services} most=${CELLS_OF_NODE} label=${states(node.tasks)} />`;
-}
-
-/** With a label, the cells stand alone, and each is a link for the mouse. @param {{services: ServiceTasks[], most: number, label?: string}} props */
-function Cells({ services, most, label }) {
-  const total = services.reduce((sum, service) => sum + active(service.tasks), 0);
-  const room = total > most ? most - 3 : most;
-  const cells = [];
-  for (const state of CELL_STATES) {
-    for (const service of services) {
-      const classes = `cell ${state} ${hue(service.serviceId)}`;
-      for (let n = 0; n < service.tasks[state] && cells.length < room; n++) {
-        cells.push(
-          label
-            ? html`<a class=${classes} tabindex="-1" href=${href('services', service.serviceId)} title=${describe(service)} />`
-            : html`<span class=${classes} />`,
-        );
-      }
-    }
-  }
-  return html`<div class="cells" role="img" aria-label=${label} aria-hidden=${!label}>${cells}${total > room && html`<small>+${count(total - room)}</small>`}</div>`;
-}
-
-/** @param {import('./overview.js').TaskCounts} tasks */
-const states = (tasks) =>
-  CELL_STATES.filter((state) => tasks[state])
-    .map((state) => `${count(tasks[state])} ${state}`)
-    .join(', ');
-
-/** @param {ServiceTasks} service */
-const describe = (service) => `${visible(service.serviceName, 80)}: ${states(service.tasks)}`;
 
 /** @param {{name: string, reserved: string, capacity: string, format: (amount: string | number) => string}} props */
 const Free = ({ name, reserved, capacity, format }) => html`

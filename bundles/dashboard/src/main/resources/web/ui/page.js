@@ -97,3 +97,9 @@ export const Checkbox = ({ checked, onChange, children }) => html`
     <input type="checkbox" checked=${checked} onChange=${(/** @type {{currentTarget: HTMLInputElement}} */ event) => onChange(event.currentTarget.checked)} />
     ${children}
   </label>`;
+
+/** @param {{label: string, value: string, onChange: (value: string) => void, children: unknown}} props */
+export function Select({ label, value, onChange, children }) {
+  const changed = (/** @type {{currentTarget: HTMLSelectElement}} */ event) => onChange(event.currentTarget.value);
+  return html`<label>${label}<select value=${value} onChange=${changed}>${children}</select></label>`;
+}

@@ -2,11 +2,12 @@ import { RebalanceAction } from '../actions/rebalance.js';
 import { html } from '../lib/preact.js';
 import { Concerns } from '../ui/concerns.js';
 import { byName, bytes, cores, count, percent } from '../ui/format.js';
-import { useNodes } from '../ui/live.js';
+import { useNodes, useServices } from '../ui/live.js';
 import { ReservedMeter } from '../ui/meter.js';
-import { CELL_STATES, NodeBoxes } from '../ui/node-boxes.js';
+import { NodeBoxes } from '../ui/node-boxes.js';
+import { Shapes } from '../ui/node-tasks.js';
 import { nodeRole, nodeTexts } from '../ui/overview.js';
-import { Empty, Page, Pending, Search, Section, useFound } from '../ui/page.js';
+import { Empty, Page, Pending, Search, Section, Select, useFound } from '../ui/page.js';
 import { useParameter } from '../ui/route.js';
 import { NoServices } from '../ui/service-table.js';
 import { State } from '../ui/state.js';
@@ -22,21 +23,22 @@ const ENGINE_LABEL = 'engine.labels.';
 export function Cluster({ summary }) {
   const { data: nodes, error } = useNodes();
   const [key, setKey] = useParameter('group');
+  const services = useServices().data ?? [];
+  const [marked, setMarked] = useParameter('service');
   const found = useFound(nodes ?? [], nodeTexts);
   if (!nodes) return html`<${Pending} error=${error} />`;
   const tools = html`
-    <ul class="legend row muted" aria-label="Shapes of tasks">
-      ${CELL_STATES.toReversed().map((state) => html`<li><span class="cell ${state}" />${state}</li>`)}
-    </ul>
-    <label>
-      Group by
-      <select value=${key} onChange=${(/** @type {{currentTarget: HTMLSelectElement}} */ event) => setKey(event.currentTarget.value)}>
-        <option value="">nothing</option>
-        <option value="node.role">role</option>
-        <${Keys} title="Node labels" prefix=${NODE_LABEL} labels=${nodes.map((node) => node.labels)} />
-        <${Keys} title="Engine labels" prefix=${ENGINE_LABEL} labels=${nodes.map((node) => node.engineLabels)} />
-      </select>
-    </label>
+    <${Shapes} />
+    <${Select} label="Mark" value=${marked} onChange=${setMarked}>
+      <option value="">no service</option>
+      ${services.map((service) => html`<option value=${service.id}>${visible(service.name)}</option>`)}
+    <//>
+    <${Select} label="Group by" value=${key} onChange=${setKey}>
+      <option value="">nothing</option>
+      <option value="node.role">role</option>
+      <${Keys} title="Node labels" prefix=${NODE_LABEL} labels=${nodes.map((node) => node.labels)} />
+      <${Keys} title="Engine labels" prefix=${ENGINE_LABEL} labels=${nodes.map((node) => node.engineLabels)} />
+    <//>
     <${Search} label="Find a node" />`;
   return html`
     <${Page} title="Cluster" state=${!summary.concernsTotal && html`<${State} tone="good">nothing needs attention<//>`}
@@ -48,7 +50,7 @@ export function Cluster({ summary }) {
         <${Section} title="Needs attention"><${Concerns} concerns=${summary.concerns} total=${summary.concernsTotal} /><//>`
       }
       <${Section} title="Nodes" tools=${tools}>
-        ${found.length ? html`<${NodeBoxes} groups=${grouped(found, key)} />` : html`<${Empty} title="No node matches" />`}
+        ${found.length ? html`<${NodeBoxes} groups=${grouped(found, key)} marked=${marked} />` : html`<${Empty} title="No node matches" />`}
       <//>
       ${!summary.services && html`<${NoServices} />`}
     <//>`;

@@ -69,6 +69,7 @@ function Details({ service, stored }) {
   return html`
     <${Facts} facts=${{
       Tasks: html`<${ServiceProgress} service=${service} />`,
+      Nodes: active(service.tasks) > 0 && html`<a href="${href('cluster')}?service=${service.id}">Mark in the cluster</a>`,
       Mode: service.mode.replace('-', ' '),
       Autoscaling: stored?.spec.annotations.labels['osmia.autoscale'] && html`<${Autoscaling} service=${service} />`,
       'Last run': stored?.jobStatus?.lastExecution && html`<${Time} value=${stored.jobStatus.lastExecution} />`,
