@@ -56,10 +56,10 @@ function Dialog({ label, subject, explanation, field, prepare, onClose }) {
     dialog.current?.querySelector('input')?.select();
   }, []);
 
-  function typed(/** @type {{currentTarget: HTMLInputElement}} */ { currentTarget: input }) {
-    setValue(input.value);
+  function typed(/** @type {{currentTarget: HTMLInputElement}} */ { currentTarget: { value, validity } }) {
+    setValue(value);
     setFailure('');
-    setAsked(input.validity.valid && !field?.planOnSubmit ? { value: input.value } : null);
+    setAsked(validity.valid && !field?.planOnSubmit ? { value } : null);
   }
 
   async function submit(/** @type {Event} */ event) {
@@ -83,6 +83,7 @@ function Dialog({ label, subject, explanation, field, prepare, onClose }) {
   }
 
   const planning = Boolean(asked && !plan && !error);
+  const input = html`<input required value=${value} onInput=${typed} ...${field?.attributes} />`;
   const short = plan?.outcome === 'WOULD_NOT_CONVERGE';
   return html`
     <dialog ref=${dialog} aria-labelledby="action-title" onClose=${onClose}>
@@ -91,7 +92,7 @@ function Dialog({ label, subject, explanation, field, prepare, onClose }) {
           <h2 id="action-title">${label}: <${Text} value=${subject} limit=${120} /></h2>
           ${explanation && html`<p class="muted">${explanation}</p>`}
         </div>
-        ${field && html`<label class="field">${field.label}<input required value=${value} onInput=${typed} ...${field.attributes} /></label>`}
+        ${field && html`<label class="field">${field.label}${input}</label>`}
         <div class="plan stack" aria-live="polite" aria-busy=${planning}>
           ${[failure, error?.message].map((text) => text && html`<${Notice} tone="bad"><${Text} value=${text} limit=${1000} /><//>`)}
           ${change?.warning && html`<${Notice} tone="warn"><${Text} value=${change.warning} limit=${1000} /><//>`}

@@ -145,10 +145,10 @@ function Progress({ nodes, run: { dryRun, results, ended } }) {
     <ul class="results">
       ${[...refused, ...done.slice(-SHOWN_NODES)].slice(0, SHOWN_NODES).map(
         ({ nodeId, change, refusal }) => html`
-        <li key=${nodeId}>
-          <${State} tone=${refusal ? 'bad' : dryRun ? 'idle' : 'good'}><${Text} value=${names.get(nodeId)} /><//>
-          <${Text} value=${refusal ? `refused: ${refusal.reason}` : describe(change)} limit=${1000} />
-        </li>`,
+          <li key=${nodeId}>
+            <${State} tone=${refusal ? 'bad' : dryRun ? 'idle' : 'good'}><${Text} value=${names.get(nodeId)} /><//>
+            <${Text} value=${refusal ? `refused: ${refusal.reason}` : describe(change)} limit=${1000} />
+          </li>`,
       )}
     </ul>`;
 }

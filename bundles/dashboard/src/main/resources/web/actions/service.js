@@ -16,28 +16,38 @@ const MOST_REPLICAS = 100_000;
 export function ServiceActions({ service, stored }) {
   const { id, name } = service;
   const { annotations, replicated, task } = stored.spec;
-  const scale = (/** @type {string} */ replicas) =>
-    update('Service', id, (spec) => Object.assign(spec.replicated, { replicas: Number(replicas) }));
+  const scale = (/** @type {string} */ value) =>
+    update('Service', id, (spec) => Object.assign(spec.replicated, { replicas: Number(value) }));
   const restart = () =>
     update('Service', id, (spec) => Object.assign(spec.task, { forceUpdate: `${BigInt(spec.task.forceUpdate) + 1n}` }));
   const rollBack = () => update('Service', id, () => {}, { rollback: 'PREVIOUS' });
   // Unlike Promotions/PromoteService, an update with this label can be planned, and promotes only the planned spec.
   const promote = () =>
     update('Service', id, (spec) => Object.assign(spec.annotations.labels, { 'osmia.promote': 'now' }));
-  async function changeImage(/** @type {string} */ image) {
+  async function changeImage(/** @type {string} */ value) {
     let warning = '';
     const change = await update('Service', id, async (spec) => {
-      warning = await setImage(spec.task, image.trim());
+      warning = await setImage(spec.task, value.trim());
     });
     return { ...change, warning };
   }
+  const replicas = {
+    label: 'Replicas',
+    initial: replicated?.replicas,
+    attributes: { type: 'number', min: 0, max: MOST_REPLICAS },
+  };
+  const image = {
+    label: 'Image',
+    initial: imageName(task.container?.image),
+    planOnSubmit: true,
+    attributes: { spellcheck: false, autocapitalize: 'off' },
+  };
   return html`
     <${Action} label="Promote" subject=${name} offered=${awaitsPromotion(service)} prepare=${promote} primary
       explanation="After canaries, the update continues. In a blue-green update, the new set gets all new connections." />
-    <${Action} label="Scale" subject=${name} offered=${Boolean(replicated)} prepare=${scale}
-      field=${{ label: 'Replicas', initial: replicated?.replicas, attributes: { type: 'number', min: 0, max: MOST_REPLICAS } }} />
+    <${Action} label="Scale" subject=${name} offered=${Boolean(replicated)} prepare=${scale} field=${replicas} />
     <${Action} label="Change image" subject=${name} offered=${Boolean(task.container)} prepare=${changeImage}
-      field=${{ label: 'Image', initial: imageName(task.container?.image), planOnSubmit: true, attributes: { spellcheck: false, autocapitalize: 'off' } }} />
+      field=${image} />
     <${Action} label="Restart" subject=${name} offered=${!annotations.labels['osmia.schedule']} prepare=${restart}
       explanation="Replaces each task, with the update settings of the service." />
     <${RebalanceAction} subject=${name} serviceIds=${[id]} offered=${Boolean(replicated) && !isUpdating(service)} />

@@ -11,11 +11,11 @@ export const Changes = ({ fields }) => html`
   <ul class="changes mono">
     ${fields.slice(0, MOST).map(
       ({ path, before, after }) => html`
-      <li>
-        <span class="muted"><${Text} value=${path} /></span>
-        ${before && html`<del class="bad"><${Text} value=${before} /></del>`}
-        ${after && html`<ins class="good"><${Text} value=${after} /></ins>`}
-      </li>`,
+        <li>
+          <span class="muted"><${Text} value=${path} /></span>
+          ${before && html`<del class="bad"><${Text} value=${before} /></del>`}
+          ${after && html`<ins class="good"><${Text} value=${after} /></ins>`}
+        </li>`,
     )}
     ${fields.length > MOST && html`<li class="muted">and ${count(fields.length - MOST)} more</li>`}
   </ul>`;

@@ -20,9 +20,9 @@ export function Chart({ name, samples, least, format }) {
         ${
           first &&
           html`
-          <path class="area" d="M${points.join('L')}V100H${x(first.time)}z" />
-          <path class="curve" d="M${points.join('L')}" />
-          <path class="curve latest" d="M${points.at(-1)}h0" />`
+            <path class="area" d="M${points.join('L')}V100H${x(first.time)}z" />
+            <path class="curve" d="M${points.join('L')}" />
+            <path class="curve latest" d="M${points.at(-1)}h0" />`
         }
       </svg>
       <div class="axis"><span>${span(length)} ago</span><span>${last && `peak ${format(peak)}`}</span><span>now</span></div>

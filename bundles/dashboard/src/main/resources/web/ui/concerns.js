@@ -19,10 +19,12 @@ export function Concerns({ concerns, total = concerns.length }) {
       ${
         concerns.length > FOLDED &&
         html`
-        <li class="row muted">
-          <button aria-expanded=${all} onClick=${() => setAll(!all)}>${all ? 'Show fewer' : `Show ${concerns.length - FOLDED} more`}</button>
-          ${total > concerns.length && `${count(total)} in all; these are the most severe.`}
-        </li>`
+          <li class="row muted">
+            <button aria-expanded=${all} onClick=${() => setAll(!all)}>
+              ${all ? 'Show fewer' : `Show ${concerns.length - FOLDED} more`}
+            </button>
+            ${total > concerns.length && `${count(total)} in all; these are the most severe.`}
+          </li>`
       }
     </ul>`;
 }

@@ -67,13 +67,15 @@ export function Frame({ section, summary, children }) {
           ${
             lost &&
             html`
-            <${Notice} tone="warn"><strong>The connection to the manager is lost.</strong> This page shows the last known state, and reconnects by itself.<//>`
+              <${Notice} tone="warn">
+                <strong>The connection to the manager is lost.</strong> This is the last known state. Reconnecting…
+              <//>`
           }
           ${
             !lost &&
             summary?.leaderId === '' &&
             html`
-            <${Notice} tone="warn"><strong>The cluster has no leader.</strong> Tasks keep running, but nothing can be changed.<//>`
+              <${Notice} tone="warn"><strong>The cluster has no leader.</strong> Tasks keep running, but nothing can be changed.<//>`
           }
         </div>
         <main tabindex="-1">${children}</main>
@@ -85,9 +87,9 @@ export function Frame({ section, summary, children }) {
 const ConcernCount = ({ summary }) =>
   summary.concernsTotal > 0 &&
   html`
-  <span class="badge ${summary.concerns[0]?.severity === 'CRITICAL' ? 'bad' : 'warn'}">
-    ${summary.concernsTotal}<span class="unseen"> to attend to</span>
-  </span>`;
+    <span class="badge ${summary.concerns[0]?.severity === 'CRITICAL' ? 'bad' : 'warn'}">
+      ${summary.concernsTotal}<span class="unseen"> to attend to</span>
+    </span>`;
 
 /** @param {{reason: string}} props */
 export const SignedOut = ({ reason }) => html`

@@ -7,7 +7,10 @@ const HUES = 10;
 /** @type {Map<string, number>} */
 const hues = new Map();
 
-/** The class with the colour of a service. Colours go out in turn, so the first ten services differ. @param {string} serviceId */
+/**
+ * The class with the colour of a service. Colours go out in turn, so the first ten services differ.
+ * @param {string} serviceId
+ */
 export function hue(serviceId) {
   if (!hues.has(serviceId)) hues.set(serviceId, hues.size % HUES);
   return `hue-${hues.get(serviceId)}`;

@@ -61,13 +61,14 @@ function Output({ selector, tasks }) {
 /** @param {{line: Line, name?: string, find: string}} props */
 function LogLine({ line, name, find }) {
   return useMemo(() => {
+    const swatch = html`<span class="swatch ${hue(line.serviceId)}" />`;
     const parts = find
       ? line.text.split(new RegExp(`(${find.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&')})`, 'i'))
       : [line.text];
     return html`
       <div class=${line.stderr ? 'stderr' : ''}>
         ${line.time && html`<time datetime=${line.time}>${clock(line.time)}</time>`}
-        ${name && html`<a tabindex="-1" href=${href('tasks', line.taskId)}><span class="swatch ${hue(line.serviceId)}" /><${Text} value=${name} /></a>`}
+        ${name && html`<a tabindex="-1" href=${href('tasks', line.taskId)}>${swatch}<${Text} value=${name} /></a>`}
         ${line.stderr && html`<span class="stream">stderr</span>`}
         <bdi>${parts.map((part, index) => (index % 2 ? html`<mark>${part}</mark>` : part))}</bdi>
       </div>`;
@@ -111,7 +112,10 @@ function useLines(selector, tasks) {
   return { lines, problem };
 }
 
-/** @param {{context: {taskId: string, serviceId: string}, timestamp?: string, stream: string, data: string}} message @returns {Line} */
+/**
+ * @param {{context: {taskId: string, serviceId: string}, timestamp?: string, stream: string, data: string}} message
+ * @returns {Line}
+ */
 const toLine = ({ context, timestamp, stream, data }) => ({
   number: ++lastLine,
   taskId: context.taskId,

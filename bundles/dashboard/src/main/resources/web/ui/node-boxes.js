@@ -31,9 +31,9 @@ export function NodeBoxes({ groups, marked }) {
       <div class="groups" ref=${ref}>
         ${groups.map(
           (group) => html`
-          <div key=${group.name} style=${{ '--columns': Math.min(columns, group.nodes.length) }}>
-            ${group.name && html`<${Heading} group=${group} />`}<${Row} nodes=${group.nodes} marked=${marked} named />
-          </div>`,
+            <div key=${group.name} style=${{ '--columns': Math.min(columns, group.nodes.length) }}>
+              ${group.name && html`<${Heading} group=${group} />`}<${Row} nodes=${group.nodes} marked=${marked} named />
+            </div>`,
         )}
       </div>`;
   }
@@ -46,9 +46,9 @@ export function NodeBoxes({ groups, marked }) {
           .filter((row) => row.top >= from && row.top < to)
           .map(
             ({ top, group, nodes }) => html`
-        <div key=${nodes?.[0]?.id ?? group.name} style=${{ top: `${top}px` }}>
-          ${nodes ? html`<${Row} nodes=${nodes} marked=${marked} />` : html`<${Heading} group=${group} />`}
-        </div>`,
+              <div key=${nodes?.[0]?.id ?? group.name} style=${{ top: `${top}px` }}>
+                ${nodes ? html`<${Row} nodes=${nodes} marked=${marked} />` : html`<${Heading} group=${group} />`}
+              </div>`,
           )
       }
     </div>`;
@@ -88,8 +88,8 @@ function Row({ nodes, marked, named }) {
     <ul class="boxes">
       ${nodes.map(
         (node) => html`
-        <${Box} key=${node.id} node=${node} services=${detailed?.find((each) => each.id === node.id)?.services}
-          marked=${marked} named=${named} />`,
+          <${Box} key=${node.id} node=${node} services=${detailed?.find((each) => each.id === node.id)?.services}
+            marked=${marked} named=${named} />`,
       )}
     </ul>`;
 }
@@ -98,18 +98,18 @@ function Row({ nodes, marked, named }) {
 function Box({ node, services, marked, named }) {
   return useMemo(
     () => html`
-    <li class="box ${node.state === 'DOWN' ? 'down' : node.availability === 'ACTIVE' ? '' : 'inactive'}">
-      <header>
-        <a class="clip" href=${href('nodes', node.id)}><${Text} value=${nodeName(node)} /></a>
-        ${node.role === 'MANAGER' && html`<span class="badge clip">${nodeRole(node)}</span>`}
-        <${NodeState} state=${node.state} availability=${node.availability} />
-      </header>
-      <${NodeTasks} tasks=${node.tasks} services=${services} marked=${marked} named=${named} />
-      <footer>
-        <${Free} name="CPU" reserved=${node.reservedNanoCpus} capacity=${node.nanoCpus} format=${cores} />
-        <${Free} name="Memory" reserved=${node.reservedMemoryBytes} capacity=${node.memoryBytes} format=${bytes} />
-      </footer>
-    </li>`,
+      <li class="box ${node.state === 'DOWN' ? 'down' : node.availability === 'ACTIVE' ? '' : 'inactive'}">
+        <header>
+          <a class="clip" href=${href('nodes', node.id)}><${Text} value=${nodeName(node)} /></a>
+          ${node.role === 'MANAGER' && html`<span class="badge clip">${nodeRole(node)}</span>`}
+          <${NodeState} state=${node.state} availability=${node.availability} />
+        </header>
+        <${NodeTasks} tasks=${node.tasks} services=${services} marked=${marked} named=${named} />
+        <footer>
+          <${Free} name="CPU" reserved=${node.reservedNanoCpus} capacity=${node.nanoCpus} format=${cores} />
+          <${Free} name="Memory" reserved=${node.reservedMemoryBytes} capacity=${node.memoryBytes} format=${bytes} />
+        </footer>
+      </li>`,
     [node, services, marked, named],
   );
 }
@@ -118,4 +118,6 @@ function Box({ node, services, marked, named }) {
 const Free = ({ name, reserved, capacity, format }) => html`
   <span>${name}</span>
   <${ReservedMeter} reserved=${reserved} capacity=${capacity} />
-  <span title="${format(reserved)} of ${format(capacity)} reserved">${format(Math.max(0, number(capacity) - number(reserved)))} free</span>`;
+  <span title="${format(reserved)} of ${format(capacity)} reserved">
+    ${format(Math.max(0, number(capacity) - number(reserved)))} free
+  </span>`;

@@ -35,9 +35,13 @@ export function NodeTasks({ tasks, services, marked, named }) {
   }
   const ordered = present.toSorted((a, b) => Number(b.serviceId === marked) - Number(a.serviceId === marked));
   // The keyboard reaches the tasks on the page of the node.
-  const linked = cells(ordered, CELLS_OF_NODE, (service, state) => html`
-    <a class="cell ${state} ${look(service)}" tabindex="-1" aria-hidden="true" href=${href('services', service.serviceId)}
-      title=${describe(service)} />`);
+  const linked = cells(
+    ordered,
+    CELLS_OF_NODE,
+    (service, state) => html`
+      <a class="cell ${state} ${look(service)}" tabindex="-1" aria-hidden="true" href=${href('services', service.serviceId)}
+        title=${describe(service)} />`,
+  );
   return html`<div class="cells" role="img" aria-label=${states(tasks)}>${linked}</div>`;
 }
 
@@ -50,7 +54,11 @@ const Named = ({ service, look }) => html`
     </a>
   </li>`;
 
-/** @param {ServiceTasks[]} services @param {number} most @param {(service: ServiceTasks, state: string) => unknown} cell */
+/**
+ * @param {ServiceTasks[]} services
+ * @param {number} most
+ * @param {(service: ServiceTasks, state: string) => unknown} cell
+ */
 function cells(services, most, cell) {
   const total = services.reduce((sum, service) => sum + active(service.tasks), 0);
   const room = total > most ? most - REST_CELLS : most;
@@ -64,7 +72,10 @@ function cells(services, most, cell) {
 }
 
 /** @param {TaskCounts} tasks */
-const states = (tasks) => STATES.filter((state) => tasks[state]).map((state) => `${count(tasks[state])} ${state}`).join(', ');
+const states = (tasks) =>
+  STATES.filter((state) => tasks[state])
+    .map((state) => `${count(tasks[state])} ${state}`)
+    .join(', ');
 
 /** @param {ServiceTasks} service */
 const describe = (service) => `${visible(service.serviceName, 80)}: ${states(service.tasks)}`;

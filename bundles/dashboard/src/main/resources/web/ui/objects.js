@@ -105,7 +105,8 @@ const One = ({ kind, object, users }) => html`
       ${
         users.length
           ? html`<${ServiceTable} services=${users} />`
-          : html`<${Empty} title="No service uses this ${kind.name}" command="osmia service update SERVICE ${kind.attach(nameOf(object))}" />`
+          : html`<${Empty} title="No service uses this ${kind.name}"
+              command="osmia service update SERVICE ${kind.attach(nameOf(object))}" />`
       }
     <//>
   <//>`;

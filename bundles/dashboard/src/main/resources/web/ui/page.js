@@ -18,9 +18,9 @@ export function Page({ title, crumbs, state, actions, children }) {
         ${
           crumbs &&
           html`
-          <nav class="crumbs" aria-label="Path">
-            ${crumbs.map(([name, address]) => html`<a class="clip" href=${address}><${Text} value=${name} /></a>`)}
-          </nav>`
+            <nav class="crumbs" aria-label="Path">
+              ${crumbs.map(([name, address]) => html`<a class="clip" href=${address}><${Text} value=${name} /></a>`)}
+            </nav>`
         }
         <div class="row"><h1><${Text} value=${title} limit=${120} /></h1>${state}</div>
       </div>
@@ -36,7 +36,10 @@ export const Section = ({ title, tools, children }) => html`
     ${children}
   </section>`;
 
-/** Links to the parts of a page. The first is at the page's own address. @param {{base: string[], names: string[], current?: string}} props */
+/**
+ * Links to the parts of a page. The first is at the page's own address.
+ * @param {{base: string[], names: string[], current?: string}} props
+ */
 export const Tabs = ({ base, names, current = '' }) => html`
   <nav class="tabs" aria-label="Parts">
     ${names.map((name, index) => {
@@ -45,15 +48,18 @@ export const Tabs = ({ base, names, current = '' }) => html`
     })}
   </nav>`;
 
-/** Names and values. A string counts as users' text; an entry without a value is left out. @param {{facts: Record<string, unknown>}} props */
+/**
+ * Names and values. A string counts as users' text; an entry without a value is left out.
+ * @param {{facts: Record<string, unknown>}} props
+ */
 export const Facts = ({ facts }) => html`
   <dl class="facts card">
     ${Object.entries(facts)
       .filter(([, value]) => value)
       .map(
         ([name, value]) => html`
-      <dt>${name}</dt>
-      <dd>${typeof value === 'string' ? html`<${Text} value=${value} limit=${1000} />` : value}</dd>`,
+          <dt>${name}</dt>
+          <dd>${typeof value === 'string' ? html`<${Text} value=${value} limit=${1000} />` : value}</dd>`,
       )}
   </dl>`;
 
@@ -71,7 +77,10 @@ export const Pending = ({ error }) =>
     ? html`<${Notice} tone="bad"><${Text} value=${error.message} limit=${1000} /><//>`
     : html`<p class="loading" role="status">Loading…</p>`;
 
-/** A search field for the parameter "find" of the address. The key / moves the focus here. @param {{label: string}} props */
+/**
+ * A search field for the parameter "find" of the address. The key / moves the focus here.
+ * @param {{label: string}} props
+ */
 export function Search({ label }) {
   const [find, setFind] = useParameter('find');
   return html`
@@ -79,7 +88,12 @@ export function Search({ label }) {
       onInput=${(/** @type {{currentTarget: HTMLInputElement}} */ event) => setFind(event.currentTarget.value)} />`;
 }
 
-/** The items with a text that contains the words of the search field. @template T @param {T[]} items @param {(item: T) => (string | undefined)[]} texts */
+/**
+ * The items with a text that contains the words of the search field.
+ * @template T
+ * @param {T[]} items
+ * @param {(item: T) => (string | undefined)[]} texts
+ */
 export function useFound(items, texts) {
   const find = useParameter('find')[0].trim().toLowerCase();
   return find ? items.filter((item) => texts(item).some((text) => text?.toLowerCase().includes(find))) : items;
@@ -94,7 +108,8 @@ export const Gone = ({ kind, id }) => html`
 /** @param {{checked: boolean, onChange: (checked: boolean) => void, children: unknown}} props */
 export const Checkbox = ({ checked, onChange, children }) => html`
   <label>
-    <input type="checkbox" checked=${checked} onChange=${(/** @type {{currentTarget: HTMLInputElement}} */ event) => onChange(event.currentTarget.checked)} />
+    <input type="checkbox" checked=${checked}
+      onChange=${(/** @type {{currentTarget: HTMLInputElement}} */ event) => onChange(event.currentTarget.checked)} />
     ${children}
   </label>`;
 

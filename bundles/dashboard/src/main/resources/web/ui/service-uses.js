@@ -7,7 +7,10 @@ import { Text, tags } from './text.js';
 
 const NONE = html`<span class="muted">none</span>`;
 
-/** The ports and objects of services, as entries for Facts. @param {import('./overview.js').ServiceSummary[]} services */
+/**
+ * The ports and objects of services, as entries for Facts.
+ * @param {import('./overview.js').ServiceSummary[]} services
+ */
 export function uses(services) {
   const all = (/** @type {'networkIds' | 'secretIds' | 'configIds' | 'volumes'} */ field) => [
     ...new Set(services.flatMap((service) => service[field])),
@@ -27,7 +30,7 @@ export function uses(services) {
     Volumes: listed(
       all('volumes').map(
         (source) => html`
-      <a href="${href('volumes')}?${new URLSearchParams({ find: source.replace(/^group:/, '') })}"><${Text} value=${source} /></a>`,
+          <a href="${href('volumes')}?${new URLSearchParams({ find: source.replace(/^group:/, '') })}"><${Text} value=${source} /></a>`,
       ),
     ),
   };

@@ -45,7 +45,9 @@ export function Table({ label, columns, rows, offset = 0, total = rows.length, o
           ${gap(first)}
           ${shown.map(
             (row, index) => html`
-            <tr key=${'id' in row ? row.id : first + index} aria-rowindex=${first + index + 2}>${columns.map((column) => cell(column, row))}</tr>`,
+              <tr key=${'id' in row ? row.id : first + index} aria-rowindex=${first + index + 2}>
+                ${columns.map((column) => cell(column, row))}
+              </tr>`,
           )}
           ${gap(total - first - shown.length)}
         </tbody>

@@ -46,7 +46,10 @@ const COLUMNS = [
   },
 ];
 
-/** The tasks of a service or a node. The manager sends only the rows near the screen. @param {{owner: {serviceId?: string, nodeId?: string}, title: string}} props */
+/**
+ * The tasks of a service or a node. The manager sends only the rows near the screen.
+ * @param {{owner: {serviceId?: string, nodeId?: string}, title: string}} props
+ */
 export function TaskTable({ owner, title }) {
   const [history, setHistory] = useParameter('history');
   const [range, setRange] = useState({ offset: 0, limit: 0 });
@@ -56,16 +59,17 @@ export function TaskTable({ owner, title }) {
     offset: range.offset,
     limit: Math.min(MOST_ROWS, range.limit),
   });
+  const showEnded = (/** @type {boolean} */ on) => setHistory(on ? 'yes' : '');
   const columns = COLUMNS.filter((column) => !(owner.nodeId && column.name === 'Node'));
   return html`
     <${Section} title=${html`${title} <span class="muted">${data && count(data.total)}</span>`}
-      tools=${html`<${Checkbox} checked=${Boolean(history)} onChange=${(/** @type {boolean} */ on) => setHistory(on ? 'yes' : '')}>Show ended tasks<//>`}>
+      tools=${html`<${Checkbox} checked=${Boolean(history)} onChange=${showEnded}>Show ended tasks<//>`}>
       ${!data && html`<${Pending} error=${error} />`}
       ${data?.total === 0 && html`<${Empty} title="No tasks" />`}
       ${
         data?.total > 0 &&
         html`
-        <${Table} label=${title} columns=${columns} rows=${data.tasks} offset=${data.offset} total=${data.total} onRange=${setRange} />`
+          <${Table} label=${title} columns=${columns} rows=${data.tasks} offset=${data.offset} total=${data.total} onRange=${setRange} />`
       }
     <//>`;
 }

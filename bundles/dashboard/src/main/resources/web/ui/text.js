@@ -19,7 +19,10 @@ export function visible(text = '', limit = 300) {
   return text.length > limit ? `${shown}… (${count(text.length - limit)} more characters)` : shown;
 }
 
-/** Users' text, isolated so that right-to-left script does not reorder its neighbours. @param {{value?: string, limit?: number}} props */
+/**
+ * Users' text, isolated so that right-to-left script does not reorder its neighbours.
+ * @param {{value?: string, limit?: number}} props
+ */
 export const Text = ({ value, limit }) => html`<bdi>${visible(value, limit)}</bdi>`;
 
 /** A time relative to now, which keeps itself current. @param {{value?: string}} props */

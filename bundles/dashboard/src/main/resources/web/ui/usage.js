@@ -14,7 +14,10 @@ const KEPT_MILLIS = 10 * 60_000;
 // An answer has an entry for each task.
 const MOST_TASKS = 500;
 
-/** By selector, so that a page has its samples again on the next visit. @type {Map<string, {time: number, cpu: number, memory: number}[]>} */
+/**
+ * By selector, so that a page has its samples again on the next visit.
+ * @type {Map<string, {time: number, cpu: number, memory: number}[]>}
+ */
 const histories = new Map();
 
 /** @param {{selector: Selector, running: number, command: string}} props */

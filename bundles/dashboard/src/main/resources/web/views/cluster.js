@@ -47,7 +47,7 @@ export function Cluster({ summary }) {
       ${
         summary.concernsTotal > 0 &&
         html`
-        <${Section} title="Needs attention"><${Concerns} concerns=${summary.concerns} total=${summary.concernsTotal} /><//>`
+          <${Section} title="Needs attention"><${Concerns} concerns=${summary.concerns} total=${summary.concernsTotal} /><//>`
       }
       <${Section} title="Nodes" tools=${tools}>
         ${found.length ? html`<${NodeBoxes} groups=${grouped(found, key)} marked=${marked} />` : html`<${Empty} title="No node matches" />`}
@@ -62,11 +62,15 @@ function Keys({ title, prefix, labels }) {
   return (
     keys.length > 0 &&
     html`
-    <optgroup label=${title}>${keys.map((key) => html`<option value=${prefix + key}>${visible(key, 40)}</option>`)}</optgroup>`
+      <optgroup label=${title}>${keys.map((key) => html`<option value=${prefix + key}>${visible(key, 40)}</option>`)}</optgroup>`
   );
 }
 
-/** @param {NodeSummary[]} nodes @param {string} key as in a constraint @returns {import('../ui/node-boxes.js').Group[]} */
+/**
+ * @param {NodeSummary[]} nodes
+ * @param {string} key as in a constraint
+ * @returns {import('../ui/node-boxes.js').Group[]}
+ */
 function grouped(nodes, key) {
   if (!key) return [{ name: '', nodes }];
   const engine = key.startsWith(ENGINE_LABEL);

@@ -7,6 +7,9 @@ import { visible } from '../ui/text.js';
 
 const SHOWN_CHARACTERS = 20_000;
 
+/** @param {string} data in base64 */
+const text = (data) => new TextDecoder().decode(toBytes(data)).replaceAll('\r\n', '\n');
+
 /** @type {import('../ui/objects.js').Kind} */
 const CONFIGS = {
   title: 'Configs',
@@ -21,7 +24,7 @@ const CONFIGS = {
   ],
   Details: ({ object }) => html`
     <${Section} title="Content">
-      <pre class="content card" tabindex="0">${visible(new TextDecoder().decode(toBytes(object.spec.data)).replaceAll('\r\n', '\n'), SHOWN_CHARACTERS)}</pre>
+      <pre class="content card" tabindex="0">${visible(text(object.spec.data), SHOWN_CHARACTERS)}</pre>
     <//>`,
 };
 

@@ -25,7 +25,8 @@ export function Node({ id, tab, summary }) {
   if (!node) return html`<${Gone} kind="node" id=${id} />`;
   return html`
     <${Page} title=${nodeName(node)} crumbs=${[['Nodes', href('nodes')]]}
-      state=${html`<${NodeState} state=${node.state} availability=${node.availability} />`} actions=${html`<${NodeActions} node=${node} />`}>
+      state=${html`<${NodeState} state=${node.state} availability=${node.availability} />`}
+      actions=${html`<${NodeActions} node=${node} />`}>
       <${Concerns} concerns=${summary.concerns.filter((concern) => concern.id === id)} />
       <${Tabs} base=${['nodes', id]} names=${['Overview', 'Engine', 'Events']} current=${tab} />
       <${Tab} tab=${tab} node=${node} />

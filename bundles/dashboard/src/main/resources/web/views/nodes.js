@@ -53,7 +53,9 @@ export function Nodes() {
       ${
         nodes.length === 1 &&
         html`
-        <${Empty} title="The cluster has one node" command="osmia cluster join-token worker">This command prints how another machine joins.<//>`
+          <${Empty} title="The cluster has one node" command="osmia cluster join-token worker">
+            This command prints how another machine joins.
+          <//>`
       }
     <//>`;
 }

@@ -20,7 +20,10 @@ const TOTALS = [
   { name: 'Problem', from: 'medium', width: '30%', cell: (row) => row.problem },
 ];
 
-/** @param {{nodes: {id: string, hostname: string}[], strategy?: string}} props strategy: only the comparisons with this one */
+/**
+ * @param {{nodes: {id: string, hostname: string}[], strategy?: string}} props strategy: only the comparisons with this
+ *   one
+ */
 export function ShadowDecisions({ nodes, strategy }) {
   const { data, error } = useCall('Placements/ListShadowDecisions', {}, undefined, PERIOD_MILLIS);
   if (!data) return html`<${Pending} error=${error} />`;
@@ -49,9 +52,9 @@ export function ShadowDecisions({ nodes, strategy }) {
         totals.length
           ? html`<${Table} label="Shadow decisions" columns=${TOTALS} rows=${totals} />`
           : html`
-        <${Empty} title="No strategy has decided in shadow" command="osmia cluster update --label-add osmia.strategy.shadow=${strategy ?? 'binpack'}">
-          A strategy in shadow chooses a node for each new task, but places none.
-        <//>`
+            <${Empty} title="No strategy has decided in shadow" command="osmia cluster update --label-add osmia.strategy.shadow=${strategy ?? 'binpack'}">
+              A strategy in shadow chooses a node for each new task, but places none.
+            <//>`
       }
     <//>
     ${differences.length > 0 && html`<${Section} title="Latest differences"><${Table} label="Latest differences" columns=${columns} rows=${differences} /><//>`}`;

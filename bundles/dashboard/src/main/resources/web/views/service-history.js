@@ -18,15 +18,17 @@ export function History({ service }) {
     <ol class="stack" aria-label="Revisions">
       ${revisions.map(
         (revision, index) => html`
-        <li key=${revision.number} class="revision card stack">
-          <div class="row">
-            <h2>Revision ${revision.number}</h2>
-            ${index === 0 && html`<span class="badge good">current</span>`}
-            <span class="muted"><${Time} value=${revision.time} />${revision.author && html` by <${Text} value=${revision.author} />`}</span>
-            ${index > 0 && revision.spec && html`<${RestoreAction} service=${service} number=${revision.number} spec=${revision.spec} />`}
-          </div>
-          <${Difference} revision=${revision} former=${revisions[index + 1]} />
-        </li>`,
+          <li key=${revision.number} class="revision card stack">
+            <div class="row">
+              <h2>Revision ${revision.number}</h2>
+              ${index === 0 && html`<span class="badge good">current</span>`}
+              <span class="muted">
+                <${Time} value=${revision.time} />${revision.author && html` by <${Text} value=${revision.author} />`}
+              </span>
+              ${index > 0 && revision.spec && html`<${RestoreAction} service=${service} number=${revision.number} spec=${revision.spec} />`}
+            </div>
+            <${Difference} revision=${revision} former=${revisions[index + 1]} />
+          </li>`,
       )}
     </ol>`;
 }

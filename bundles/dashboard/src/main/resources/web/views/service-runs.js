@@ -7,7 +7,10 @@ import { State } from '../ui/state.js';
 import { Table } from '../ui/table.js';
 import { Time } from '../ui/text.js';
 
-/** @typedef {{result: string, due: string, requested: boolean, iteration: string, started?: string, ended?: string}} JobRun */
+/**
+ * @typedef {{result: string, due: string, requested: boolean, iteration: string, started?: string, ended?: string}}
+ *   JobRun
+ */
 
 // A skipped run changes neither the service nor a task.
 const PERIOD_MILLIS = 5000;

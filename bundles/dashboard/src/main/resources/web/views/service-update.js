@@ -91,6 +91,6 @@ const Waves = ({ waves }) => html`
   <ol class="waves" aria-hidden="true">
     ${waves.map(
       ({ name, cells, current }) => html`
-      <li class=${current ? 'current' : ''}><div class="cells">${cells.map((part) => html`<${Cell} part=${part} />`)}</div>${name}</li>`,
+        <li class=${current ? 'current' : ''}><div class="cells">${cells.map((part) => html`<${Cell} part=${part} />`)}</div>${name}</li>`,
     )}
   </ol>`;

@@ -42,7 +42,10 @@ export function Service({ id, tab, summary }) {
     <//>`;
 }
 
-/** @param {{tab?: string, service: ServiceSummary, stored?: Message}} props stored: the Service of the control API; absent without a leader */
+/**
+ * @param {{tab?: string, service: ServiceSummary, stored?: Message}} props stored: the Service of the control API;
+ *   absent without a leader
+ */
 function Tab({ tab, service, stored }) {
   const selector = { serviceIds: [service.id] };
   if (tab === 'logs')
@@ -69,7 +72,8 @@ function Details({ service, stored }) {
   return html`
     <${Facts} facts=${{
       Tasks: html`<${ServiceProgress} service=${service} />`,
-      Nodes: active(service.tasks) > 0 && html`<a href="${href('cluster')}?service=${service.id}">Mark in the cluster</a>`,
+      Nodes:
+        active(service.tasks) > 0 && html`<a href="${href('cluster')}?service=${service.id}">Mark in the cluster</a>`,
       Mode: service.mode.replace('-', ' '),
       Autoscaling: stored?.spec.annotations.labels['osmia.autoscale'] && html`<${Autoscaling} service=${service} />`,
       'Last run': stored?.jobStatus?.lastExecution && html`<${Time} value=${stored.jobStatus.lastExecution} />`,

@@ -18,6 +18,7 @@ export function Stack({ id, tab, summary }) {
   const serviceIds = services.map((service) => service.id);
   const running = services.reduce((sum, service) => sum + service.tasks.running, 0);
   const tasks = services.reduce((sum, service) => sum + active(service.tasks), 0);
+  const size = `${counted(services.length, 'service')}, ${count(running)} of ${counted(tasks, 'task')} running`;
   return html`
     <${Page} title=${id} crumbs=${[['Services', href('services')]]} state=${html`<span class="badge">stack</span>`}>
       <${Concerns} concerns=${summary.concerns.filter((concern) => serviceIds.includes(concern.id))} />
@@ -26,13 +27,13 @@ export function Stack({ id, tab, summary }) {
         tab === 'logs'
           ? html`<${Logs} selector=${{ serviceIds }} tasks=${tasks} command="osmia service logs ${services[0]?.name}" />`
           : html`
-        <${Section} title="Services"><${ServiceTable} services=${services} inStack /><//>
-        <div class="columns">
-          <${Section} title="Details">
-            <${Facts} facts=${{ Size: `${counted(services.length, 'service')}, ${count(running)} of ${counted(tasks, 'task')} running`, ...uses(services) }} />
-          <//>
-          <${Usage} selector=${{ serviceIds }} running=${running} command="osmia service top" />
-        </div>`
+            <${Section} title="Services"><${ServiceTable} services=${services} inStack /><//>
+            <div class="columns">
+              <${Section} title="Details">
+                <${Facts} facts=${{ Size: size, ...uses(services) }} />
+              <//>
+              <${Usage} selector=${{ serviceIds }} running=${running} command="osmia service top" />
+            </div>`
       }
     <//>`;
 }
