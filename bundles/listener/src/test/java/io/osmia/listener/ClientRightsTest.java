@@ -44,6 +44,7 @@ class ClientRightsTest {
             "osmia.v1.TaskExecs/Exec", "osmia.v1.Managers/TransferLeadership", "osmia.v1.Rebalancing/Rebalance",
             "osmia.v1.Containers/CreateContainer", "osmia.v1.Containers/RenameContainer",
             "osmia.v1.Containers/RemoveContainer",
+            "osmia.v1.Containers/ConnectNetwork", "osmia.v1.Containers/DisconnectNetwork",
             "osmia.v1.Jobs/RunJob", "osmia.v1.Registries/Login", "osmia.v1.Registries/ResolveImage",
             "osmia.v1.Engines/Send",
             "osmia.v1.Promotions/PromoteService", "osmia.v1.Trials/Run");

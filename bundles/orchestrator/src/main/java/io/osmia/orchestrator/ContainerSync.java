@@ -40,18 +40,22 @@ public final class ContainerSync {
         task.getServiceAnnotationsBuilder().putAllLabels(request.getLabelsMap());
         task.getSpecBuilder().getResourcesBuilder().setReservations(request.getReservations());
         task.getSpecBuilder().getPlacementBuilder().addAllConstraints(request.getConstraintsList());
+        task.getSpecBuilder().addAllNetworks(request.getNetworksList());
         request.getPortsList().forEach(port -> task.getEndpointBuilder()
                 .addPorts(port.toBuilder().setPublishMode(PortConfig.PublishMode.HOST)));
         task.getStatusBuilder().setState(TaskState.NEW).setMessage("created").setTimestamp(now);
         return ContainerTasks.with(task.build(),
-                _ -> request.getRecord().toBuilder().setOrigin(id).clearMoves().clearRunning().clearRenaming());
+                _ -> request.getRecord().toBuilder().setOrigin(id).clearMoves().clearRunning().clearRenaming()
+                        .setPause(request.getNetworksCount() > 0));
     }
 
-    /** The tasks for which the node has to create, rename or remove a container. */
+    /** The tasks for which the node has to create, rename, connect or remove a container. */
     public static List<Task> orders(View view, String nodeId) {
         return view.find(Table.TASKS, By.node(nodeId)).stream()
                 .filter(task -> ContainerTasks.is(task) && (!TaskFacts.isWanted(task)
-                        || ContainerTasks.isCreating(task) || ContainerTasks.record(task).getRenaming()))
+                        || ContainerTasks.isCreating(task) || ContainerTasks.record(task).getRenaming()
+                        || (ContainerTasks.hasNetworks(task) && !ContainerTasks.containerId(task).isEmpty()
+                                && task.getStatus().getState() == TaskState.RUNNING)))
                 .toList();
     }
 

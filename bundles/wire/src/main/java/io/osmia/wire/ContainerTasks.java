@@ -4,6 +4,7 @@ import com.google.protobuf.Any;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.osmia.wire.osmia.ContainerRecord;
 import io.osmia.wire.osmia.EngineOutcome;
+import io.osmia.wire.swarmkit.ContainerSpec.DNSConfig;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskSpec;
 import io.osmia.wire.swarmkit.TaskState;
@@ -38,6 +39,9 @@ public final class ContainerTasks {
     /** The state of a container whose node does not report. */
     public static final String UNREACHABLE = "unreachable";
 
+    /** A member of a container's body: the bodies of the volumes that its node creates first. */
+    public static final String NEW_VOLUMES = "OsmiaVolumes";
+
     /** The status of an outcome that confirms a removal. */
     public static final int GONE = 410;
 
@@ -64,6 +68,21 @@ public final class ContainerTasks {
     /** Whether the engine has yet to create the container. */
     public static boolean isCreating(Task task) {
         return TaskFacts.isWanted(task) && containerId(task).isEmpty() && !record(task).getBody().isEmpty();
+    }
+
+    /** Whether the node keeps interfaces or a pause container for the container. */
+    public static boolean hasNetworks(Task task) {
+        return task.getNetworksCount() > 0 || record(task).getPause();
+    }
+
+    /** Whether the container was connected to a network in which it has no address yet. */
+    public static boolean lacksAddress(Task task) {
+        return task.getNetworksCount() < task.getSpec().getNetworksCount() && is(task) && TaskFacts.isWanted(task);
+    }
+
+    /** The settings for names outside the cluster, of any task. */
+    public static DNSConfig dns(Task task) {
+        return is(task) ? record(task).getDns() : task.getSpec().getContainer().getDnsConfig();
     }
 
     public static boolean isRefusal(EngineOutcome outcome) {

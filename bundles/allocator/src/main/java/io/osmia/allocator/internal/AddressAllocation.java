@@ -48,7 +48,7 @@ final class AddressAllocation {
             switch (attachment) {
                 case Allocation.Given<NetworkAttachment>(var object) -> given.addNetworks(object);
                 case Allocation.Waits<NetworkAttachment>(String why) -> {
-                    index.release(AllocationIndex.task(task.getId()));
+                    index.restore(task);
                     return new Allocation.Waits<>(why);
                 }
             }

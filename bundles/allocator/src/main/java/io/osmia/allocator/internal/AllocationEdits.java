@@ -4,6 +4,7 @@ import io.osmia.store.NetworkUse;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.loop.Edit;
+import io.osmia.wire.ContainerTasks;
 import io.osmia.wire.swarmkit.Network;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Service;
@@ -19,6 +20,11 @@ final class AllocationEdits {
     static final String PENDING_MESSAGE = "pending task scheduling";
 
     private AllocationEdits() {}
+
+    /** A container can be connected to further networks while it exists. */
+    static boolean awaitsAddresses(Task task) {
+        return task.getStatus().getState() == TaskState.NEW || ContainerTasks.lacksAddress(task);
+    }
 
     record GiveNetwork(Network given) implements Edit {
         @Override
@@ -77,6 +83,10 @@ final class AllocationEdits {
                         .clearErr()
                         .setTimestamp(tx.now());
                 tx.update(Table.TASKS, pending.build());
+            } else if (stored != null && ContainerTasks.lacksAddress(stored)
+                    && stored.getSpec().getNetworksList().equals(given.getSpec().getNetworksList())) {
+                tx.update(Table.TASKS,
+                        stored.toBuilder().clearNetworks().addAllNetworks(given.getNetworksList()).build());
             }
         }
 
@@ -106,13 +116,13 @@ final class AllocationEdits {
         }
     }
 
-    /** Stores the reason why a NEW task waits as the error of its status. */
+    /** Stores the reason why a task waits for addresses as the error of its status. */
     record Explain(String taskId, String why) implements Edit {
         @Override
         public void apply(Tx tx) {
             Task stored = tx.get(Table.TASKS, taskId);
             if (stored != null
-                    && stored.getStatus().getState() == TaskState.NEW
+                    && awaitsAddresses(stored)
                     && !stored.getStatus().getErr().equals(why)) {
                 Task.Builder explained = stored.toBuilder();
                 explained.getStatusBuilder().setErr(why);

@@ -206,13 +206,10 @@ final class AllocationIndex {
         released = before;
     }
 
-    /**
-     * Undoes the partial allocation of an owner that has to wait. This does not count as a release, so it causes no
-     * retry.
-     */
-    void release(String owner) {
+    /** The same for a task, which keeps the addresses that it has in the store. */
+    void restore(Task task) {
         boolean before = released;
-        List.copyOf(members.getOrDefault(owner, Set.of())).forEach(network -> release(owner, network));
+        learn(task.getId(), task);
         released = before;
     }
 

@@ -18,7 +18,6 @@ import io.osmia.wire.swarmkit.Network;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
-import io.osmia.wire.swarmkit.TaskState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -43,7 +42,7 @@ public final class Allocator implements Reconciler {
             new AllocationQueue<>(Table.SERVICES, index::learn, service -> !ServiceEndpoints.allocated(service, index));
     private final AllocationQueue<Task> tasks =
             new AllocationQueue<>(Table.TASKS, index::learn,
-                    task -> task.getStatus().getState() == TaskState.NEW && !RolloutLabels.isHeld(task));
+                    task -> AllocationEdits.awaitsAddresses(task) && !RolloutLabels.isHeld(task));
     private final AllocationQueue<Node> nodes =
             new AllocationQueue<>(Table.NODES, index::learn, node -> !AddressAllocation.complete(node, index));
     private final List<AllocationQueue<?>> all = List.of(networks, services, tasks, nodes);

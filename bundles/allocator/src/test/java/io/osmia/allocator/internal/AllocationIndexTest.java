@@ -21,7 +21,7 @@ class AllocationIndexTest {
         assertThat(index.wasReleased()).as("a network to allocate from").isTrue();
 
         index.address(AllocationIndex.task("waits"), "back", "");
-        index.release(AllocationIndex.task("waits"));
+        index.restore(Task.newBuilder().setId("waits").build());
         assertThat(index.wasReleased()).as("an attempt that failed").isFalse();
 
         Task.Builder task = Task.newBuilder();

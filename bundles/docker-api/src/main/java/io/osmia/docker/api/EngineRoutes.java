@@ -3,8 +3,8 @@ package io.osmia.docker.api;
 /** Routes of a single engine. The cluster has no such objects, but user interfaces fail unless their lists can be read. */
 final class EngineRoutes {
 
-    private static final Routes.Handler NO_ENGINE = Routes.refusal(501, "this is the socket of an Osmia cluster, which"
-            + " runs services; for containers and images use the engine of a node (unset DOCKER_HOST)");
+    private static final Routes.Handler NO_ENGINE = Routes.refusal(501, "an Osmia cluster does not offer this; use the"
+            + " engine of a node (unset DOCKER_HOST)");
 
     private EngineRoutes() {}
 

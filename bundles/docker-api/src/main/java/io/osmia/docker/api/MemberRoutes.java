@@ -1,6 +1,7 @@
 package io.osmia.docker.api;
 
 import com.google.gson.JsonObject;
+import io.osmia.docker.api.host.ContainerNetworks;
 import io.osmia.docker.api.json.Json;
 import io.osmia.listener.http.HttpException;
 import io.osmia.roles.LocalAttachments;
@@ -23,25 +24,29 @@ final class MemberRoutes {
 
     private void connect(Request request) throws IOException {
         JsonObject body = request.body();
-        String address = worker(request).connect(request.argument(), Json.textAt(body, "Container"),
+        if (request.exchange().api().isPresent()) {
+            ContainerNetworks.change(request, body, true);
+            request.response().empty(200);
+            return;
+        }
+        String address = worker().connect(request.argument(), Json.textAt(body, "Container"),
                 Json.textAt(body, "EndpointConfig", "IPAMConfig", "IPv4Address"));
         request.response().json(200, out -> out.beginObject().name("IPAddress").value(address).endObject());
     }
 
     private void disconnect(Request request) throws IOException {
-        String container = Json.textAt(request.body(), "Container");
-        if (!worker(request).disconnect(request.argument(), container)) {
+        JsonObject body = request.body();
+        String container = Json.textAt(body, "Container");
+        if (request.exchange().api().isPresent()) {
+            ContainerNetworks.change(request, body, false);
+        } else if (!worker().disconnect(request.argument(), container)) {
             throw new HttpException(400, "container " + container + " of this machine is not in network "
                     + request.argument());
         }
         request.response().json("{}");
     }
 
-    private LocalAttachments worker(Request request) throws HttpException {
-        if (request.exchange().api().isPresent()) {
-            throw new HttpException(501, "this socket has no containers; on the node"
-                    + " of the container, run 'osmia network connect' or 'osmia network disconnect'");
-        }
+    private LocalAttachments worker() throws HttpException {
         return local.get().orElseThrow(() -> new HttpException(503, "this node is still starting; try again"));
     }
 }

@@ -6,6 +6,7 @@ import com.google.gson.JsonPrimitive;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.osmia.client.OsmiaClient;
+import io.osmia.docker.api.host.ContainerNetworks;
 import io.osmia.docker.api.json.DockerJson;
 import io.osmia.docker.api.json.Json;
 import io.osmia.listener.http.HttpException;
@@ -18,13 +19,14 @@ import io.osmia.wire.swarmkit.NetworkAttachmentConfig;
 import io.osmia.wire.swarmkit.NetworkSpec;
 import io.osmia.wire.swarmkit.RemoveNetworkRequest;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The networks of the cluster. The local networks of the nodes' engines are not among them. */
+/** The networks of the cluster. The local networks of the nodes' engines are not among them, and none can be made here. */
 final class NetworkRoutes {
 
     static final String OVERLAY = "overlay";
@@ -39,7 +41,11 @@ final class NetworkRoutes {
                 .add("POST /networks/create", NetworkRoutes::create)
                 .add("POST /networks/prune", NetworkRoutes::prune)
                 .add("DELETE /networks/{}", request -> {
-                    remove(request, request.object(OsmiaClient::networks));
+                    Network network = request.object(OsmiaClient::networks);
+                    if (network.getSpec().getAttachable()) {
+                        ContainerNetworks.refreshMembers(request, network.getId());
+                    }
+                    remove(request, network);
                     request.response().empty(204);
                 });
     }
@@ -74,7 +80,13 @@ final class NetworkRoutes {
         if (!Set.of("", SCOPE).contains(request.parameter("scope"))) {
             throw new HttpException(404, "network " + request.argument() + " not found");
         }
-        request.response().object(DockerView.of(request.object(OsmiaClient::networks)));
+        Network network = DockerView.of(request.object(OsmiaClient::networks));
+        JsonObject shown =
+                Json.parse(new String(Response.line(out -> DockerJson.write(out, network)), StandardCharsets.UTF_8));
+        if (network.getSpec().getAttachable() && !request.exchange().isFromTask()) {
+            shown.add("Containers", ContainerNetworks.members(request, network.getId()));
+        }
+        request.response().json(shown.toString());
     }
 
     private static void create(Request request) throws IOException {
@@ -83,6 +95,10 @@ final class NetworkRoutes {
         String name = spec.getAnnotations().getName();
         if (RESERVED_NAMES.contains(name)) {
             throw new HttpException(403, name + " is a pre-defined network and cannot be created");
+        }
+        // On one engine this is a network for containers, which find each other on it.
+        if (Set.of("", "bridge").contains(spec.getDriverConfig().getName())) {
+            spec.setAttachable(true).getDriverConfigBuilder().setName(OVERLAY);
         }
         if (!spec.getDriverConfig().getName().equals(OVERLAY) || Json.textAt(body, "Scope").equals("local")
                 || Json.at(body, "ConfigOnly").equals(new JsonPrimitive(true))) {

@@ -3,6 +3,7 @@ package io.osmia.docker.api;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.osmia.client.OsmiaClient;
+import io.osmia.docker.api.host.LocalVolumes;
 import io.osmia.docker.api.json.DockerJson;
 import io.osmia.docker.api.json.Json;
 import io.osmia.docker.api.json.SpecMerge;
@@ -17,8 +18,9 @@ import io.osmia.wire.swarmkit.VolumeSpec;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
-/** The volumes of the cluster. The local volumes of the nodes' engines are not among them. */
+/** The volumes of the cluster, and after them those of the nodes' engines. The socket of a task has its own engine's. */
 final class VolumeRoutes {
 
     private static final String CLUSTER_SPEC = "ClusterVolumeSpec";
@@ -27,7 +29,7 @@ final class VolumeRoutes {
 
     static void addTo(Routes routes) {
         routes.add("GET /volumes", VolumeRoutes::list)
-                .add("GET /volumes/{}", request -> request.response().object(request.object(OsmiaClient::volumes)))
+                .add("GET /volumes/{}", VolumeRoutes::inspect)
                 .add("POST /volumes/create", VolumeRoutes::create)
                 .add("PUT /volumes/{}", VolumeRoutes::update)
                 .add("DELETE /volumes/{}", VolumeRoutes::remove);
@@ -45,21 +47,41 @@ final class VolumeRoutes {
                 shown.add(volume);
             }
         }
+        List<JsonObject> local = request.exchange().isFromTask() ? List.of() : new LocalVolumes(request).list(filters);
         request.response().json(200, out -> {
             out.beginObject().name("Volumes").beginArray();
             for (Volume volume : shown) {
                 DockerJson.write(out, volume);
             }
+            for (JsonObject volume : local) {
+                out.jsonValue(volume.toString());
+            }
             out.endArray().name("Warnings").nullValue().endObject();
         });
+    }
+
+    private static boolean isLocal(Request request) throws HttpException {
+        return !request.exchange().isFromTask() && request.client().volumes().find(request.argument())
+                .filter(volume -> volume.getSpec().getAnnotations().getName().equals(request.argument())).isEmpty();
+    }
+
+    private static void inspect(Request request) throws IOException {
+        Optional<JsonObject> local =
+                isLocal(request) ? new LocalVolumes(request).inspect(request.argument()) : Optional.empty();
+        if (local.isPresent()) {
+            request.response().json(local.get().toString());
+        } else {
+            request.response().object(request.object(OsmiaClient::volumes));
+        }
     }
 
     private static void create(Request request) throws IOException {
         JsonObject body = request.body();
         VolumeSpec spec = DockerJson.read(body, VolumeSpec.getDefaultInstance());
         if (Json.at(body, CLUSTER_SPEC).isJsonNull()) {
-            throw new HttpException(400, "volume " + spec.getAnnotations().getName() + " would be local to one engine,"
-                    + " which makes it when a task mounts it; for a volume of the cluster add --driver and --type mount");
+            JsonObject created = new LocalVolumes(request).create(body);
+            request.response().json(201, out -> out.jsonValue(created.toString()));
+            return;
         }
         Volume volume =
                 request.control().createVolume(CreateVolumeRequest.newBuilder().setSpec(spec).build()).getVolume();
@@ -85,10 +107,13 @@ final class VolumeRoutes {
     }
 
     private static void remove(Request request) throws IOException {
-        request.control().removeVolume(RemoveVolumeRequest.newBuilder()
-                .setVolumeId(request.object(OsmiaClient::volumes).getId())
-                .setForce(request.flag("force"))
-                .build());
+        boolean removed = isLocal(request) && new LocalVolumes(request).remove(request.argument());
+        if (!removed && (!request.flag("force") || request.client().volumes().find(request.argument()).isPresent())) {
+            request.control().removeVolume(RemoveVolumeRequest.newBuilder()
+                    .setVolumeId(request.object(OsmiaClient::volumes).getId())
+                    .setForce(request.flag("force"))
+                    .build());
+        }
         request.response().empty(204);
     }
 }

@@ -10,6 +10,7 @@ import io.osmia.listener.http.HttpException;
 import io.osmia.listener.http.HttpFront;
 import io.osmia.listener.http.internal.Exchange;
 import io.osmia.roles.DockerSockets;
+import io.osmia.wire.engine.TaskNetworksJson;
 import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -6,6 +6,7 @@ import com.google.gson.JsonObject;
 import io.osmia.listener.http.HttpException;
 import io.osmia.roles.DockerSockets;
 import io.osmia.wire.PredefinedNetworks;
+import io.osmia.wire.engine.TaskNetworksJson;
 import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
 import java.net.URLEncoder;

@@ -5,7 +5,9 @@ import io.osmia.api.executor.TaskNetwork;
 import io.osmia.network.internal.HostPortTable.PortInUseException;
 import io.osmia.network.internal.NetworkLoop.Step;
 import io.osmia.network.internal.TaskNamespace.Link;
+import io.osmia.wire.ContainerTasks;
 import io.osmia.wire.PredefinedNetworks;
+import io.osmia.wire.Subnet;
 import io.osmia.wire.osmia.NetworkEndpoint;
 import io.osmia.wire.osmia.TaskHostPorts;
 import io.osmia.wire.swarmkit.ContainerSpec.DNSConfig;
@@ -75,7 +77,7 @@ final class TaskConnector implements AutoCloseable {
     }
 
     void prepare(Task task) throws ExecutorException, InterruptedException {
-        DNSConfig dns = task.getSpec().getContainer().getDnsConfig();
+        DNSConfig dns = ContainerTasks.dns(task);
         for (String word : Stream.concat(dns.getSearchList().stream(), dns.getOptionsList().stream()).toList()) {
             if (!WORD.matcher(word).matches()) {
                 throw ExecutorException
@@ -101,14 +103,16 @@ final class TaskConnector implements AutoCloseable {
             throws ExecutorException, InterruptedException {
         await(task, () -> {
             List<Link> links = links(task);
-            if (links.isEmpty()) {
+            if (links.size() < PredefinedNetworks.overlays(task).size()) {
                 return false;
             }
             TaskNamespace namespace = new TaskNamespace(machine, task.getId());
             if (namespace.enter(holder)) {
                 kernel.forget(task.getId());
             }
-            if (task.getSpec().hasAttachment()) {
+            if (ContainerTasks.is(task)) {
+                namespace.keep(links);
+            } else if (task.getSpec().hasAttachment()) {
                 namespace.join(links.getFirst());
             } else {
                 namespace.connect(links);
@@ -123,7 +127,9 @@ final class TaskConnector implements AutoCloseable {
                         .build(), kernel.publications());
             }
             kernel.apply();
-            kernel.requireUsable(links.getFirst().network().getId());
+            for (Link link : links) {
+                kernel.requireUsable(link.network().getId());
+            }
             kernel.requireRules(task.getId());
             return true;
         });
@@ -143,7 +149,9 @@ final class TaskConnector implements AutoCloseable {
         for (NetworkAttachment attachment : PredefinedNetworks.overlays(task)) {
             String id = attachment.getNetwork().getId();
             Optional<NetworkEndpoint> endpoint = endpoint(id, task);
-            if (endpoint.isEmpty()) {
+            // A container that was connected again may have another address than the facts tell yet.
+            if (endpoint.isEmpty() || (ContainerTasks.is(task)
+                    && !endpoint.get().getAddress().equals(Subnet.withoutBits(attachment.getAddresses(0))))) {
                 return List.of();
             }
             kernel.requireUsable(id);

@@ -4,20 +4,27 @@ import io.osmia.wire.Subnet;
 import io.osmia.wire.osmia.NetworkPeer;
 import io.osmia.wire.osmia.OverlayNetwork;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** The namespace of one task, with an interface for each of its networks. */
 final class TaskNamespace {
 
     /** Matches an interface whose peer is in the switch of a network; a container may have other interfaces too. */
-    private static final Pattern INTERFACE = Pattern.compile("(?m)^\\d+: (\\w+)@.* link-netns " + KernelNames.NETWORK);
+    private static final Pattern INTERFACE =
+            Pattern.compile("(?m)^\\d+: (\\w+)@.* link/ether (\\S+) .*link-netns " + KernelNames.NETWORK + "(\\d+)");
 
     /** Name of the interface in an attached container, whose engine already uses {@code eth0}. */
     private static final String GUEST = "osm0";
+
+    /** Above the metrics of the engines' default routes, so that the ports which they publish keep working. */
+    private static final int METRIC = 1000;
 
     private final Machine machine;
     private final String namespace;
@@ -64,6 +71,36 @@ final class TaskNamespace {
         addMissing(GUEST, link);
     }
 
+    /**
+     * Gives a container of {@code docker run} exactly these interfaces, beside those of its engine. Each one that is not
+     * internal gets a default route, so that another takes over when the container leaves a network.
+     */
+    void keep(List<Link> links) throws IOException, InterruptedException {
+        String present = inside.run("ip", "-o", "link", "show");
+        Map<Link, String> names = new HashMap<>();
+        for (MatchResult one : INTERFACE.matcher(present).results().toList()) {
+            Optional<Link> wanted = links.stream().filter(link -> KernelNames.mac(link.address()).equals(one.group(2))
+                    && Integer.toString(link.network().getVni()).equals(one.group(3))).findFirst();
+            if (wanted.isPresent()) {
+                names.put(wanted.get(), one.group(1));
+            } else {
+                inside.run("ip", "link", "del", one.group(1));
+            }
+        }
+        boolean bridged = present.lines().anyMatch(line -> line.contains(": eth") && !INTERFACE.matcher(line).find());
+        String prefix = bridged ? KernelNames.INTERFACE : "eth";
+        inside.run("ip", "link", "set", "lo", "up");
+        for (Link link : links) {
+            String name = names.computeIfAbsent(link, _ -> IntStream.iterate(0, i -> i + 1).mapToObj(i -> prefix + i)
+                    .filter(free -> !names.containsValue(free)).findFirst().orElseThrow());
+            addMissing(name, link);
+            if (!link.network().getInternal()) {
+                inside.run("ip", "route", "replace", "default", "via", link.own().getAddress(), "metric",
+                        Integer.toString(METRIC + Integer.parseInt(name.substring(prefix.length()))));
+            }
+        }
+    }
+
     /** Adds the interfaces that are missing. */
     void connect(List<Link> links) throws IOException, InterruptedException {
         for (int i = 0; i < links.size(); i++) {
@@ -105,7 +142,7 @@ final class TaskNamespace {
         String interfaces = inside.shows("ip", "-o", "link", "show", "type", "veth");
         for (MatchResult one : INTERFACE.matcher(interfaces).results().toList()) {
             inside.succeeds("ip", "link", "del", one.group(1));
-            if (one.group(1).equals(GUEST)) {
+            if (one.group(1).startsWith(KernelNames.INTERFACE)) {
                 TaskRulesInstaller.remove(inside);
             }
         }

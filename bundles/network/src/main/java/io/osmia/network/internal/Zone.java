@@ -31,7 +31,7 @@ record Zone(String suffix, Subnet subnet, Map<String, List<String>> addresses, M
         for (NetworkEndpoint task : network.endpoints()) {
             String name = task.getName().isEmpty() ? task.getTaskId() : lower(task.getName());
             addresses.put(task.getTaskId(), List.of(task.getAddress()));
-            addresses.put(name, List.of(task.getAddress()));
+            addresses.putIfAbsent(name, List.of(task.getAddress()));
             names.put(task.getAddress(), name);
             if (!task.getLeaving()) {
                 add(starting, task.getServiceId(), List.of(task.getAddress()));
@@ -56,7 +56,7 @@ record Zone(String suffix, Subnet subnet, Map<String, List<String>> addresses, M
     }
 
     /**
-     * The addresses of each host name. While a task is replaced, two tasks have the same host name; the serving task
+     * The addresses of each host name, and of each name of a container. While a task is replaced, two tasks have the same host name; the serving task
      * wins over the starting one.
      */
     private static Map<String, List<String>> hostnames(KnownNetwork network) {
@@ -65,6 +65,9 @@ record Zone(String suffix, Subnet subnet, Map<String, List<String>> addresses, M
         for (NetworkEndpoint task : network.endpoints()) {
             if (!task.getHostname().isEmpty() && !task.getLeaving()) {
                 add(task.getServing() ? serving : all, task.getHostname(), List.of(task.getAddress()));
+            }
+            if (!task.getLeaving()) {
+                task.getAliasesList().forEach(alias -> add(serving, alias, List.of(task.getAddress())));
             }
         }
         all.putAll(serving);

@@ -36,6 +36,25 @@ public final class GoJson {
                 : JsonNull.INSTANCE;
     }
 
+    /** Removes a member and returns its value. */
+    public static JsonElement remove(JsonObject parent, String name) {
+        return key(parent, name).map(parent::remove).orElse(JsonNull.INSTANCE);
+    }
+
+    /** A member for changes; it is added if it is absent. */
+    public static JsonObject object(JsonObject parent, String name) {
+        JsonObject object = member(parent, name) instanceof JsonObject present ? present : new JsonObject();
+        parent.add(key(parent, name).orElse(name), object);
+        return object;
+    }
+
+    /** A member for changes; it is added if it is absent. */
+    public static JsonArray array(JsonObject parent, String name) {
+        JsonArray array = member(parent, name) instanceof JsonArray present ? present : new JsonArray();
+        parent.add(key(parent, name).orElse(name), array);
+        return array;
+    }
+
     public static String text(JsonElement parent, String name) {
         return member(parent, name) instanceof JsonPrimitive value ? value.getAsString() : "";
     }

@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param names path of the container's own {@code resolv.conf}; empty when there is none
  * @param former the lines of that file before the attachment
  */
-record AttachedContainer(long pid, String names, List<String> former) {
+public record AttachedContainer(long pid, String names, List<String> former) {
 
     private static final Path SELF = Path.of("/proc/self/ns/net");
 
@@ -24,7 +24,7 @@ record AttachedContainer(long pid, String names, List<String> former) {
         return Path.of(network.resolvConf() + ".guest");
     }
 
-    static Optional<AttachedContainer> read(TaskNetwork network) throws IOException {
+    public static Optional<AttachedContainer> read(TaskNetwork network) throws IOException {
         if (Files.notExists(file(network))) {
             return Optional.empty();
         }
@@ -33,7 +33,7 @@ record AttachedContainer(long pid, String names, List<String> former) {
                 .of(new AttachedContainer(Long.parseLong(lines.get(0)), lines.get(1), lines.subList(2, lines.size())));
     }
 
-    static AttachedContainer of(long pid, String names) throws IOException {
+    public static AttachedContainer of(long pid, String names) throws IOException {
         return new AttachedContainer(pid, names, names.isEmpty() ? List.of() : Files.readAllLines(Path.of(names)));
     }
 
@@ -41,7 +41,7 @@ record AttachedContainer(long pid, String names, List<String> former) {
      * Stores this state and replaces the container's name servers with the network's. The former name servers cannot
      * stay, since the container would use their answers first.
      */
-    void begin(TaskNetwork network) throws IOException {
+    public void begin(TaskNetwork network) throws IOException {
         StringBuilder text = new StringBuilder().append(pid).append('\n').append(names).append('\n');
         former.forEach(line -> text.append(line).append('\n'));
         Path draft = Path.of(file(network) + ".new");
@@ -58,7 +58,7 @@ record AttachedContainer(long pid, String names, List<String> former) {
     }
 
     /** Gives the container its own name servers back, unless somebody has changed them meanwhile. */
-    void end(TaskNetwork network) throws IOException {
+    public void end(TaskNetwork network) throws IOException {
         Path conf = Path.of(network.resolvConf());
         if (!names.isEmpty() && Files.exists(Path.of(names)) && Files.exists(conf)
                 && Files.readAllLines(Path.of(names)).equals(Files.readAllLines(conf))) {
@@ -77,7 +77,7 @@ record AttachedContainer(long pid, String names, List<String> former) {
         return isIn(pid, SELF);
     }
 
-    static boolean isIn(long pid, Path namespace) {
+    public static boolean isIn(long pid, Path namespace) {
         try {
             return Files.isSameFile(Path.of("/proc", Long.toString(pid), "ns", "net"), namespace);
         } catch (IOException e) {

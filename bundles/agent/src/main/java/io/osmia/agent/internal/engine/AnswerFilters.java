@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** Removes from the engine's answers the containers that are hidden, and the values that a viewer may not read. */
+/** Removes from the engine's answers the containers that are hidden, and the values that a viewer may not read. Adds the networks of the cluster. */
 final class AnswerFilters {
 
     /** Changes one JSON document of an answer. */
@@ -24,7 +24,8 @@ final class AnswerFilters {
     private AnswerFilters() {}
 
     /** Empty if the answer passes unchanged. */
-    static Optional<Filter> of(EngineRoute route, ContainerScope scope, Rights rights) {
+    static Optional<Filter> of(EngineRoute route, NodeEngine.Current node, Rights rights) {
+        ContainerScope scope = node.scope();
         return Optional.ofNullable(switch (route.name()) {
             case "GET /containers/json" -> list -> {
                 if (list instanceof JsonArray containers) {
@@ -34,7 +35,10 @@ final class AnswerFilters {
             };
             case "GET /events" -> event -> !GoJson.text(event, "Type").equals("container")
                     || scope.shows(GoJson.member(GoJson.member(event, "Actor"), "Attributes"));
-            case "GET /containers/{}/json" -> rights == Rights.VIEW ? AnswerFilters::hideEnvironment : null;
+            case "GET /containers/{}/json" -> container -> {
+                node.networks().amend(node, container);
+                return rights != Rights.VIEW || hideEnvironment(container);
+            };
             case "GET /networks/{}" -> network -> hideMembers(network, scope);
             default -> null;
         });

@@ -1,6 +1,7 @@
 package io.osmia.agent.internal.engine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import com.google.common.util.concurrent.Runnables;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 import io.grpc.Channel;
@@ -20,7 +21,9 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -45,6 +48,8 @@ final class ContainerReports extends StandingCall.Call<ContainerReport, Containe
     private static final Pattern ID = Pattern.compile("\\p{XDigit}{64}");
     private static final Set<String> REMOVALS = Set.of("destroy", "remove", "delete");
 
+    private static final Set<String> NEW_NAMESPACE = Set.of("start", "die", "died");
+
     /** Podman has words of its own among these. */
     private static final Pattern CHANGES = Pattern
             .compile("create|start|restart|die|died|stop|cleanup|pause|unpause|rename|health_status.*");
@@ -59,6 +64,9 @@ final class ContainerReports extends StandingCall.Call<ContainerReport, Containe
     private final BlockingQueue<Step> steps = new LinkedBlockingQueue<>();
     private final Thread thread = Thread.ofVirtual().name("container-reports").unstarted(this::run);
     private final CompletableFuture<Boolean> over = new CompletableFuture<>();
+
+    /** The latest orders of the containers that have networks, by task id. Only used by that thread. */
+    private final Map<String, Task> inNetworks = new HashMap<>();
 
     /** Only used by that thread. */
     private @Nullable EngineConnection events;
@@ -85,13 +93,28 @@ final class ContainerReports extends StandingCall.Call<ContainerReport, Containe
             thread.start();
         }
         orders.getDeletedTaskIdsList().forEach(work::cancel);
+        orders.getDeletedTaskIdsList().forEach(id -> steps.add(_ -> release(id)));
         for (Task task : orders.getTasksList()) {
             steps.add(this::follow);
-            steps.add(_ -> work.order(task, over, (containerId, outcome) -> steps
-                    .add(node -> send(inspect(node, containerId).addOutcomes(outcome)))));
+            steps.add(_ -> order(task));
         }
         if (orders.getRefresh() > 0) {
             steps.add(node -> send(inspect(node, orders.getRefreshContainerId()).setRefreshed(orders.getRefresh())));
+        }
+    }
+
+    private void order(Task task) {
+        if (ContainerTasks.hasNetworks(task)) {
+            inNetworks.put(task.getId(), task);
+        }
+        work.order(task, over,
+                (containerId, outcome) -> steps.add(node -> send(inspect(node, containerId).addOutcomes(outcome))));
+    }
+
+    private void release(String taskId) {
+        if (inNetworks.remove(taskId) instanceof Task task) {
+            work.cancel(taskId);
+            work.release(taskId, () -> steps.add(node -> send(inspect(node, ContainerTasks.containerId(task)))));
         }
     }
 
@@ -112,6 +135,9 @@ final class ContainerReports extends StandingCall.Call<ContainerReport, Containe
                 }
             }
             send(ContainerReport.newBuilder().setComplete(true));
+            for (String taskId : new PauseContainers(node).tasks(nodeId)) { // its container may be gone by now
+                work.release(taskId, Runnables.doNothing());
+            }
             while (engine.current().permissions().equals(node.permissions())
                     && engine.current().engine().equals(node.engine())) {
                 if (steps.poll(ENGINE_CHECK.toMillis(), TimeUnit.MILLISECONDS) instanceof Step step) {
@@ -154,10 +180,13 @@ final class ContainerReports extends StandingCall.Call<ContainerReport, Containe
     private ContainerReport.Builder inspect(NodeEngine.Current node, String id) throws IOException {
         ContainerReport.Builder report = ContainerReport.newBuilder();
         if (ID.matcher(id).matches()) {
-            node.engine().get("/containers/" + id + "/json")
-                    .filter(found -> isReported(node, GoJson.member(GoJson.member(found, "Config"), "Labels")))
-                    .ifPresentOrElse(found -> report.addChanged(Inspections.container(found)),
-                            () -> report.addRemoved(id));
+            Optional<JsonElement> container = node.engine().get("/containers/" + id + "/json")
+                    .filter(found -> isReported(node, GoJson.member(GoJson.member(found, "Config"), "Labels")));
+            if (container.isPresent()) {
+                report.addChanged(Inspections.container(node.networks().amend(node, container.get())));
+            } else {
+                report.addRemoved(id);
+            }
         }
         return report;
     }
@@ -201,6 +230,9 @@ final class ContainerReports extends StandingCall.Call<ContainerReport, Containe
             steps.add(_ -> send(ContainerReport.newBuilder().addRemoved(id)));
         } else if (CHANGES.matcher(action).matches()) {
             steps.add(_ -> send(inspect(node, id)));
+        }
+        if (NEW_NAMESPACE.contains(action)) {
+            steps.add(_ -> node.networks().taskOf(id).map(inNetworks::get).ifPresent(this::order));
         }
     }
 }

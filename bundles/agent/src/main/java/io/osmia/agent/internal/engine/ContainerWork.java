@@ -11,6 +11,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.grpc.StatusException;
+import io.osmia.api.executor.ExecutorException;
 import io.osmia.wire.ContainerTasks;
 import io.osmia.wire.ImageReference;
 import io.osmia.wire.TaskFacts;
@@ -23,7 +24,10 @@ import io.osmia.wire.osmia.EngineRequest;
 import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.Lock;
@@ -33,7 +37,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates, renames and removes containers as the leader orders. An order may arrive again, also on another call while its
+ * Creates, renames, connects and removes containers as the leader orders. An order may arrive again, also on another call while its
  * first run goes on, so the orders of one task take turns and each begins with a look at the engine. Thread-safe.
  */
 final class ContainerWork {
@@ -47,10 +51,16 @@ final class ContainerWork {
     /** @param containerId empty if the task has no container */
     private record Done(String containerId, EngineOutcome.Builder outcome) {}
 
+    private interface Work {
+        Done run(NodeEngine.Current node)
+                throws IOException, StatusException, NoSuchObjectException, ExecutorException, InterruptedException;
+    }
+
     private record Answer(int status, String body) {}
 
     private final NodeEngine engine;
     private final Map<String, Task> orders = new ConcurrentHashMap<>();
+    private final Set<CompletableFuture<Boolean>> releases = ConcurrentHashMap.newKeySet();
     private final LoadingCache<String, Lock> turns =
             CacheBuilder.newBuilder().weakValues().build(CacheLoader.from(_ -> new ReentrantLock()));
 
@@ -71,11 +81,15 @@ final class ContainerWork {
     void order(Task task, Future<?> over, BiConsumer<String, EngineOutcome> report) {
         orders.put(task.getId(), task);
         boolean persistent = !TaskFacts.isWanted(task)
-                || (ContainerTasks.isCreating(task) && ContainerTasks.record(task).getMoves() > 0);
+                || (ContainerTasks.isCreating(task) ? ContainerTasks.record(task).getMoves() > 0
+                        : !ContainerTasks.record(task).getRenaming());
         Thread.ofVirtual().name("container-order").start(() -> {
             for (Duration pause = FIRST_PAUSE; !over.isDone() && task.equals(orders.get(task.getId())); pause =
                     Comparators.min(pause.multipliedBy(2), LONGEST_PAUSE)) {
-                Done done = inTurn(task);
+                if (ContainerTasks.isCreating(task)) { // a former pause container may still have the same ports
+                    List.copyOf(releases).forEach(CompletableFuture::join);
+                }
+                Done done = inTurn(task.getId(), node -> carryOut(node, task));
                 EngineOutcome outcome = done.outcome().setTaskId(task.getId()).build();
                 report.accept(done.containerId(), outcome);
                 if (!persistent || !ContainerTasks.isRefusal(outcome) || outcome.getStatus() == ContainerTasks.GONE) {
@@ -88,11 +102,31 @@ final class ContainerWork {
         });
     }
 
-    private Done inTurn(Task task) {
-        Lock turn = turns.getUnchecked(task.getId());
+    /** Removes the interfaces and the pause container that a task does not need any more, on a thread of its own. */
+    void release(String taskId, Runnable then) {
+        CompletableFuture<Boolean> released = new CompletableFuture<>();
+        releases.add(released);
+        Thread.ofVirtual().name("container-release").start(() -> {
+            EngineOutcome outcome = inTurn(taskId, node -> {
+                node.networks().release(node, taskId);
+                return new Done("", EngineOutcome.newBuilder());
+            }).outcome().build();
+            releases.remove(released);
+            released.complete(true);
+            if (ContainerTasks.isRefusal(outcome)) {
+                LOG.warn("container task {} keeps its networks: {}", taskId, outcome.getMessage());
+            }
+            then.run();
+        });
+    }
+
+    private Done inTurn(String taskId, Work work) {
+        Lock turn = turns.getUnchecked(taskId);
         turn.lock();
         try {
-            return carryOut(engine.current(), task);
+            return work.run(engine.current());
+        } catch (ExecutorException | InterruptedException e) { // nobody interrupts these threads
+            return refused(500, "on " + engine.nodeName() + ": " + e.getMessage());
         } catch (NoSuchObjectException e) {
             return refused(400, String.valueOf(e.getMessage())); // with 404 a client would pull the image
         } catch (StatusException e) {
@@ -109,12 +143,16 @@ final class ContainerWork {
     }
 
     private Done carryOut(NodeEngine.Current node, Task task)
-            throws IOException, StatusException, NoSuchObjectException {
+            throws IOException, StatusException, NoSuchObjectException, ExecutorException, InterruptedException {
         String id = !ContainerTasks.containerId(task).isEmpty() ? ContainerTasks.containerId(task)
                 : node.engine().containers(ContainerTasks.TASK_LABEL + "=" + task.getId()).stream()
                         .map(container -> GoJson.text(container, "Id")).findFirst().orElse("");
         if (!TaskFacts.isWanted(task)) {
             return remove(node, id);
+        }
+        if (!ContainerTasks.isCreating(task) && !ContainerTasks.record(task).getRenaming()) {
+            node.networks().keep(node, task);
+            return new Done(id, EngineOutcome.newBuilder());
         }
         if (!ContainerTasks.isCreating(task)) {
             return done(id, send(node,
@@ -140,7 +178,8 @@ final class ContainerWork {
         return new Done(id, EngineOutcome.newBuilder().setStatus(ContainerTasks.GONE));
     }
 
-    private Done create(NodeEngine.Current node, Task task) throws IOException, StatusException, NoSuchObjectException {
+    private Done create(NodeEngine.Current node, Task task)
+            throws IOException, StatusException, NoSuchObjectException, ExecutorException, InterruptedException {
         ContainerRecord record = ContainerTasks.record(task);
         JsonObject body = JsonParser.parseString(record.getBody()).getAsJsonObject();
         JsonObject labels = GoJson.member(body, "Labels") instanceof JsonObject given ? given : new JsonObject();
@@ -148,28 +187,57 @@ final class ContainerWork {
         labels.addProperty(ContainerTasks.NODE_LABEL, task.getNodeId());
         labels.addProperty(ContainerTasks.BACKUP_LABEL, ContainerTasks.backup(task));
         body.add(GoJson.key(body, "Labels").orElse("Labels"), labels);
+        for (JsonElement volume : GoJson.list(body, ContainerTasks.NEW_VOLUMES)) {
+            Answer made = send(node, LocalEngine.request("POST", "/volumes/create").setJson(volume.toString()));
+            if (made.status() >= 400) {
+                return refused(400, done("", made).outcome().getMessage());
+            }
+        }
         EngineRequest.Builder request = LocalEngine
                 .request("POST", "/containers/create", "name", ContainerTasks.name(task), "platform",
                         record.getPlatform())
                 .setVersion(record.getVersion())
                 .setJson(body.toString());
-        Answer answer = send(node, request);
+        Answer answer = createInNetworks(node, task, request);
         if (answer.status() == 404 && record.getMoves() > 0) { // otherwise the client pulls, with its credentials
             String tag = ImageReference.parse(record.getImage())
                     .filter(image -> image.tag().isEmpty() && image.digest().isEmpty()).map(_ -> "latest").orElse("");
             send(node, LocalEngine.request("POST", "/images/create",
                     "fromImage", record.getImage(), "tag", tag, "platform", record.getPlatform()));
-            answer = send(node, request);
+            answer = createInNetworks(node, task, request);
         }
         return done(answer.status() == 201 ? GoJson.text(JsonParser.parseString(answer.body()), "Id") : "", answer);
     }
 
+    /** The networks come first, because the leader answers its client as soon as the container exists. */
+    private Answer createInNetworks(NodeEngine.Current node, Task task, EngineRequest.Builder request)
+            throws IOException, StatusException, NoSuchObjectException, ExecutorException, InterruptedException {
+        if (task.getNetworksCount() == 0) {
+            return send(node, request);
+        }
+        EngineRequest admitted = admit(node, request);
+        JsonObject body = JsonParser.parseString(admitted.getJson()).getAsJsonObject();
+        try {
+            node.networks().prepare(node, task, body);
+            return exchange(node, admitted.toBuilder().setJson(body.toString()).build());
+        } finally {
+            node.networks().release(node, task.getId()); // has no effect if the container exists
+        }
+    }
+
+    private EngineRequest admit(NodeEngine.Current node, EngineRequest.Builder request)
+            throws IOException, StatusException, NoSuchObjectException {
+        return RequestGate.admit(node, engine.nodeName(), request.build(), EngineInput.Rights.ALL).request();
+    }
+
     private Answer send(NodeEngine.Current node, EngineRequest.Builder request)
             throws IOException, StatusException, NoSuchObjectException {
-        RequestGate.Admitted admitted =
-                RequestGate.admit(node, engine.nodeName(), request.build(), EngineInput.Rights.ALL);
-        try (EngineConnection connection = node.engine().open(admitted.request())) {
-            if (admitted.route().has(EngineRoute.Trait.ARCHIVE)) {
+        return exchange(node, admit(node, request));
+    }
+
+    private static Answer exchange(NodeEngine.Current node, EngineRequest request) throws IOException {
+        try (EngineConnection connection = node.engine().open(request)) {
+            if (EngineRoute.has(request, EngineRoute.Trait.ARCHIVE)) {
                 connection.writeChunk(new byte[0]);
             }
             return new Answer(connection.readAnswer(false).getStatus(),

@@ -25,17 +25,20 @@ public final class NodeEngine {
      * @param permissions the executor's setting {@code allow}
      * @param build kind and version of the engine
      */
-    public record Current(LocalEngine engine, ContainerScope scope, List<String> permissions, String build) {}
+    public record Current(LocalEngine engine, ContainerScope scope, List<String> permissions, String build,
+            ContainerNetworks networks) {}
 
     private final String nodeId;
     private final String hostname;
     private final ExecutorRegistry executors;
+    private final ContainerNetworks networks;
     private volatile @Nullable Current last;
 
     public NodeEngine(String nodeId, String hostname, ExecutorRegistry executors) {
         this.nodeId = nodeId;
         this.hostname = hostname;
         this.executors = executors;
+        this.networks = new ContainerNetworks(executors.networks());
     }
 
     /** Such as {@code node alpha}, for messages. */
@@ -65,7 +68,7 @@ public final class NodeEngine {
         if (known == null || !known.engine().socket().equals(socket) || !known.permissions().equals(permissions)
                 || !known.build().equals(build)) {
             LocalEngine engine = LocalEngine.at(socket);
-            known = new Current(engine, new ContainerScope(engine, nodeId, permissions), permissions, build);
+            known = new Current(engine, new ContainerScope(engine, nodeId, permissions), permissions, build, networks);
             last = known;
         }
         return known;

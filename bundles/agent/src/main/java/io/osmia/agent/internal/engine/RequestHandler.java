@@ -79,7 +79,7 @@ final class RequestHandler {
             RequestGate.Admitted admitted =
                     RequestGate.admit(node, engine.nodeName(), first.getStart(), first.getRights());
             pass(node.engine().open(admitted.request()), admitted,
-                    AnswerFilters.of(admitted.route(), node.scope(), first.getRights()));
+                    AnswerFilters.of(admitted.route(), node, first.getRights()));
         } catch (NoSuchObjectException e) {
             notFound(String.valueOf(e.getMessage()));
         } catch (StatusException e) {

@@ -81,7 +81,8 @@ public final class NodeNetworks {
         return !PredefinedNetworks.overlays(task).isEmpty();
     }
 
-    private TaskNetworks get(Task task) throws ExecutorException {
+    /** @throws ExecutorException temporary, while the service is absent */
+    public TaskNetworks get(Task task) throws ExecutorException {
         TaskNetworks networks = present;
         if (networks == null) {
             throw ExecutorException.temporary("task " + task.getId() + " waits for the networks of this node to start");

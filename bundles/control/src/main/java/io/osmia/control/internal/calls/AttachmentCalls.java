@@ -47,7 +47,7 @@ public final class AttachmentCalls {
         String id = store.ids().next();
         Task attachment = store.write(tx -> {
             Network network = attachable(tx, config.getTarget());
-            able(tx, nodeId);
+            Refusal.raise(lack(tx, nodeId));
             TaskSpec.Builder spec = TaskSpec.newBuilder()
                     .addNetworks(config.toBuilder().setTarget(network.getId()));
             spec.getAttachmentBuilder().setContainerId(request.getContainerId());
@@ -68,12 +68,12 @@ public final class AttachmentCalls {
     }
 
     /** @param target its name or id */
-    static Optional<Network> network(View view, String target) {
+    public static Optional<Network> network(View view, String target) {
         return Optional.ofNullable(view.get(Table.NETWORKS, target))
                 .or(() -> view.find(Table.NETWORKS, By.name(target)).stream().findFirst());
     }
 
-    static Network attachable(View view, String target) {
+    public static Network attachable(View view, String target) {
         Network network = network(view, target).orElseThrow(() -> Refusal.notFound("network", target).exception());
         if (!network.getSpec().getAttachable()) {
             throw Refusal.denied("network " + target + " not manually attachable").exception();
@@ -81,21 +81,20 @@ public final class AttachmentCalls {
         return network;
     }
 
-    private static void able(Tx tx, String nodeId) {
-        Node node = tx.get(Table.NODES, nodeId);
+    /** Why the node cannot connect containers. */
+    public static Optional<Refusal> lack(View view, String nodeId) {
+        Node node = view.get(Table.NODES, nodeId);
         if (node == null) {
-            throw Refusal.denied("only a node can connect containers, and " + nodeId + " is none of this cluster")
-                    .exception();
+            return Optional.of(
+                    Refusal.denied("only a node can connect containers, and " + nodeId + " is none of this cluster"));
         }
         boolean able = new ExecutorNeed(true, ExecutorNeed.ATTACHMENT)
                 .choose(ExecutorClaims.of(node.getDescription().getEngine()))
                 .filter(ExecutorClaims::networks)
                 .isPresent();
-        if (!able) {
-            throw Refusal.precondition("node " + nodeId + " cannot connect containers: that needs Osmia with networks,"
-                    + " and Docker or Podman")
-                    .exception();
-        }
+        return able ? Optional.empty()
+                : Optional.of(Refusal.precondition("node " + nodeId
+                        + " cannot connect containers: that needs Osmia with networks, and Docker or Podman"));
     }
 
     private static Optional<Task> present(Tx tx, String nodeId, TaskSpec spec) {

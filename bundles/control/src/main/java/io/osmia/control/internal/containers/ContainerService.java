@@ -13,6 +13,8 @@ import io.osmia.scheduler.PlacementRules;
 import io.osmia.scheduler.TaskObjections;
 import io.osmia.store.Store;
 import io.osmia.transport.Caller;
+import io.osmia.wire.osmia.ChangeNetworkRequest;
+import io.osmia.wire.osmia.ChangeNetworkResponse;
 import io.osmia.wire.osmia.Container;
 import io.osmia.wire.osmia.ContainerOrders;
 import io.osmia.wire.osmia.ContainerReport;
@@ -44,6 +46,7 @@ public final class ContainerService extends ContainersGrpc.ContainersImplBase {
     private final Store store;
     private final ContainerTracker tracker;
     private final ContainerWrites writes;
+    private final NetworkMemberships networks;
 
     @Activate
     public ContainerService(
@@ -56,6 +59,7 @@ public final class ContainerService extends ContainersGrpc.ContainersImplBase {
         this.store = store;
         StoreAccess access = new StoreAccess(store, leadership.term(), clock.steady(), ids);
         tracker = new ContainerTracker(access);
+        networks = new NetworkMemberships(access, tracker);
         writes = new ContainerWrites(access, tracker, rules, objections);
     }
 
@@ -79,6 +83,16 @@ public final class ContainerService extends ContainersGrpc.ContainersImplBase {
     @Override
     public void renameContainer(RenameContainerRequest request, StreamObserver<EngineOutcome> answer) {
         Answers.unary(request, writes::rename, answer);
+    }
+
+    @Override
+    public void connectNetwork(ChangeNetworkRequest request, StreamObserver<ChangeNetworkResponse> answer) {
+        Answers.unary(request, networks::connect, answer);
+    }
+
+    @Override
+    public void disconnectNetwork(ChangeNetworkRequest request, StreamObserver<ChangeNetworkResponse> answer) {
+        Answers.unary(request, networks::disconnect, answer);
     }
 
     @Override

@@ -61,7 +61,8 @@ record ContainerWrites(StoreAccess access, ContainerTracker tracker, PlacementRu
         return tracker.following(id, wait -> {
             write(tx -> {
                 claim(tx, name, id);
-                return tx.create(Table.TASKS, ContainerSync.newTask(id, name, request, tx.now()));
+                return tx.create(Table.TASKS, ContainerSync.newTask(id, name, request.toBuilder().clearNetworks()
+                        .addAllNetworks(NetworkMemberships.resolved(tx, request.getNetworksList())).build(), tx.now()));
             });
             return awaitCreation(id, wait);
         });
@@ -194,7 +195,7 @@ record ContainerWrites(StoreAccess access, ContainerTracker tracker, PlacementRu
                 .map(task -> tx.update(Table.TASKS, ContainerTasks.discarded(task))));
     }
 
-    private static Task existing(View view, String id) {
+    static Task existing(View view, String id) {
         return Optional.ofNullable(view.get(Table.TASKS, id)).filter(ContainerTasks::is).filter(TaskFacts::isWanted)
                 .orElseThrow(() -> ContainerViews.notFound(id));
     }

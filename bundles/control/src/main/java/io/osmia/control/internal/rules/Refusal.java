@@ -46,7 +46,7 @@ public record Refusal(Status.Code code, String text) {
     }
 
     /** An INVALID_ARGUMENT with this text if the condition holds. */
-    static Optional<Refusal> when(boolean condition, String text) {
+    public static Optional<Refusal> when(boolean condition, String text) {
         return condition ? Optional.of(invalid(text)) : Optional.empty();
     }
 

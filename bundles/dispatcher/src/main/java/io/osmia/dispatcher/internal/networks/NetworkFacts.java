@@ -1,6 +1,7 @@
 package io.osmia.dispatcher.internal.networks;
 
 import static io.osmia.store.ServiceRecords.STAGED_UPDATE;
+import com.google.common.base.Ascii;
 import io.osmia.store.By;
 import io.osmia.store.NetworkUse;
 import io.osmia.store.Table;
@@ -8,6 +9,7 @@ import io.osmia.store.View;
 import io.osmia.templates.TaskData;
 import io.osmia.templates.Template;
 import io.osmia.templates.TemplateException;
+import io.osmia.wire.ContainerTasks;
 import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.PortNames;
 import io.osmia.wire.Rejections;
@@ -46,6 +48,7 @@ import org.jspecify.annotations.Nullable;
 final class NetworkFacts {
 
     private static final int HIGHEST_PORT = 65_535;
+    private static final int SHORT_ID = 12;
 
     /**
      * Begins the id and the names under which nodes see the new set of a blue-green update, as a service without a
@@ -123,7 +126,7 @@ final class NetworkFacts {
             }
         }
         for (Task task : view.find(Table.TASKS, By.network(network))) {
-            if (task.getSpec().hasAttachment()) {
+            if (task.getServiceId().isEmpty()) {
                 keys.add(new Key(network, Table.TASKS, task.getId()));
             }
         }
@@ -203,7 +206,7 @@ final class NetworkFacts {
             return Optional.empty();
         }
         Node node = view.get(Table.NODES, task.getNodeId());
-        DNSConfig dns = task.getSpec().getContainer().getDnsConfig();
+        DNSConfig dns = ContainerTasks.dns(task);
         return address(network, task.getNetworksList())
                 .map(address -> NetworkEndpoint.newBuilder()
                         .setNetworkId(network)
@@ -213,10 +216,11 @@ final class NetworkFacts {
                         .setAddress(address)
                         .setServing(serves(view, task))
                         .setLeaving(leaves(view, task))
-                        .setName(task.getServiceId().isEmpty() ? ""
+                        .setName(task.getServiceId().isEmpty() ? ContainerTasks.name(task)
                                 : data(task, Node.getDefaultInstance()).task().name())
                         .setHostname(node == null ? "" : hostname(task, node))
                         .addAllNameServers(dns.getNameserversList())
+                        .addAllAliases(ContainerTasks.is(task) ? aliases(network, task) : List.of())
                         .addAllSearch(dns.getSearchList()))
                 .map(endpoint -> inRole(view, endpoint,
                         TaskRole.of(STAGED_UPDATE.get(view, task.getServiceId()), task)));
@@ -247,6 +251,16 @@ final class NetworkFacts {
                         .clearNames()
                         .addAllNames(service.getNamesList().stream().map(PREVIEW::concat).toList())
                         .build());
+    }
+
+    /** The names of a container, as in Docker: its aliases, its name, its host name and its short id. */
+    private static List<String> aliases(String network, Task task) {
+        Set<String> names = new TreeSet<>(List.of(ContainerTasks.name(task), ContainerTasks.record(task).getHostname(),
+                Ascii.truncate(ContainerTasks.containerId(task), SHORT_ID, "")));
+        task.getSpec().getNetworksList().stream().filter(config -> config.getTarget().equals(network))
+                .forEach(config -> names.addAll(config.getAliasesList()));
+        names.remove("");
+        return List.copyOf(names);
     }
 
     /** Whether nodes send new connections to the task. */

@@ -30,12 +30,16 @@ final class ContainerCreation {
     }
 
     void answer() throws IOException {
+        CreateContainerResponse created;
         try {
             read();
+            created = VolumePlacement.around(request, body, wanted, () -> {
+                wanted.getRecordBuilder().setBody(body.toString());
+                return containers.call(leader -> leader.createContainer(wanted.build()));
+            });
         } catch (IllegalArgumentException e) {
             throw new HttpException(400, String.valueOf(e.getMessage()));
         }
-        CreateContainerResponse created = containers.call(leader -> leader.createContainer(wanted.build()));
         if (!created.hasContainer()) {
             throw new HttpException(created.getOutcome().getStatus(), created.getOutcome().getMessage());
         }
@@ -56,6 +60,7 @@ final class ContainerCreation {
         labels.asMap().forEach(
                 (key, value) -> wanted.putLabels(key, value instanceof JsonPrimitive text ? text.getAsString() : ""));
         wanted.setName(request.parameter("name").replaceFirst("^/", "")).addAllConstraints(rules.constraints());
+        ContainerNetworks.take(request, body, wanted);
         for (JsonElement host : HostAccessRequest.hostConfigs(body)) {
             wanted.mergeReservations(Reservations.resources(host)).addAllPorts(Reservations.ports(host));
             if (host instanceof JsonObject config) {
@@ -67,8 +72,7 @@ final class ContainerCreation {
                 .setPlatform(request.parameter("platform"))
                 .setVersion(request.version())
                 .setReschedule(rules.reschedule())
-                .addAllPermissions(HostAccessRequest.of(body).needed())
-                .setBody(body.toString());
+                .addAllPermissions(HostAccessRequest.of(body).needed());
     }
 
     /** Requires the node of each container whose volumes, address or namespaces the new one uses. */

@@ -12,5 +12,9 @@ public final class HostRoutes {
         ContainerRoutes.addTo(routes);
         LifecycleRoutes.addTo(routes);
         ExecRoutes.addTo(routes);
+        ImageRoutes.addTo(routes);
+        ImageTransfers.addTo(routes);
+        routes.add("POST /volumes/prune", Routes.refusal(501, "this would delete the volumes of stopped tasks on every"
+                + " node; remove volumes by name, as 'docker volume ls --filter dangling=true' lists them"));
     }
 }

@@ -3,6 +3,7 @@ package io.osmia.executor.docker.internal;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExecutorTask;
+import io.osmia.api.executor.PauseImage;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,6 +17,7 @@ import java.util.Optional;
 final class PauseContainer {
 
     private static final String SUFFIX = ".network";
+    private static final String IMPORT = "/images/create?fromSrc=-&repo=localhost%2Fosmia-pause&tag=1";
 
     private final ControllerContext host;
     private final String container;
@@ -121,7 +123,7 @@ final class PauseContainer {
         byte[] archive = PauseImage.archive(architecture)
                 .orElseThrow(() -> ContainerRequest.refused(
                         task, "networks are not supported on processors of type " + architecture));
-        host.engine().upload(PauseImage.IMPORT, archive, "import image " + PauseImage.NAME);
+        host.engine().upload(IMPORT, archive, "import image " + PauseImage.NAME);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.osmia.executor.docker.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.api.executor.PauseImage;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

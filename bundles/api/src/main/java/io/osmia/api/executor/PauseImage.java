@@ -1,4 +1,4 @@
-package io.osmia.executor.docker.internal;
+package io.osmia.api.executor;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -8,16 +8,16 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * An image with a single file, a program that sleeps forever. It is made here and imported into the engine, because a node
+ * An image with a single file, a program that sleeps forever, for a container that holds a network namespace. It is made here and imported into the engine, because a node
  * may have no registry to pull it from.
  */
-final class PauseImage {
+public final class PauseImage {
 
     /** No registry serves this name. The tag changes with the content. */
-    static final String NAME = "localhost/osmia-pause:1";
+    public static final String NAME = "localhost/osmia-pause:1";
 
-    static final String IMPORT = "/images/create?fromSrc=-&repo=localhost%2Fosmia-pause&tag=1";
-    static final String PROGRAM = "/pause";
+    /** The path of the program in the image. */
+    public static final String PROGRAM = "/pause";
 
     private static final long ADDRESS = 0x400000;
     private static final short FILE_HEADER = 64;
@@ -58,7 +58,7 @@ final class PauseImage {
      *
      * @param architecture as in the property {@code os.arch}
      */
-    static Optional<byte[]> archive(String architecture) {
+    public static Optional<byte[]> archive(String architecture) {
         return switch (architecture) {
             case "amd64", "x86_64" -> Optional.of(archive(program(Architecture.X86_64)));
             case "aarch64" -> Optional.of(archive(program(Architecture.AARCH64)));

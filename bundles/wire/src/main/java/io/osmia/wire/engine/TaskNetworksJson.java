@@ -1,4 +1,4 @@
-package io.osmia.listener.docker;
+package io.osmia.wire.engine;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
@@ -13,12 +13,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** The networks of tasks in Docker's JSON, from the copies in the tasks, which a worker has too. */
-final class TaskNetworksJson {
+public final class TaskNetworksJson {
 
     private TaskNetworksJson() {}
 
     /** {@code NetworkSettings.Networks} of the task's container. */
-    static JsonObject endpoints(Task task) {
+    public static JsonObject endpoints(Task task) {
         JsonObject endpoints = new JsonObject();
         for (NetworkAttachment attachment : PredefinedNetworks.overlays(task)) {
             JsonObject endpoint = new JsonObject();
@@ -40,7 +40,7 @@ final class TaskNetworksJson {
     }
 
     /** The networks of these tasks, each once, as {@code GET /networks} has them. */
-    static List<JsonObject> networks(List<Task> tasks) {
+    public static List<JsonObject> networks(List<Task> tasks) {
         Map<String, Network> networks = new TreeMap<>();
         tasks.stream().flatMap(task -> PredefinedNetworks.overlays(task).stream())
                 .forEach(attachment -> networks.put(attachment.getNetwork().getId(), attachment.getNetwork()));

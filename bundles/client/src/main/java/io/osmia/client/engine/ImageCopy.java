@@ -1,0 +1,126 @@
+package io.osmia.client.engine;
+
+import com.google.gson.JsonElement;
+import io.osmia.wire.ImageReference;
+import io.osmia.wire.engine.GoJson;
+import io.osmia.wire.swarmkit.Node;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Copies an image to the nodes that lack it, without a registry. */
+public final class ImageCopy {
+
+    /** The names of architectures in images, by their names in nodes where they differ. */
+    private static final Map<String, String> ARCHITECTURES = Map.of("x86_64", "amd64", "aarch64", "arm64");
+
+    public enum Result {
+        COPIED,
+        PRESENT,
+        /** The node is unreachable, or has another architecture. */
+        SKIPPED,
+        FAILED
+    }
+
+    /** @param reason empty for a node that has the image now */
+    public record Outcome(String node, Result result, String reason) {}
+
+    /** The source of the image, in the format of {@code docker save}. It is only opened if a node lacks the image. */
+    public interface Archive {
+        InputStream open() throws IOException;
+    }
+
+    private ImageCopy() {}
+
+    /** The inspection of the newest image with this name on any node. */
+    public static Optional<EngineReply> newest(List<EngineReply> inspections) {
+        return inspections.stream().filter(EngineReply::isOk)
+                .max(Comparator.comparing(reply -> GoJson.text(reply.json(), "Created")));
+    }
+
+    /** The image on this node. Closing the stream ends the request. */
+    public static Archive onNode(NodeEngines engines, Node node, String name) {
+        return () -> {
+            EngineCall call = EngineCall.open(engines.channel(),
+                    EngineCall.request(node.getId(), "GET", "/images/" + name + "/get"));
+            if (call.answer().getStatus() != 200) {
+                try (call) {
+                    throw new IOException(new EngineReply(node, call.answer().getStatus(), call.text()).message());
+                }
+            }
+            return new FilterInputStream(call.body()) {
+                @Override
+                public void close() {
+                    call.close();
+                }
+            };
+        };
+    }
+
+    /**
+     * Returns an outcome for each node, by name.
+     *
+     * @param image the engine's inspection of the image
+     */
+    public static List<Outcome> copy(NodeEngines engines, String name, JsonElement image, Archive archive)
+            throws IOException {
+        List<Outcome> outcomes = new ArrayList<>();
+        List<Node> lacking = new ArrayList<>();
+        for (EngineReply reply : engines.ask(EngineCall.request("", "GET", "/images/" + name + "/json"))) {
+            String architecture = reply.node().getDescription().getPlatform().getArchitecture();
+            if (reply.isOk() && GoJson.text(reply.json(), "Id").equals(GoJson.text(image, "Id"))) {
+                outcomes.add(new Outcome(reply.nodeName(), Result.PRESENT, ""));
+            } else if (reply.status() == EngineReply.UNREACHABLE) {
+                outcomes.add(new Outcome(reply.nodeName(), Result.SKIPPED, reply.message()));
+            } else if (isOtherArchitecture(architecture, GoJson.text(image, "Architecture"))) {
+                outcomes.add(new Outcome(reply.nodeName(), Result.SKIPPED, "its architecture is " + architecture));
+            } else {
+                lacking.add(reply.node());
+            }
+        }
+        if (!lacking.isEmpty()) {
+            try (InputStream in = archive.open()) {
+                for (EngineReply reply : engines.only(lacking::contains).stream(
+                        EngineCall.request("", "POST", "/images/load").addQuery(EngineCall.pair("quiet", "1")), in,
+                        (_, _) -> {
+                        })) {
+                    if (reply.isOk()) {
+                        restoreName(engines, reply.node(), name);
+                    }
+                    outcomes.add(new Outcome(reply.nodeName(), reply.isOk() ? Result.COPIED : Result.FAILED,
+                            reply.message()));
+                }
+            }
+        }
+        outcomes.sort(Comparator.comparing(Outcome::node));
+        return outcomes;
+    }
+
+    /**
+     * Podman loads an image without a registry in its name as {@code localhost/NAME}. This gives it the name that Docker
+     * means, which an older image may have.
+     */
+    public static void restoreName(NodeEngines engines, Node node, String name) throws IOException {
+        Optional<ImageReference> image =
+                ImageReference.parse(name).filter(parsed -> parsed.domain().equals("docker.io"));
+        if (image.isPresent() && !name.startsWith("docker.io/") && NodeEngines.kind(node).equals("podman")) {
+            NodeEngines podman = engines.only(node::equals);
+            String loaded = "/images/localhost/" + name;
+            if (podman.ask(EngineCall.request("", "POST", loaded + "/tag")
+                    .addQuery(EngineCall.pair("repo", image.get().repository()))
+                    .addQuery(EngineCall.pair("tag", image.get().tag()))).getFirst().isOk()) {
+                podman.ask(EngineCall.request("", "DELETE", loaded));
+            }
+        }
+    }
+
+    private static boolean isOtherArchitecture(String node, String image) {
+        String known = ARCHITECTURES.getOrDefault(node, node);
+        return ARCHITECTURES.containsValue(known) && !image.isEmpty() && !known.equals(image);
+    }
+}

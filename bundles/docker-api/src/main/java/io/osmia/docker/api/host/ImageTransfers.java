@@ -1,0 +1,166 @@
+package io.osmia.docker.api.host;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import io.osmia.client.NodeName;
+import io.osmia.client.engine.EngineCall;
+import io.osmia.client.engine.EngineReply;
+import io.osmia.client.engine.ImageCopy;
+import io.osmia.client.engine.NodeEngines;
+import io.osmia.docker.api.Request;
+import io.osmia.docker.api.Routes;
+import io.osmia.docker.api.json.Json;
+import io.osmia.listener.http.HttpException;
+import io.osmia.wire.engine.GoJson;
+import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.NodeSpec;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** One request that brings an image to all nodes (pull, import, load, build), with the progress of each node. */
+final class ImageTransfers {
+
+    /** The build argument with which classic Swarm chose the node of a build. */
+    private static final String BUILD_NODE = "constraint:node";
+
+    private static final String LOADED = "Loaded image: ";
+
+    private static final String NO_BUILDKIT =
+            "a cluster builds with the classic builder only; set DOCKER_BUILDKIT=0, or"
+                    + " build with the engine of your machine and run 'osmia image push NAME'";
+
+    private final Request request;
+    private final NodeEngines engines;
+    private final Set<String> loadedByDocker = new HashSet<>();
+    private final Set<String> sentTexts = new HashSet<>();
+    /** Null until the first message, so that an early failure has its own status. */
+    private @Nullable OutputStream client;
+
+    private ImageTransfers(Request request) throws HttpException {
+        this.request = request;
+        this.engines = EngineReplies.engines(request);
+    }
+
+    static void addTo(Routes routes) {
+        routes.add("POST /images/create", request -> new ImageTransfers(request).toAll("/images/create"))
+                .add("POST /images/load", request -> new ImageTransfers(request).toAll("/images/load"))
+                .add("POST /build", request -> new ImageTransfers(request).build())
+                .add("POST /(session|grpc|build/cancel)", Routes.refusal(501, NO_BUILDKIT));
+    }
+
+    private void toAll(String path) throws IOException {
+        List<EngineReply> replies =
+                engines.stream(EngineRelay.request(request, "", path), request.exchange().body(), this::progress);
+        List<EngineReply> refusals =
+                replies.stream().filter(reply -> !reply.isOk() && reply.status() != EngineReply.UNREACHABLE).toList();
+        if (replies.stream().noneMatch(EngineReply::isOk)) {
+            fail(EngineReplies.error(refusals.isEmpty() ? replies : refusals));
+            return;
+        }
+        for (EngineReply reply : replies) {
+            for (String name : reply.isOk() ? loadedByDocker : Set.<String>of()) {
+                ImageCopy.restoreName(engines, reply.node(), name);
+            }
+            if (!refusals.contains(reply)) {
+                status(reply.nodeName(), reply.isOk() ? "done" : "skipped: " + reply.message());
+            }
+        }
+        if (!refusals.isEmpty()) {
+            fail(EngineReplies.error(refusals));
+        }
+    }
+
+    /** Clients draw one line for each id, and read the names of loaded images from the member stream. */
+    private void progress(Node node, JsonObject message) throws IOException {
+        String text = GoJson.text(message, "stream");
+        if (text.startsWith(LOADED) && NodeEngines.kind(node).equals("docker")) {
+            loadedByDocker.add(text.substring(LOADED.length()).strip());
+        }
+        if (text.isEmpty()) {
+            message.addProperty("id", (NodeName.of(node) + " " + GoJson.text(message, "id")).strip());
+            send(message);
+        } else if (sentTexts.add(text.strip().replaceFirst("docker\\.io/(library/)?|localhost/", ""))) {
+            message.addProperty("stream", text.strip() + "\n");
+            send(message);
+        }
+    }
+
+    private void build() throws IOException {
+        if (request.parameter("version").equals("2")) {
+            throw new HttpException(501, NO_BUILDKIT);
+        }
+        Node builder = builder();
+        NodeEngines one = engines.only(builder::equals);
+        EngineReply built = one.stream(EngineRelay.request(request, "", "/build"), request.exchange().body(),
+                (_, message) -> send(message)).getFirst();
+        if (!built.isOk()) {
+            fail(EngineReplies.error(List.of(built)));
+            return;
+        }
+        // Otherwise another node would run its older image of this name.
+        for (String name : request.exchange().query().getOrDefault("t", List.of())) {
+            String tagged = name.matches(".*:[^/]*") ? name : name + ":latest";
+            JsonElement image = EngineReplies
+                    .successes(one.ask(EngineCall.request("", "GET", "/images/" + tagged + "/json"))).getFirst().json();
+            for (ImageCopy.Outcome outcome : ImageCopy.copy(engines, tagged, image,
+                    ImageCopy.onNode(engines, builder, tagged))) {
+                if (outcome.result() == ImageCopy.Result.FAILED) {
+                    fail(new HttpException(500, tagged + " was built on " + NodeName.of(builder)
+                            + ", but not copied to " + outcome.node() + ": " + outcome.reason()));
+                    return;
+                }
+                if (!request.flag("q")) {
+                    status(outcome.node(), (tagged + " " + outcome.result().name().toLowerCase(Locale.ROOT) + " "
+                            + outcome.reason()).strip());
+                }
+            }
+        }
+    }
+
+    /** The same node each time, which has the cache of earlier builds. */
+    private Node builder() throws HttpException {
+        String arguments = request.parameter("buildargs");
+        String named = arguments.isEmpty() ? "" : Json.textAt(Json.parse(arguments), BUILD_NODE).replaceFirst("^=", "");
+        return engines.nodes().stream()
+                .filter(node -> named.isEmpty()
+                        ? !NodeEngines.isDown(node) && node.getSpec().getAvailability() == NodeSpec.Availability.ACTIVE
+                        : NodeName.of(node).equals(named))
+                .min(Comparator.comparing(NodeEngines::kind))
+                .orElseThrow(() -> new HttpException(400, "no " + (named.isEmpty() ? "active node" : "node " + named)
+                        + " has an engine for this build; see 'docker info'"));
+    }
+
+    private void status(String node, String text) throws IOException {
+        JsonObject message = new JsonObject();
+        message.addProperty("id", node);
+        message.addProperty("status", text);
+        send(message);
+    }
+
+    private void fail(HttpException error) throws IOException {
+        if (client == null) {
+            throw error;
+        }
+        JsonObject detail = new JsonObject();
+        detail.addProperty("message", error.getMessage());
+        JsonObject message = new JsonObject();
+        message.add("errorDetail", detail);
+        message.addProperty("error", error.getMessage());
+        send(message);
+    }
+
+    private void send(JsonObject message) throws IOException {
+        if (client == null) {
+            client = request.exchange().stream(200, "application/json");
+        }
+        client.write((message + "\r\n").getBytes(StandardCharsets.UTF_8));
+        client.flush();
+    }
+}
