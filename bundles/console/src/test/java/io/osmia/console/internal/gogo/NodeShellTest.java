@@ -238,7 +238,7 @@ class NodeShellTest {
                 .isEqualTo("osmia: service wbe not found; did you mean 'web'? ('service ls' lists them)\n");
         assertThat(consoles.run(OPERATOR, "servcie ls").err())
                 .isEqualTo("osmia: there is no command 'servcie'; did you mean 'service'? ('help' lists them)\n");
-        assertThat(consoles.run(OPERATOR, "run nginx").err()).contains("'run'; did you mean 'service create'? (");
+        assertThat(consoles.run(OPERATOR, "exec web").err()).contains("'exec'; did you mean 'task exec'? (");
         assertThat(consoles.run(OPERATOR, "osmia service ls").err()).contains("leave this word out");
         assertThat(consoles.run(OPERATOR, "service lss").err()).endsWith("(see 'service --help')\n");
     }

@@ -16,6 +16,7 @@ import io.osmia.shell.internal.plugin.PluginCommands;
 import io.osmia.shell.internal.plugin.StrategyCommands;
 import io.osmia.shell.internal.quickstart.QuickstartCommand;
 import io.osmia.shell.internal.registry.RegistryCommands;
+import io.osmia.shell.internal.run.RunCommand;
 import io.osmia.shell.internal.service.ServiceCommands;
 import io.osmia.shell.internal.stack.StackCommands;
 import io.osmia.shell.internal.task.TaskCommands;
@@ -77,6 +78,7 @@ public final class CommandTree {
                 StatusCommand.ENTRY,
                 ServiceCommands.GROUP,
                 StackCommands.GROUP,
+                RunCommand.ENTRY,
                 NodeCommands.GROUP,
                 TaskCommands.GROUP.with(TaskWhy.ENTRY),
                 ClusterCommands.GROUP,
@@ -85,6 +87,7 @@ public final class CommandTree {
                 PayloadCommands.SECRETS,
                 PayloadCommands.CONFIGS,
                 RegistryCommands.GROUP,
+                DockerCommands.IMAGES,
                 DockerCommands.GROUP,
                 PluginCommands.GROUP,
                 ExecutorCommands.GROUP,

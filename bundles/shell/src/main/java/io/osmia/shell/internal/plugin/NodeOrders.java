@@ -4,6 +4,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
+import io.osmia.shell.internal.command.ShutdownHook;
 import io.osmia.wire.osmia.InstallPluginRequest;
 import io.osmia.wire.osmia.ListPluginsRequest;
 import io.osmia.wire.osmia.NodePluginsGrpc;

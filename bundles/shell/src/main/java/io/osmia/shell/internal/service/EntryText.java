@@ -11,14 +11,14 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Parses list entries, for the flags that replace a list and for the flags that change single entries. */
-final class EntryText {
+public final class EntryText {
 
     private static final String ULIMIT = "--ulimit";
 
     private EntryText() {}
 
     /** {@code KEY=VALUE}; {@code KEY} alone takes its value from the user's environment. */
-    static List<String> environment(List<String> words, Map<String, String> own) {
+    public static List<String> environment(List<String> words, Map<String, String> own) {
         List<String> entries = new ArrayList<>();
         for (String word : words) {
             String value = own.get(word);

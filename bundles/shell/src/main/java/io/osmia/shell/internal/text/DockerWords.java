@@ -9,7 +9,6 @@ import java.util.Optional;
 public final class DockerWords {
 
     private static final Map<String, String> CALLED_HERE = Map.ofEntries(
-            Map.entry("run", "service create"),
             Map.entry("list", "ls"),
             Map.entry("ps", "service ps"),
             Map.entry("logs", "service logs"),

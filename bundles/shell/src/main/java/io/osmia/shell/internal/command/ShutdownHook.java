@@ -1,7 +1,7 @@
-package io.osmia.shell.internal.plugin;
+package io.osmia.shell.internal.command;
 
 /** A shutdown hook that is registered until it is closed. */
-final class ShutdownHook implements AutoCloseable {
+public final class ShutdownHook implements AutoCloseable {
 
     private final Thread hook;
 
@@ -9,7 +9,7 @@ final class ShutdownHook implements AutoCloseable {
         this.hook = hook;
     }
 
-    static ShutdownHook run(Runnable work) {
+    public static ShutdownHook run(Runnable work) {
         Thread hook = Thread.ofPlatform().name("osmia-exit").unstarted(work);
         Runtime.getRuntime().addShutdownHook(hook);
         return new ShutdownHook(hook);

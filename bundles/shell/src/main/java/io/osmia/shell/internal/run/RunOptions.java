@@ -1,0 +1,75 @@
+package io.osmia.shell.internal.run;
+
+import io.osmia.client.text.Amount;
+import io.osmia.shell.internal.command.Failure;
+import io.osmia.shell.internal.command.NodeConnection;
+import io.osmia.shell.internal.service.EntryText;
+import io.osmia.wire.swarmkit.NetworkAttachmentConfig;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The flags of {@code osmia run}. */
+final class RunOptions {
+
+    @Option(names = "--rm", description = "Remove the container when it has ended. A process never leaves anything.")
+    boolean remove;
+
+    @Option(names = {"-i", "--interactive"}, description = "Pass standard input on to the program.")
+    boolean interactive;
+
+    @Option(names = {"-t", "--tty"}, description = "Give the container a terminal.")
+    boolean tty;
+
+    @Option(names = "--name", paramLabel = "NAME", description = "Name of the container, or of the job of a process.")
+    String name = "";
+
+    @Option(names = {"-e",
+        "--env"}, paramLabel = "KEY[=VALUE]", description = "Environment. Without a value: the value in your environment. Repeatable.")
+    private List<String> env = new ArrayList<>();
+
+    @Option(names = {"-w", "--workdir"}, paramLabel = "PATH", description = "Working directory.")
+    String dir = "";
+
+    @Option(names = {"-u", "--user"}, paramLabel = "USER", description = "User to run as.")
+    String user = "";
+
+    @Option(names = {"-m",
+        "--memory"}, paramLabel = "SIZE", description = "Memory to reserve and to allow, such as 512m.")
+    private String memory = "0";
+
+    @Option(names = "--network", paramLabel = "NETWORK", description = "A network of the cluster; for a container an attachable one. Repeatable.")
+    private List<String> networks = new ArrayList<>();
+
+    @Option(names = "--constraint", paramLabel = "RULE", description = "A rule for the node, such as node.hostname==n2. Repeatable.")
+    List<String> constraints = new ArrayList<>();
+
+    @Parameters(index = "0", paramLabel = "IMAGE", description = "osmia/host runs a program of the node.")
+    String image = "";
+
+    @Parameters(index = "1..*", paramLabel = "COMMAND", description = "The program and its arguments.")
+    List<String> command = new ArrayList<>();
+
+    List<String> environment(NodeConnection session) {
+        try {
+            return EntryText.environment(env, session.surroundings().environment());
+        } catch (IllegalArgumentException e) {
+            throw Failure.usage(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** 0 for no limit. */
+    long memoryBytes() {
+        try {
+            return Amount.bytes(memory);
+        } catch (IllegalArgumentException e) {
+            throw Failure.usage(String.valueOf(e.getMessage()));
+        }
+    }
+
+    List<NetworkAttachmentConfig> networks(NodeConnection session) {
+        return networks.stream().map(network -> NetworkAttachmentConfig.newBuilder()
+                .setTarget(session.client().networks().get(network).getId()).build()).toList();
+    }
+}
