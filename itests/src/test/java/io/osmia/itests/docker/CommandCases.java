@@ -112,9 +112,8 @@ abstract class CommandCases {
         assertThat(docker.sh("docker network ls --filter label=prune --format '{{.Name}}'").lines())
                 .containsExactly("busy", "kept");
         assertThat(docker.failure("docker network rm busy")).contains("is in use by service");
-        assertThat(docker.failure("docker network create local")).contains("--driver overlay");
-        assertThat(docker.failure("docker network connect kept box")).contains("osmia network connect");
-        assertThat(docker.failure("docker network disconnect kept box")).contains("osmia network disconnect");
+        assertThat(docker.failure("docker network create -d macvlan local")).contains("--driver overlay");
+        assertThat(docker.failure("docker network connect kept box")).contains("No such container: box");
         docker.sh("docker service rm user; docker network rm busy kept");
     }
 

@@ -39,6 +39,20 @@ class OneHostIT {
     }
 
     @Nested
+    class Networks extends NetworkCases {
+        Networks() {
+            super(host);
+        }
+    }
+
+    @Nested
+    class Images extends ImageCases {
+        Images() {
+            super(host);
+        }
+    }
+
+    @Nested
     class Placement extends PlacementCases {
         Placement() {
             super(host);

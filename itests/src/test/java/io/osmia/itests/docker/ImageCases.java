@@ -1,0 +1,89 @@
+package io.osmia.itests.docker;
+
+import static io.osmia.itests.network.HostCluster.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.itests.harness.CommandInJvm;
+import io.osmia.itests.harness.Distribution;
+import io.osmia.itests.harness.Node;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Images on all nodes without a registry, and {@code osmia run}. */
+abstract class ImageCases {
+
+    private final OneHost host;
+    private final DockerHost docker;
+    private final Node manager;
+
+    ImageCases(OneHost host) {
+        this.host = host;
+        docker = host.docker();
+        manager = host.cluster().on(OneHost.DOCKER);
+    }
+
+    /** Awaited, since a read leaves out an engine that takes seconds. */
+    private void awaitNodes(String image, String nodes) {
+        await(nodes + " have " + image, () -> docker.call("GET", "/images/" + image + "/json", "").json()
+                .getAsJsonObject().get("Nodes").toString().replace("\"", "").equals(nodes));
+    }
+
+    @Test
+    void anImageReachesEveryNodeByBuildLoadAndPush() throws Exception {
+        Path context = Files.createDirectories(host.dir().resolve("context"));
+        Files.writeString(context.resolve("Dockerfile"), "FROM " + OneHost.IMAGE + "\nCMD [\"echo\", \"built\"]\n");
+        assertThat(docker.sh("DOCKER_BUILDKIT=0 docker build -t shop:1 " + context)).contains("n2: shop:1 copied");
+        assertThat(docker.sh("docker run --rm --network none -e constraint:node==n2 shop:1")).isEqualTo("built");
+        assertThat(docker
+                .sh("docker tag shop:1 shop:2; docker images --format '{{.Repository}}:{{.Tag}}' | grep shop | sort"))
+                .isEqualTo("shop:1\nshop:2");
+        awaitNodes("shop:2", "[n1,n2]");
+
+        Path archive = context.resolveSibling("shop.tar");
+        docker.sh("docker save -o " + archive + " shop:1; docker rmi shop:1 shop:2");
+        assertThat(docker.failure("docker image inspect shop:1")).contains("No such image");
+        assertThat(docker.sh("docker load -i " + archive)).contains("Loaded image", "n1: done", "n2: done");
+        assertThat(docker.failure("echo damaged | docker load")).contains("n1: ", "n2: ");
+
+        host.engine(OneHost.PODMAN).sh("docker rmi docker.io/library/shop:1");
+        awaitNodes("shop:1", "[n1]");
+        String engine = host.engines().getFirst().socket().toString();
+        assertThat(manager.cli("image", "push", "--engine", engine, "shop:1").out())
+                .isEqualTo("n1: present\nn2: copied\n");
+        awaitNodes("shop:1", "[n1,n2]");
+        assertThat(manager.cli("image", "push", "--engine", engine, "shop:3").err()).contains("has the image shop:3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"n1 " + OneHost.IMAGE, "n2 " + OneHost.IMAGE, "n2 osmia/host"})
+    void osmiaRunHasTheInputOutputAndExitCodeOfItsProgram(String nodeAndImage) throws Exception {
+        String[] words = nodeAndImage.split(" ", -1);
+        assertThat(CommandInJvm.run("no line end", manager.socket(), "run", "--rm", "-i", "--name", "once", "-e", "A=b",
+                "--constraint", "node.hostname==" + words[0], words[1], "sh", "-c", "cat; echo $A >&2; exit 7"))
+                .isEqualTo(new Distribution.Result(7, "no line end", "b\n"));
+        assertThat(docker.sh("docker service ls -q --filter name=once")).isEmpty();
+        assertThat(host.engine(words[0].equals("n1") ? 1 : 2).sh("docker ps -a")).doesNotContain("once");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {OneHost.IMAGE, "osmia/host"})
+    void aSignalToOsmiaRunEndsItsProgram(String image) throws Exception {
+        Process run = new ProcessBuilder(Stream.concat(
+                Stream.of(Distribution.launcher(), "--socket", manager.socket().toString(), "run", "--rm", "--name"),
+                List.of("ended", image, "sh", "-c", "trap exit TERM; echo up; sleep 100000 & wait").stream()).toList())
+                .redirectErrorStream(true).start();
+        try {
+            assertThat(run.inputReader().readLine()).isEqualTo("up");
+            run.toHandle().destroy();
+            assertThat(run.waitFor()).isIn(130, 143);
+        } finally {
+            run.destroyForcibly();
+        }
+        await("nothing is left", () -> docker
+                .sh("docker service ls -q --filter name=ended; docker ps -aq --filter name=ended").isEmpty());
+    }
+}

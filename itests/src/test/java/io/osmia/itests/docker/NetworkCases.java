@@ -1,0 +1,106 @@
+package io.osmia.itests.docker;
+
+import static io.osmia.itests.network.HostCluster.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Containers in networks of the cluster, and their named volumes. */
+abstract class NetworkCases {
+
+    /** Answers each connection to port 80 with the host name. */
+    private static final String SERVER = " " + OneHost.IMAGE + " nc -ll -p 80 -e hostname";
+
+    private static final String PAUSES = "docker ps -aq --filter label=io.osmia.container.network";
+
+    private final OneHost host;
+    private final DockerHost docker;
+
+    NetworkCases(OneHost host) {
+        this.host = host;
+        docker = host.docker();
+    }
+
+    private void awaitAnswer(String container, String server, String answer) {
+        await(container + " reaches " + server,
+                () -> docker.attempt("docker exec " + container + " nc " + server + " 80").out().equals(answer + "\n"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {OneHost.DOCKER, OneHost.PODMAN})
+    void aContainerHasItsAddressFromTheFirstInstructionOfEachStart(int node) throws Exception {
+        String name = "first" + node;
+        String address = "10.6" + node + ".0.50";
+        docker.sh("docker network create --subnet 10.6" + node + ".0.0/24 " + name);
+        String run = " --name " + name + " --network " + name + " --ip " + address + " -e constraint:node==n" + node
+                + " " + OneHost.IMAGE + " ip -o addr show eth0";
+        assertThat(docker.sh("docker run" + run)).contains(address + "/24");
+        assertThat(docker.sh("docker start -a " + name)).contains(address + "/24");
+        assertThat(docker.failure("docker run" + run.replace("--name ", "--name other")))
+                .contains("no free address " + address);
+        assertThat(docker.failure("docker network rm " + name)).contains("in use by container " + name);
+
+        assertThat(docker.sh("docker rm " + name + "; docker run --rm" + run)).contains(address + "/24");
+        docker.sh("docker network rm " + name);
+        await("the pause containers are gone", () -> host.engine(node).sh(PAUSES).isEmpty());
+    }
+
+    @Test
+    void containersAndServicesFindEachOtherWhileTheyShareANetwork() throws Exception {
+        docker.sh("docker network create front; docker network create -d overlay --attachable back");
+        docker.sh("docker service create -d --no-resolve-image --name api --hostname api-task --network back"
+                + " --stop-signal KILL" + SERVER);
+        docker.sh("docker run -d --name db -h db-host --network back --network-alias store -p 8088:80"
+                + " -e constraint:node==n2" + SERVER);
+        docker.sh("docker run -d --name web -h web-host --network front -e constraint:node==n1" + SERVER);
+        docker.sh("docker run -d --name guest -e constraint:node==n1" + SERVER);
+        awaitAnswer("db", "api", "api-task");
+        awaitAnswer("db", "db", "db-host");
+        assertThat(docker.sh("docker exec guest nc $(docker port db 80 | head -1 | tr : ' ')")).isEqualTo("db-host");
+        assertThat(docker.sh("docker ps --filter name=db --format '{{.Networks}} {{.Ports}}'"))
+                .contains("back", ":8088->80/tcp");
+        assertThat(docker.attempt("docker exec web nc store 80").err()).contains("bad address");
+
+        docker.sh("docker network connect --alias shop back web; docker network connect back guest");
+        awaitAnswer("web", "store", "db-host");
+        awaitAnswer("web", "api", "api-task");
+        awaitAnswer("db", "shop", "web-host");
+        awaitAnswer("guest", "db", "db-host");
+        assertThat(docker.sh("docker network inspect -f '{{range .Containers}}{{.Name}} {{end}}' back").split(" "))
+                .contains("db", "web", "guest");
+        docker.sh("docker restart -t 0 guest; docker rename db db2");
+        awaitAnswer("guest", "db2", "db-host");
+
+        docker.sh("docker network disconnect back web; docker network disconnect back guest");
+        assertThat(docker.sh("docker exec web ip -o addr")).contains("eth0").doesNotContain("eth1");
+        assertThat(docker.sh("docker exec guest ip -o addr; docker exec guest cat /etc/resolv.conf"))
+                .doesNotContain("osm0", "127.0.0.11");
+        assertThat(docker.failure("docker network disconnect back web")).contains("is not connected");
+        assertThat(docker.failure("docker run --network nowhere" + SERVER)).contains("network nowhere not found");
+        docker.sh("docker rm -f db2 web guest; docker service rm api");
+        for (int node : List.of(OneHost.DOCKER, OneHost.PODMAN)) {
+            await("the pause containers are gone", () -> host.engine(node).sh(PAUSES).isEmpty());
+        }
+    }
+
+    @Test
+    void containersLandOnTheNodeOfTheirVolume() throws Exception {
+        String run = "docker run --rm --network none -v notes:/data ";
+        String inspect = "docker volume inspect -f '{{.Labels.owner}} {{.Status.Node}}' notes";
+        docker.sh("docker volume create --label owner=anna notes");
+        assertThat(docker.sh(inspect)).isEqualTo("anna");
+        docker.sh(run + "-e constraint:node==n2 " + OneHost.IMAGE + " sh -c 'echo kept > /data/note'");
+        assertThat(docker.sh(inspect)).isEqualTo("anna n2");
+        assertThat(docker.sh(run + "-e constraint:node==~n1 " + OneHost.IMAGE + " cat /data/note")).isEqualTo("kept");
+        await("it is listed", () -> docker.sh("docker volume ls -q --filter label=owner").equals("notes"));
+        assertThat(host.engine(OneHost.DOCKER).sh("docker volume ls -q")).doesNotContain("notes");
+
+        host.engine(OneHost.DOCKER).sh("docker volume create elsewhere");
+        assertThat(docker.failure(run + "-v elsewhere:/more " + OneHost.IMAGE + " true"))
+                .contains("notes is on n2, elsewhere is on n1");
+        assertThat(docker.sh("docker volume rm notes elsewhere >/dev/null; docker volume ls -q"))
+                .doesNotContain("notes");
+    }
+}
