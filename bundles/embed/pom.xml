@@ -23,6 +23,7 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-ca</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-client</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-control</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-dashboard</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-dispatcher</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-docker-api</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-listener</artifactId></dependency>
@@ -58,9 +59,6 @@
 
   <build>
     <plugins>
-      <plugin>
-        <artifactId>maven-source-plugin</artifactId>
-      </plugin>
       <plugin>
         <artifactId>maven-javadoc-plugin</artifactId>
         <configuration>

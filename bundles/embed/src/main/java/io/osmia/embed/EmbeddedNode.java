@@ -22,12 +22,12 @@ public final class EmbeddedNode implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(EmbeddedNode.class);
 
-    private static final Duration CLOSE_BOUND = Duration.ofSeconds(30);
+    private static final Duration CLOSE_BOUND = Duration.ofMinutes(1);
     private static final Duration FOREVER = ChronoUnit.FOREVER.getDuration();
 
     private final StateFeed feed = new StateFeed();
     private final NodeServices services = new NodeServices(feed);
-    private final OsmiaClient client = OsmiaClient.over(services);
+    private final OsmiaClient client = OsmiaClient.over(services).retryingFor(OsmiaClient.RETRY_TIME);
     private final Path stateDir;
     private final Thread thread;
 
@@ -35,7 +35,7 @@ public final class EmbeddedNode implements AutoCloseable {
         StateDirectory directory = lock(setup.stateDir());
         stateDir = directory.path();
         listeners.forEach(feed::listen);
-        thread = Thread.ofPlatform().name("osmia-node").daemon(false).inheritInheritableThreadLocals(false)
+        thread = Thread.ofPlatform().name("osmia-node").daemon(false)
                 .unstarted(() -> run(setup, directory));
         // The node's threads inherit this. JLine and other libraries look up providers through the context class loader, and
         // must not find those of the program.
@@ -98,7 +98,8 @@ public final class EmbeddedNode implements AutoCloseable {
 
     /**
      * A client with all rights, whose calls stay in this process; a follower forwards changes to the leader. It stays valid when
-     * the node's role changes, and need not be closed. Its calls fail with {@code UNAVAILABLE} while the node is no manager.
+     * the node's role changes, and need not be closed. It repeats calls while the cluster has no leader. On a worker, and after
+     * the node's end, calls fail with {@code FAILED_PRECONDITION}.
      */
     public OsmiaClient client() {
         return client;
@@ -152,7 +153,7 @@ public final class EmbeddedNode implements AutoCloseable {
     }
 
     /**
-     * Stops the node, and waits until it has ended and its listeners and leader tasks have returned, at most 30 s for each. Its
+     * Stops the node, and waits until it has ended and its listeners and leader tasks have returned, at most a minute for each. Its
      * workloads run on unless {@link NodeBuilder#stopTasksOnClose()} was chosen. The node stays a member of its cluster.
      */
     @Override

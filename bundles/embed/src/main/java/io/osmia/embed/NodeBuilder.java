@@ -200,6 +200,9 @@ public final class NodeBuilder {
                 throw new NodeException("the plugin " + jar + " is no jar file; name the jar that its build made");
             }
         }
+        if (installation == null) {
+            LibraryCheck.run();
+        }
         Path stateDir = Path.of(dir).toAbsolutePath().normalize();
         return new EmbeddedNode(
                 new NodeSetup(stateDir, checkedFlags(stateDir), settings, objects, jars, installation), listeners);

@@ -11,9 +11,14 @@ import io.osmia.embed.NodeState.Role;
 import io.osmia.embed.internal.RefusedCall;
 import io.osmia.roles.Endpoints;
 import io.osmia.roles.Leadership;
+import io.osmia.roles.Membership;
 import io.osmia.roles.NodeOwner;
+import io.osmia.roles.ReadBarrier;
 import io.osmia.roles.WorkerRole;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
@@ -23,12 +28,20 @@ import org.osgi.util.tracker.ServiceTracker;
 /** Derives the state of a node from its role services, and passes calls to the API that it has at the moment. */
 final class NodeServices extends Channel implements NodeOwner {
 
+    private static final Executor SOON =
+            CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
+
     private final StateFeed feed;
+    private volatile @Nullable Membership membership;
     // the following are guarded by this
     private String id = "";
     private boolean leads;
     private boolean registered;
     private boolean hasPlugins;
+    /** Present while the node has a store. */
+    private @Nullable ReadBarrier barrier;
+    /** Whether that store has reached the leader's once, as a member of the raft group. */
+    private boolean caughtUp;
     private @Nullable Endpoints endpoints;
     private @Nullable ManagedChannel channel;
 
@@ -41,6 +54,12 @@ final class NodeServices extends Channel implements NodeOwner {
         context.registerService(NodeOwner.class, this, null);
         track(context, WorkerRole.class, worker -> id = worker.map(WorkerRole::nodeId).orElse(""));
         track(context, Leadership.class, leadership -> leads = leadership.isPresent());
+        track(context, Membership.class, now -> membership = now.orElse(null));
+        track(context, ReadBarrier.class, now -> {
+            barrier = now.orElse(null);
+            caughtUp = false;
+            now.ifPresent(this::catchUpSoon);
+        });
         track(context, Endpoints.class, this::serve);
     }
 
@@ -62,6 +81,26 @@ final class NodeServices extends Channel implements NodeOwner {
         }.open();
     }
 
+    private void catchUpSoon(ReadBarrier asked) {
+        SOON.execute(() -> asked.linearizable().whenCompleteAsync((passed, failure) -> {
+            boolean member = failure == null && isMember();
+            update(() -> {
+                if (barrier == asked) {
+                    caughtUp = member;
+                    if (!member) {
+                        catchUpSoon(asked);
+                    }
+                }
+            });
+        }, Thread::startVirtualThread));
+    }
+
+    private boolean isMember() {
+        Membership group = membership;
+        String own = feed.state().id();
+        return group != null && group.members().stream().anyMatch(member -> member.nodeId().equals(own));
+    }
+
     private void serve(Optional<Endpoints> now) {
         if (channel != null) {
             channel.shutdown();
@@ -73,13 +112,13 @@ final class NodeServices extends Channel implements NodeOwner {
     private synchronized void update(Runnable change) {
         change.run();
         feed.role(role(), id);
-        if (registered && hasPlugins) {
+        if (registered && hasPlugins && (barrier == null || caughtUp)) {
             feed.enter(Phase.READY, "");
         }
     }
 
     private Role role() {
-        if (endpoints != null) {
+        if (endpoints != null && caughtUp) {
             return leads ? Role.LEADER : Role.MANAGER;
         }
         return id.isEmpty() ? Role.NONE : Role.WORKER;
@@ -119,9 +158,12 @@ final class NodeServices extends Channel implements NodeOwner {
     @Override
     public <Q, A> ClientCall<Q, A> newCall(MethodDescriptor<Q, A> method, CallOptions options) {
         ManagedChannel open = channel();
-        return open == null
-                ? new RefusedCall<>(Status.UNAVAILABLE.withDescription(whyNoApi()))
-                : open.newCall(method, options);
+        if (open != null) {
+            return open.newCall(method, options);
+        }
+        // Clients repeat a call after UNAVAILABLE, which helps only during the start.
+        Status status = feed.state().phase() == Phase.STARTING ? Status.UNAVAILABLE : Status.FAILED_PRECONDITION;
+        return new RefusedCall<>(status.withDescription(whyNoApi()));
     }
 
     /** Why the node accepts no calls at the moment. */

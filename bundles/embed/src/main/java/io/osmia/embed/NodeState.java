@@ -26,7 +26,7 @@ public record NodeState(Phase phase, Role role, String id, String failure) {
         /** The node has no certificate yet, or has stopped. */
         NONE,
         WORKER,
-        /** A manager whose API is open. */
+        /** A member of the raft group whose store has caught up with the leader's; until then a manager counts as a worker. */
         MANAGER,
         LEADER
     }

@@ -27,10 +27,11 @@ public final class NodeLifecycle {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeLifecycle.class);
 
-    /** Time for stopping tasks; it leaves the store some time to close within {@link #STOP_BOUND}. */
+    /** Time for stopping tasks; it leaves the store some time to close within the launcher's limit. */
     private static final Duration TASKS_BOUND = Duration.ofSeconds(6);
 
-    private static final Duration STOP_BOUND = Duration.ofSeconds(10);
+    /** Long, because in a process that goes on, an abandoned node keeps its ports and files. The launcher ends earlier. */
+    private static final Duration STOP_BOUND = Duration.ofMinutes(1);
 
     private final BundleContext context;
     private final Settings settings;

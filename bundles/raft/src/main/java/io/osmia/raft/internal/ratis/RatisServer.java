@@ -341,7 +341,7 @@ public final class RatisServer {
         try {
             LogWriter writer = new LogWriter(server.getDivision(group).getRaftLog());
             Thread.ofVirtual().name("raft-log-end").start(() -> writer.endWith(closer));
-        } catch (IOException e) {
+        } catch (IOException | IllegalStateException e) {
             LOG.debug("raft: there is no log to close", e);
         } catch (ReflectiveOperationException e) {
             LOG.warn("raft: closing takes up to a second longer: {}", e.toString());
