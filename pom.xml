@@ -75,6 +75,7 @@
     <module>strategies/spread</module>
     <!-- last: they see all others -->
     <module>bundles/embed</module>
+    <module>bundles/sdk/junit</module>
     <module>bundles/testing/simulation</module>
     <module>distribution</module>
     <module>itests</module>
@@ -209,7 +210,6 @@
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-network</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dnsjava</groupId><artifactId>dnsjava</artifactId><version>${dnsjava.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-distribution</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-embed</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-engines</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-executor-docker</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-executor-podman</artifactId><version>${project.version}</version></dependency>

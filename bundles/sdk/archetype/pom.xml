@@ -17,6 +17,7 @@
   <!-- For the tests, which compile the template and run its tests. -->
   <dependencies>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-api</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-junit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-tck</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.osgi</groupId><artifactId>osgi.core</artifactId><scope>test</scope></dependency>

@@ -23,6 +23,7 @@
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-checks</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-embed</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.osmia</groupId><artifactId>osmia-junit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-tck</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>1.0.0</version></dependency>
       <dependency><groupId>org.osgi</groupId><artifactId>osgi.annotation</artifactId><version>8.1.0</version></dependency>

@@ -10,4 +10,13 @@
   </parent>
 
   <artifactId>${artifactId}-strategy</artifactId>
+
+  <dependencies>
+    <!-- Runs a cluster inside a test. -->
+    <dependency>
+      <groupId>io.osmia</groupId>
+      <artifactId>osmia-junit</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
 </project>

@@ -63,6 +63,9 @@ class LayersTest {
             Map.entry("node", Set.of("agent", "ca", "raft", "roles", "store", "text", "transport", "wire")),
             // It locks the state directory before the framework exists.
             Map.entry("embed", Set.of("api", "client", "raft", "roles", "text", "wire")),
+            // The kits for the tests of other projects: on the class path here, but no part of a node.
+            Map.entry("tck", Set.of("api", "checks")),
+            Map.entry("junit", Set.of("client", "embed", "tck", "wire")),
             // The launcher has commands for the directory of a stopped node and for its machine.
             Map.entry("launcher", Set.of("ca", "embed", "network", "raft", "roles", "text", "wire")),
             Map.entry("client", Set.of("text", "transport", "wire")),

@@ -1,7 +1,9 @@
 package io.osmia.archetype;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+import io.osmia.embed.Osmia;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -44,14 +46,25 @@ class TemplateTest {
     @CsvSource({"strategy, RoomiestStrategyTest", "constraint, TierConstraintsTest", "executor, FileExecutorTest",
         "metric, BacklogMetricTest"})
     void thePluginCompilesAndPassesItsTests(String module, String test) throws Exception {
+        assertThat(passedTests(module, test)).isGreaterThan(1);
+    }
+
+    @Test
+    void theStrategyWorksInACluster() throws Exception {
+        assumeTrue(Osmia.class.getProtectionDomain().getCodeSource().getLocation().getPath().endsWith(".jar"),
+                "a node needs its bundles as jars, which the phase package makes");
+        assertThat(passedTests("strategy", "RoomiestStrategyClusterTest")).isOne();
+    }
+
+    private long passedTests(String module, String test) throws Exception {
         Path classes = compile(module);
         try (URLClassLoader loader =
                 new URLClassLoader(new URL[] {classes.toUri().toURL()}, TemplateTest.class.getClassLoader())) {
             TestExecutionSummary summary = run(loader.loadClass("com.example.acme." + test));
             StringWriter failures = new StringWriter();
             summary.printFailuresTo(new PrintWriter(failures));
-            assertThat(summary.getTestsFailedCount()).as("%s", failures).isZero();
-            assertThat(summary.getTestsSucceededCount()).as("tests").isGreaterThan(1);
+            assertThat(summary.getTotalFailureCount()).as("%s", failures).isZero();
+            return summary.getTestsSucceededCount();
         }
     }
 

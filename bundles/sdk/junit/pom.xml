@@ -1,0 +1,31 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.osmia</groupId>
+    <artifactId>osmia</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>osmia-junit</artifactId>
+  <name>osmia-junit</name>
+  <description>A JUnit 5 extension that runs a cluster in the test's JVM.</description>
+
+  <!-- Compile scope, so that vendors who use this module for their tests get its dependencies too. -->
+  <dependencies>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-embed</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-tck</artifactId></dependency>
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>compile</scope></dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-javadoc-plugin</artifactId>
+      </plugin>
+    </plugins>
+  </build>
+</project>
