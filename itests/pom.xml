@@ -19,6 +19,9 @@
     <maven.source.skip>true</maven.source.skip>
     <!-- If true, tests fail instead of being skipped when the machine lacks a command. -->
     <osmia.requireEngines>false</osmia.requireEngines>
+    <host.grpc>1.86.0</host.grpc>
+    <host.netty>4.2.17.Final</host.netty>
+    <host.protobuf>4.37.1</host.protobuf>
   </properties>
 
   <!-- Every module, so that the architecture tests see every class. -->
@@ -43,6 +46,7 @@
     <!-- Not used as a library: the tests run the assembled distribution. -->
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-distribution</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-embed</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-junit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-engines</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-executor-docker</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-executor-podman</artifactId><scope>test</scope></dependency>
@@ -87,13 +91,59 @@
   <build>
     <plugins>
       <plugin>
+        <!-- The libraries of a program that embeds a node and has other versions than Osmia; see GuestIT. -->
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>host-libraries</id>
+            <phase>pre-integration-test</phase>
+            <goals><goal>copy</goal></goals>
+            <configuration>
+              <silent>true</silent>
+              <outputDirectory>${project.build.directory}/host-libraries</outputDirectory>
+              <artifactItems>
+                <artifactItem><groupId>io.grpc</groupId><artifactId>grpc-api</artifactId><version>${host.grpc}</version></artifactItem>
+                <artifactItem><groupId>io.grpc</groupId><artifactId>grpc-core</artifactId><version>${host.grpc}</version></artifactItem>
+                <artifactItem><groupId>io.grpc</groupId><artifactId>grpc-inprocess</artifactId><version>${host.grpc}</version></artifactItem>
+                <artifactItem><groupId>io.grpc</groupId><artifactId>grpc-netty</artifactId><version>${host.grpc}</version></artifactItem>
+                <artifactItem><groupId>io.grpc</groupId><artifactId>grpc-protobuf</artifactId><version>${host.grpc}</version></artifactItem>
+                <artifactItem><groupId>io.grpc</groupId><artifactId>grpc-protobuf-lite</artifactId><version>${host.grpc}</version></artifactItem>
+                <artifactItem><groupId>io.grpc</groupId><artifactId>grpc-services</artifactId><version>${host.grpc}</version></artifactItem>
+                <artifactItem><groupId>io.grpc</groupId><artifactId>grpc-stub</artifactId><version>${host.grpc}</version></artifactItem>
+                <artifactItem><groupId>io.grpc</groupId><artifactId>grpc-util</artifactId><version>${host.grpc}</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-buffer</artifactId><version>${host.netty}</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-codec-base</artifactId><version>${host.netty}</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-codec-compression</artifactId><version>${host.netty}</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-codec-http</artifactId><version>${host.netty}</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-codec-http2</artifactId><version>${host.netty}</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-codec-socks</artifactId><version>${host.netty}</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-common</artifactId><version>${host.netty}</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-handler</artifactId><version>${host.netty}</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-handler-proxy</artifactId><version>${host.netty}</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-resolver</artifactId><version>${host.netty}</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport</artifactId><version>${host.netty}</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport-native-unix-common</artifactId><version>${host.netty}</version></artifactItem>
+                <artifactItem><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><version>${host.protobuf}</version></artifactItem>
+                <artifactItem><groupId>com.google.protobuf</groupId><artifactId>protobuf-java-util</artifactId><version>${host.protobuf}</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-common</artifactId><version>4.1.124.Final</version><outputDirectory>${project.build.directory}/too-old</outputDirectory></artifactItem>
+                <artifactItem><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><version>3.25.5</version><outputDirectory>${project.build.directory}/too-old</outputDirectory></artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
+          <!-- For nodes in the JVM of the tests; the reasons stand at OSMIA_NODE_OPTS. -->
+          <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Djdk.net.hosts.file=/etc/hosts --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</argLine>
           <forkCount>${test.forks}</forkCount>
           <!-- The same order on every machine, in which both processes have work until the end. -->
           <runOrder>reversealphabetical</runOrder>
           <systemPropertyVariables>
             <osmia.requireEngines>${osmia.requireEngines}</osmia.requireEngines>
+            <slf4j.provider>org.slf4j.jul.JULServiceProvider</slf4j.provider>
+            <slf4j.internal.verbosity>WARN</slf4j.internal.verbosity>
             <osmia.home>${project.basedir}/../distribution/target/osmia</osmia.home>
             <!-- The local Maven repository, from which VendorProject gets what is not Osmia's. -->
             <osmia.repository>${settings.localRepository}</osmia.repository>

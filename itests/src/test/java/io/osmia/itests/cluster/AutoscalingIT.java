@@ -26,7 +26,7 @@ class AutoscalingIT {
 
     @Test
     void aServiceGrowsAndShrinksWithItsProcessorLoad() throws Exception {
-        try (Cluster cluster = Cluster.in(dir)) {
+        try (Cluster cluster = Cluster.inJvm(dir)) {
             Node manager = cluster.found("m1");
             Node worker = cluster.joinWorker("w1", "--listen-metrics", "127.0.0.1:0");
             Path work = Files.createFile(dir.resolve("work"));
@@ -53,7 +53,7 @@ class AutoscalingIT {
                     .containsPattern("(?s)2 +1 +cpu .* of 2 %.*1 +2 +cpu ");
             assertThat(manager.cli("service", "scale", "web=3").err()).contains("scales between 1 and 2 replicas");
 
-            worker.kill();
+            worker.terminate();
             assertThat(manager.cli("node", "top").out()).containsPattern("web\\.\\d +\\S+ +- +- .* the node ");
         }
     }

@@ -28,7 +28,7 @@ class ClusterLogsIT {
     @Test
     @DisplayName("rule 9.1: logs of two nodes in one stream, also when one of them is killed")
     void theOutputOfAllNodesIsInOneStream() throws Exception {
-        try (Cluster cluster = Cluster.in(dir)) {
+        try (Cluster cluster = Cluster.inJvm(dir)) {
             Node manager = cluster.found("node-1");
             Node worker = cluster.joinWorker("node-2");
             cluster.awaitAllReady();
@@ -47,7 +47,7 @@ class ClusterLogsIT {
             Process following = follow(followed, command(cluster, manager, "--follow", "--tail", "1"));
             try {
                 awaitText(followed, "talk\\.\\d@node-2❯ goes on\n");
-                worker.kill();
+                worker.terminate();
                 awaitText(followed, "(?s)talk\\.1@node-1❯ .*talk\\.2@node-1❯ |talk\\.2@node-1❯ .*talk\\.1@node-1❯ ");
                 assertThat(following.isAlive()).isTrue();
             } finally {

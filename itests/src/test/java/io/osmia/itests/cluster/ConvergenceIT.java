@@ -36,7 +36,7 @@ class ConvergenceIT {
 
     @Test
     void aStreamOutlastsAChangeOfLeaderAndAViewerWaitsWithTheClientAlone() throws Exception {
-        try (Cluster cluster = Cluster.in(dir)) {
+        try (Cluster cluster = Cluster.inJvm(dir)) {
             Node first = cluster.found("node-1");
             Node second = cluster.joinManager("node-2");
             cluster.awaitAllReady();

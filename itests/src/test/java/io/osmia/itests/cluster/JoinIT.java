@@ -58,10 +58,10 @@ class JoinIT {
 
     @BeforeAll
     static void startClusters() throws Exception {
-        cluster = Cluster.in(dir);
+        cluster = Cluster.inJvm(dir);
         manager = cluster.found("m1");
         tokens = cluster.tokens();
-        other = Cluster.in(Files.createDirectory(dir.resolve("other")));
+        other = Cluster.inJvm(Files.createDirectory(dir.resolve("other")));
         other.found("m1");
     }
 
@@ -79,7 +79,7 @@ class JoinIT {
 
     @Test
     void whatIsNoTokenEndsTheNodeAtOnce() throws Exception {
-        try (Node node = cluster.newcomer("no-token", "SWMTKN-1-short")) {
+        try (Node node = cluster.newcomer("no-token", "SWMTKN-1-short").inJvm(false)) {
             node.launch();
             assertThat(node.awaitEnd(Node.SOON)).isNotZero();
             assertThat(node.logText()).contains("invalid join token");
@@ -178,7 +178,7 @@ class JoinIT {
         stranger.terminate();
         try (Node moved = cluster.newcomer("moved", tokens.getWorker())) {
             copy(stranger.stateDir(), moved.stateDir());
-            moved.launch();
+            moved.inJvm(false).launch();
             assertThat(moved.awaitEnd(Node.SOON)).isNotZero();
             assertThat(moved.logText()).doesNotContain("\n\tat ");
         }
@@ -226,7 +226,7 @@ class JoinIT {
     @DisplayName("a clock that is 2 hours behind: the newcomer says both times, the manager that it was not trusted")
     void aNewcomerWhoseClockIsWrongIsToldSo() throws Exception {
         try (Node late = cluster.newcomer("late", tokens.getWorker())) {
-            Faketime.shift(late, "-2h").launch();
+            Faketime.shift(late.inJvm(false), "-2h").launch();
             assertThat(late.awaitEnd(Node.SOON)).isNotZero();
             assertThat(late.logText())
                     .containsPattern("not valid before .* UTC, and it is currently .* UTC here: check the clocks")
@@ -240,7 +240,7 @@ class JoinIT {
     void aMemberWhoseClockIsWrongIsToldSo() throws Exception {
         Node member = cluster.joinWorker("member");
         member.terminate();
-        Faketime.shift(member, "-2h").launch();
+        Faketime.shift(member.inJvm(false), "-2h").launch();
         assertThat(member.awaitEnd(Node.SOON)).isNotZero();
         assertThat(member.logText()).containsPattern("not valid before .* UTC, and it is currently .* UTC");
         member.close();

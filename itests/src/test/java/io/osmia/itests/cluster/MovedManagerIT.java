@@ -31,7 +31,7 @@ class MovedManagerIT {
     @Test
     @DisplayName("its new address reaches the member record, the other managers, a worker and a client")
     void aManagerIsFoundWhereItIsNow() throws Exception {
-        try (Cluster cluster = Cluster.in(dir)) {
+        try (Cluster cluster = Cluster.inJvm(dir)) {
             cluster.found("m1");
             cluster.joinManager("m2");
             cluster.joinManager("m3");
@@ -54,8 +54,8 @@ class MovedManagerIT {
             awaitForgotten(worker, before);
             assertServed(leader, now);
 
-            worker.kill();
-            leader.kill();
+            worker.terminate();
+            leader.terminate();
             // A node with --join-addr asks that manager first, so the flag is removed to test the known managers.
             worker.withoutFlag("--join-addr", cluster.apiAddress(cluster.node("m1")))
                     .withoutEnvironment("OSMIA_JOIN_TOKEN")

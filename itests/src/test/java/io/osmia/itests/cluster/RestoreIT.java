@@ -39,7 +39,7 @@ class RestoreIT {
     @Test
     @DisplayName("backup, all managers lost with their disks, restored as one: its worker is back, the tokens hold")
     void aClusterIsRestoredFromItsBackup() throws Exception {
-        try (Cluster cluster = Cluster.in(dir)) {
+        try (Cluster cluster = Cluster.inJvm(dir)) {
             Node first = cluster.found("m1");
             Node second = cluster.joinManager("m2");
             Node worker = cluster.joinWorker("w1");
@@ -80,7 +80,7 @@ class RestoreIT {
 
     /** Kills the node and deletes its files. */
     private static void lose(Node node) throws Exception {
-        node.kill();
+        node.terminate();
         try (Stream<Path> files = Files.walk(node.stateDir())) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);

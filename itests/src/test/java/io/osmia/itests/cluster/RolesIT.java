@@ -50,7 +50,7 @@ class RolesIT {
     @Test
     @DisplayName("the leader is demoted again and again, down to one manager; and promoted back")
     void theLeaderMayBeDemoted() throws Exception {
-        try (Cluster cluster = Cluster.in(dir)) {
+        try (Cluster cluster = Cluster.inJvm(dir)) {
             three(cluster);
             AskingAgain.create(() -> Services.create(cluster.node("m1"), "stays", 3, "sleep", "100000"));
             cluster.awaitRunning(3, Node.SOON);
@@ -146,13 +146,13 @@ class RolesIT {
     @Test
     @DisplayName("stopped, demoted while down, started: a worker by itself; no other may be demoted meanwhile")
     void aManagerThatWasDemotedWhileDownBecomesAWorker() throws Exception {
-        try (Cluster cluster = Cluster.in(dir)) {
+        try (Cluster cluster = Cluster.inJvm(dir)) {
             three(cluster);
             Node leader = cluster.leader();
             List<Node> others =
                     cluster.managers().stream().filter(node -> node != leader).toList();
             Node away = others.getFirst();
-            away.kill();
+            away.terminate();
             Awaitility.await("it is seen to be away")
                     .atMost(Node.SOON)
                     .until(() -> unreachable(leader, away));

@@ -34,12 +34,12 @@ class RootRotationIT {
     @Test
     @DisplayName("waits for a node that is down and ends when it is back; expired certificates after that")
     void theRotationWaitsForEveryNode() throws Exception {
-        try (Cluster cluster = Cluster.in(dir)) {
+        try (Cluster cluster = Cluster.inJvm(dir)) {
             Node manager = cluster.found("m1");
             Node worker = cluster.joinWorker("w1");
             Node late = cluster.joinWorker("w2");
             String formerToken = cluster.tokens().getWorker();
-            late.kill();
+            late.terminate();
 
             Pki.Root root = Pki.Root.named("second");
             rotateTo(manager, root);
@@ -61,7 +61,7 @@ class RootRotationIT {
     @DisplayName("several rotations in quick succession end at the last root; then a CA outside signs")
     void theLastRootWins() throws Exception {
         Pki.Root last = Pki.Root.named("last");
-        try (Cluster cluster = Cluster.in(dir);
+        try (Cluster cluster = Cluster.inJvm(dir);
                 CfsslServer outside = new CfsslServer(last)) {
             Node manager = cluster.found("m1");
             cluster.joinWorker("w1");
@@ -78,7 +78,7 @@ class RootRotationIT {
     }
 
     private static void anExpiredWorkerRenews(Cluster cluster, Node node, Pki.Root root) throws Exception {
-        node.kill();
+        node.terminate();
         expire(node, root);
         node.launch();
         Awaitility.await("a new certificate")
@@ -88,7 +88,7 @@ class RootRotationIT {
     }
 
     private static void anExpiredManagerNeedsToBeTold(Cluster cluster, Node manager, Pki.Root root) throws Exception {
-        manager.kill();
+        manager.terminate();
         expire(manager, root);
         manager.flag("--expired-grace", "0").launch();
         assertThat(manager.awaitEnd(Cluster.BOUND)).isNotZero();

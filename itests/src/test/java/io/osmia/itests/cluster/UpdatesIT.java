@@ -18,7 +18,7 @@ class UpdatesIT {
 
     @Test
     void aServiceWaitsForItsDependencyKeepsItsMinimumAndGoesBackInItsHistory() throws Exception {
-        try (Cluster cluster = Cluster.in(dir)) {
+        try (Cluster cluster = Cluster.inJvm(dir)) {
             cluster.found("m1");
             Node node = cluster.leader();
             succeed(node, "service create --name web --depends-on db --on-node-lost keep osmia/host sleep 1000");

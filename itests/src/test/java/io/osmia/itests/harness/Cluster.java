@@ -27,7 +27,7 @@ import java.util.function.Predicate;
 import org.awaitility.Awaitility;
 
 /**
- * The nodes of one cluster. Each is a process with its own state directory and fixed ports. With proxies, every node
+ * The nodes of one cluster. Each has its own state directory and fixed ports. With proxies, every node
  * advertises the addresses of its proxies, so that all traffic between nodes passes through them.
  */
 public final class Cluster implements AutoCloseable {
@@ -38,20 +38,27 @@ public final class Cluster implements AutoCloseable {
 
     private final Path dir;
     private final boolean proxied;
+    private final boolean inJvm;
     private final Map<String, Seat> seats = new LinkedHashMap<>();
     private final Map<Node, Fate> cut = new ConcurrentHashMap<>();
 
-    private Cluster(Path dir, boolean proxied) {
+    private Cluster(Path dir, boolean proxied, boolean inJvm) {
+        this.inJvm = inJvm;
         this.dir = dir;
         this.proxied = proxied;
     }
 
     public static Cluster in(Path dir) {
-        return new Cluster(dir, false);
+        return new Cluster(dir, false, false);
+    }
+
+    /** For tests that are not about signals, the launcher or crashes; see {@link Node#inJvm}. */
+    public static Cluster inJvm(Path dir) {
+        return new Cluster(dir, false, true);
     }
 
     public static Cluster behindProxies(Path dir) {
-        return new Cluster(dir, true);
+        return new Cluster(dir, true, false);
     }
 
     /** A node with its ports and proxies. */
@@ -109,7 +116,7 @@ public final class Cluster implements AutoCloseable {
             all.addAll(List.of("--advertise-raft-api", raftProxy.get().address()));
         }
         all.addAll(List.of(flags));
-        Node node = new Node(dir.resolve(name), all.toArray(String[]::new));
+        Node node = new Node(dir.resolve(name), all.toArray(String[]::new)).inJvm(inJvm);
         seats.put(name, new Seat(node, api, raft, apiProxy, raftProxy));
         return node;
     }
@@ -349,6 +356,7 @@ public final class Cluster implements AutoCloseable {
 
     @Override
     public void close() {
+        nodes().forEach(Node::beginStop);
         List<AutoCloseable> open = new ArrayList<>(nodes());
         open.addAll(proxies());
         Closing.all(open);

@@ -40,7 +40,7 @@ import java.util.logging.Logger;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
-/** One node in a separate process, with its state directory. */
+/** One node with its state directory, in a separate process unless {@link #inJvm} says otherwise. */
 public final class Node implements AutoCloseable {
 
     /**
@@ -70,7 +70,10 @@ public final class Node implements AutoCloseable {
     private String launcher = Distribution.launcher();
     private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final ManagedChannel channel;
+    private boolean inJvm;
+    // at most one of the two is set
     private @Nullable Process process;
+    private @Nullable JvmNode embedded;
 
     /** A node that allows host processes and uses a free port. */
     public Node(Path stateDir, String... more) {
@@ -147,6 +150,15 @@ public final class Node implements AutoCloseable {
         return this;
     }
 
+    /**
+     * Chooses for later starts whether the node runs in the test's JVM, which costs a fraction of a process. There it cannot be
+     * killed or frozen, has no executors for containers, and its log has the lines of all nodes of the JVM.
+     */
+    public Node inJvm(boolean wanted) {
+        inJvm = wanted;
+        return this;
+    }
+
     public Node withoutEnvironment(String name) {
         environment.remove(name);
         return this;
@@ -195,8 +207,14 @@ public final class Node implements AutoCloseable {
                 .getStatus();
     }
 
-    /** Starts the process without waiting for the node. */
-    public Process launch() throws IOException {
+    /** Starts the node without waiting for it. */
+    public void launch() throws IOException {
+        process = null;
+        embedded = null;
+        if (inJvm) {
+            embedded = new JvmNode(flags.subList(1, flags.size()), environment, log());
+            return;
+        }
         List<String> command = new ArrayList<>(before);
         command.add(launcher);
         command.addAll(flags);
@@ -205,9 +223,7 @@ public final class Node implements AutoCloseable {
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()))
                 .redirectError(ProcessBuilder.Redirect.appendTo(log().toFile()));
         builder.environment().putAll(environment);
-        Process started = builder.start();
-        process = started;
-        return started;
+        process = builder.start();
     }
 
     /** Starts the process and waits until the node is READY and answers. */
@@ -236,7 +252,7 @@ public final class Node implements AutoCloseable {
                 .pollInterval(Duration.ofMillis(20))
                 .until(() -> {
                     if (!isAlive()) {
-                        throw new AssertionError("node ended with " + process().exitValue() + ":\n" + logText());
+                        throw new AssertionError("node ended with " + awaitEnd(SOON) + ":\n" + logText());
                     }
                     return isReady();
                 });
@@ -254,7 +270,7 @@ public final class Node implements AutoCloseable {
 
     public Process process() {
         if (process == null) {
-            throw new IllegalStateException("not started");
+            throw new IllegalStateException("not started as a process");
         }
         return process;
     }
@@ -283,12 +299,27 @@ public final class Node implements AutoCloseable {
         }
     }
 
+    /** Whether the latest start was one of a process. */
+    boolean isProcess() {
+        return process != null;
+    }
+
+    /** Asks a node in this JVM to stop, and returns at once. */
+    void beginStop() {
+        if (embedded != null) {
+            embedded.beginStop();
+        }
+    }
+
     public boolean isAlive() {
-        return process != null && process.isAlive();
+        return embedded != null ? embedded.isAlive() : process != null && process.isAlive();
     }
 
     /** Waits for a process that is expected to end by itself; returns its exit code. */
     public int awaitEnd(Duration bound) throws IOException, InterruptedException {
+        if (embedded != null) {
+            return embedded.awaitEnd(bound);
+        }
         if (!process().waitFor(bound.toMillis(), TimeUnit.MILLISECONDS)) {
             throw new AssertionError("node still runs after " + bound + ":\n" + logText());
         }
@@ -297,6 +328,9 @@ public final class Node implements AutoCloseable {
 
     /** Stops the process with {@code kill -TERM}; returns the exit code. */
     public int terminate() throws InterruptedException {
+        if (embedded != null) {
+            return embedded.stop();
+        }
         process().destroy();
         if (!process().waitFor(30, TimeUnit.SECONDS)) {
             throw new AssertionError("node does not stop");
@@ -354,6 +388,8 @@ public final class Node implements AutoCloseable {
         try {
             if (process != null) {
                 kill(); // also ends a frozen process
+            } else if (embedded != null) {
+                embedded.stop();
             }
         } finally {
             HostProcesses.killAll(stateDir);

@@ -46,7 +46,7 @@ public final class NodeLogs
 
         @Override
         public void onTimeout(TimeoutEvent event) {
-            NODES.values().stream().filter(Node::isAlive).forEach(node -> {
+            NODES.values().stream().filter(Node::isProcess).filter(Node::isAlive).forEach(node -> {
                 try {
                     Files.writeString(node.log(), Jcmd.threads(node.process()), StandardOpenOption.APPEND);
                 } catch (IOException e) {
