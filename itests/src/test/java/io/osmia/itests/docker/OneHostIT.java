@@ -60,6 +60,13 @@ class OneHostIT {
     }
 
     @Nested
+    class Routes extends ContainerRouteCases {
+        Routes() {
+            super(host);
+        }
+    }
+
+    @Nested
     class Tasks extends TaskContainerCases {
         Tasks() {
             super(host);
