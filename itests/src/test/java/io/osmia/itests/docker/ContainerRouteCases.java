@@ -51,7 +51,7 @@ abstract class ContainerRouteCases {
                 .isEqualTo("terminal");
         assertThat(docker.sh(c + "docker diff $c")).contains("A /mark");
         assertThat(docker.sh(c + "docker export $c | tar t").lines()).contains("mark");
-        assertThat(docker.sh(c + "docker commit $c localhost/routed:1")).startsWith("sha256:");
+        assertThat(docker.sh(c + "docker commit $c localhost/routed:1")).matches("(sha256:)?[0-9a-f]{64}");
         assertThat(docker.failure(c + "docker update -m 1g $c")).contains("reserved on the node");
         assertThat(docker.sh(c + "docker stop -t 0 $c; state; docker wait $c; docker logs $c; docker start $c; state")
                 .lines()).containsExactly(name, "exited", "137", "hello", name, "running");

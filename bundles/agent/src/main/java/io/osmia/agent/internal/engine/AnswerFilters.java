@@ -1,17 +1,22 @@
 package io.osmia.agent.internal.engine;
 
+import com.google.common.primitives.Ints;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
-import io.osmia.wire.engine.EngineRoute;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.osmia.EngineInput.Rights;
+import io.osmia.wire.osmia.EngineRequest;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Removes from the engine's answers the containers that are hidden, and the values that a viewer may not read. Adds the networks of the cluster. */
+/**
+ * Changes the engine's answers: removes hidden containers and the values that a viewer may not read, adds the networks of the
+ * cluster, and mends an exit code.
+ */
 final class AnswerFilters {
 
     /** Changes one JSON document of an answer. */
@@ -24,9 +29,9 @@ final class AnswerFilters {
     private AnswerFilters() {}
 
     /** Empty if the answer passes unchanged. */
-    static Optional<Filter> of(EngineRoute route, NodeEngine.Current node, Rights rights) {
+    static Optional<Filter> of(RequestGate.Admitted admitted, NodeEngine.Current node, Rights rights) {
         ContainerScope scope = node.scope();
-        return Optional.ofNullable(switch (route.name()) {
+        return Optional.ofNullable(switch (admitted.route().name()) {
             case "GET /containers/json" -> list -> {
                 if (list instanceof JsonArray containers) {
                     containers.asList().removeIf(container -> !scope.shows(GoJson.member(container, "Labels")));
@@ -34,14 +39,41 @@ final class AnswerFilters {
                 return true;
             };
             case "GET /events" -> event -> !GoJson.text(event, "Type").equals("container")
-                    || scope.shows(GoJson.member(GoJson.member(event, "Actor"), "Attributes"));
+                    || scope.shows(attributes(event));
             case "GET /containers/{}/json" -> container -> {
                 node.networks().amend(node, container);
                 return rights != Rights.VIEW || hideEnvironment(container);
             };
             case "GET /networks/{}" -> network -> hideMembers(network, scope);
+            case "POST /containers/{}/wait" -> node.build().startsWith("podman") && awaitsRemoval(admitted.request())
+                    ? exitCodeFromEvents(node.engine(), admitted.request().getPath().split("/", -1)[2])
+                    : null;
             default -> null;
         });
+    }
+
+    private static boolean awaitsRemoval(EngineRequest wait) {
+        return wait.getQueryList().stream().anyMatch(parameter -> parameter.getValue().equals("removed"));
+    }
+
+    /** Podman 4.3 answers a wait for the removal with 0, so that every {@code docker run --rm} would succeed. */
+    private static Filter exitCodeFromEvents(LocalEngine engine, String containerId) {
+        Instant begun = Instant.now();
+        return exit -> {
+            if (exit instanceof JsonObject result && GoJson.number(result, "StatusCode") == 0) {
+                for (JsonElement event : engine.events(containerId, begun)) {
+                    Integer code = Ints.tryParse(GoJson.text(attributes(event), "exitCode"));
+                    if (code != null) {
+                        result.addProperty("StatusCode", code);
+                    }
+                }
+            }
+            return true;
+        };
+    }
+
+    private static JsonElement attributes(JsonElement event) {
+        return GoJson.member(GoJson.member(event, "Actor"), "Attributes");
     }
 
     private static boolean hideMembers(JsonElement network, ContainerScope scope) throws IOException {

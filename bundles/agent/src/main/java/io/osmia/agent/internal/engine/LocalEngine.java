@@ -14,6 +14,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -68,6 +69,17 @@ public record LocalEngine(Path socket, int version) {
 
     /** The JSON at this path; empty if the engine has no such object. */
     public Optional<JsonElement> get(String path) throws IOException {
+        return text(path).map(JsonParser::parseString);
+    }
+
+    /** Podman's past events of a container, from this time on. */
+    List<JsonElement> events(String containerId, Instant since) throws IOException {
+        return text("/events?stream=false&since=" + since.getEpochSecond() + "&filters="
+                + encoded("{\"container\":[\"" + containerId + "\"]}"))
+                .orElse("").lines().map(JsonParser::parseString).toList();
+    }
+
+    private Optional<String> text(String path) throws IOException {
         EngineRequest request = EngineRequest.newBuilder().setMethod("GET").setPath(path).build();
         try (EngineConnection connection = open(request).within(BOUND)) {
             EngineAnswer answer = connection.readAnswer(false);
@@ -75,7 +87,7 @@ public record LocalEngine(Path socket, int version) {
             if (answer.getStatus() != 200 && answer.getStatus() != 404) {
                 throw new IOException("it answers with " + answer.getStatus() + " " + body.strip());
             }
-            return answer.getStatus() == 200 ? Optional.of(JsonParser.parseString(body)) : Optional.empty();
+            return answer.getStatus() == 200 ? Optional.of(body) : Optional.empty();
         }
     }
 

@@ -78,8 +78,8 @@ final class RequestHandler {
             NodeEngine.Current node = engine.current();
             RequestGate.Admitted admitted =
                     RequestGate.admit(node, engine.nodeName(), first.getStart(), first.getRights());
-            pass(node.engine().open(admitted.request()), admitted,
-                    AnswerFilters.of(admitted.route(), node, first.getRights()));
+            Optional<AnswerFilters.Filter> filter = AnswerFilters.of(admitted, node, first.getRights());
+            pass(node.engine().open(admitted.request()), admitted, filter);
         } catch (NoSuchObjectException e) {
             notFound(String.valueOf(e.getMessage()));
         } catch (StatusException e) {

@@ -28,7 +28,7 @@ final class EngineRelay {
 
     private static final List<String> REQUEST_HEADERS = List.of("X-Registry-Auth", "X-Registry-Config");
     private static final Set<String> ANSWER_HEADERS = Set.of("x-docker-container-path-stat");
-    private static final int PIECE = 128 << 10;
+    private static final int PIECE = 256 << 10;
 
     /** The first version of the API that has a content type for output in frames. */
     private static final int MULTIPLEXED_SINCE = 42;

@@ -83,6 +83,11 @@ final class Inbound extends SimpleChannelInboundHandler<Object> {
         notifyAll();
     }
 
+    /** Whether {@link #take} would return bytes without waiting. */
+    synchronized boolean hasData() {
+        return waiting.peek() instanceof Data data && data.bytes().length > 0;
+    }
+
     /** @throws HttpException if the input is not HTTP, or beyond a limit */
     synchronized Part take(Duration patience) throws IOException {
         long deadline = System.nanoTime() + patience.toNanos();

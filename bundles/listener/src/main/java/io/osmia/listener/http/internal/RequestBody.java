@@ -33,9 +33,14 @@ final class RequestBody extends InputStream {
         if (!fill()) {
             return -1;
         }
-        int count = Math.min(length, current.remaining());
-        current.get(into, offset, count);
-        return count;
+        // Parts that have arrived are joined, since a reader that passes them on pays for each read.
+        int total = 0;
+        do {
+            int count = Math.min(length - total, current.remaining());
+            current.get(into, offset + total, count);
+            total += count;
+        } while (total < length && inbound.hasData() && fill());
+        return total;
     }
 
     private boolean fill() throws IOException {
