@@ -15,7 +15,7 @@ public final class OneHostBench {
 
     private static final int ROUNDS = Integer.getInteger("osmia.bench.rounds", 21);
     private static final int MEGABYTES = Integer.getInteger("osmia.bench.megabytes", 1_024);
-    private static final int TRANSFERS = 3;
+    private static final int TRANSFERS = Math.min(3, ROUNDS);
     private static final int WORKER = 2;
 
     private final DockerHost engine;
@@ -41,9 +41,9 @@ public final class OneHostBench {
             // A heartbeat that is three periods late ends the session.
             cluster.osmia("cluster", "update", "--heartbeat-period", "1s");
             long sessions = HostCluster.sessions(cluster.on(WORKER));
-            memory("before", cluster);
+            usage("before", cluster);
             bench.transfers(docker.image());
-            memory("after", cluster);
+            usage("after", cluster);
             Figures.print("sessions lost, at one heartbeat a second",
                     HostCluster.sessions(cluster.on(WORKER)) - sessions, "");
         } finally {
@@ -82,9 +82,12 @@ public final class OneHostBench {
         return Figures.millisSince(begin);
     }
 
-    private static void memory(String when, HostCluster cluster) throws IOException {
-        Figures.print("manager " + when + " the transfers", Figures.residentMegabytes(cluster.on(1).process()), "MiB");
-        Figures.print("worker " + when + " the transfers",
-                Figures.residentMegabytes(cluster.on(WORKER).process()), "MiB");
+    private static void usage(String when, HostCluster cluster) throws IOException {
+        for (int host = 1; host <= WORKER; host++) {
+            Process node = cluster.on(host).process();
+            String what = (host == WORKER ? "worker " : "manager ") + when + " the transfers, ";
+            Figures.print(what + "resident", Figures.residentMegabytes(node), "MiB");
+            Figures.print(what + "processor time", Figures.processorSeconds(node.toHandle()), "s");
+        }
     }
 }
