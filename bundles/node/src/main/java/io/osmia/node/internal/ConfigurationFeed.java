@@ -43,6 +43,9 @@ public final class ConfigurationFeed
     /** After so many checks without a new declaration, all plugins are assumed to have declared their settings. */
     private static final int SETTLED = 10;
 
+    /** Any bundle gets a configuration whose location begins with '?'. The rest tells ours from those of a host such as Karaf. */
+    private static final String LOCATION = "?osmia";
+
     /** Command-line flags that set options of a plugin. */
     private static final Map<String, String[]> FLAGS =
             Map.of("process.enabled", new String[] {"io.osmia.executor.process", "enabled"});
@@ -195,7 +198,7 @@ public final class ConfigurationFeed
         now.faults().forEach(fault -> LOG.error("settings: {}", fault));
         now.hints().forEach(hint -> LOG.warn("settings: {}", hint));
         try {
-            admin.getConfiguration(pid, "?").updateIfDifferent(now.properties());
+            admin.getConfiguration(pid, LOCATION).updateIfDifferent(now.properties());
         } catch (IllegalArgumentException e) {
             LOG.error("settings: {}.cfg cannot be applied: {}", pid, e.getMessage());
         }
@@ -205,9 +208,10 @@ public final class ConfigurationFeed
     private void forgetOthers(Set<String> pids) throws IOException {
         Configuration @Nullable [] remembered;
         try {
-            remembered = admin.listConfigurations(null);
+            remembered =
+                    admin.listConfigurations("(" + ConfigurationAdmin.SERVICE_BUNDLELOCATION + "=" + LOCATION + ")");
         } catch (InvalidSyntaxException e) {
-            throw new IllegalStateException("a null filter has no syntax errors", e);
+            throw new IllegalStateException("the filter is a constant", e);
         }
         if (remembered != null) {
             for (Configuration configuration : remembered) {
