@@ -12,7 +12,7 @@
 
   <artifactId>osmia-client</artifactId>
   <name>osmia-client</name>
-  <description>The Java client: connections, objects by name, logs, convergence, and the text forms of ports, mounts, sizes and durations.</description>
+  <description>The Java client: objects by name, watches, logs, convergence and retries.</description>
 
   <dependencies>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-lib-grpc</artifactId></dependency>
@@ -27,6 +27,34 @@
         <artifactId>maven-javadoc-plugin</artifactId>
         <configuration>
           <excludePackageNames>io.osmia.client.text:io.osmia.client.trial</excludePackageNames>
+        </configuration>
+      </plugin>
+      <!-- Compares the public packages with the released ones, as bundles/api does. -->
+      <plugin>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>released-client</id>
+            <phase>post-integration-test</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <copy file="${project.basedir}/../../cnf/baseline/osmia-client.jar" overwrite="true"
+                      tofile="${settings.localRepository}/io/osmia/osmia-client-released/0/osmia-client-released-0.jar"/>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>biz.aQute.bnd</groupId>
+        <artifactId>bnd-baseline-maven-plugin</artifactId>
+        <configuration>
+          <baseCoordinates>io.osmia:osmia-client-released:0</baseCoordinates>
+          <diffpackages>
+            <diffpackage>io.osmia.client</diffpackage>
+            <diffpackage>io.osmia.client.connect</diffpackage>
+          </diffpackages>
         </configuration>
       </plugin>
     </plugins>

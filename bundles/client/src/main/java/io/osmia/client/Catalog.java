@@ -90,17 +90,18 @@ public class Catalog<T> {
      * @throws LookupException if the reference is empty, or more than one object matches it
      */
     public Optional<T> find(String reference) {
+        requireText(reference);
+        return byId(reference).or(() -> named(reference))
+                .or(() -> only(reference, list(List.of(), List.of(reference))));
+    }
+
+    private void requireText(String reference) {
         if (reference.isEmpty()) {
             throw new LookupException(LookupException.Reason.EMPTY, kind, "an empty word is no " + kind, "");
         }
-        Optional<T> exact = byId(reference);
-        if (exact.isPresent()) {
-            return exact;
-        }
-        List<T> found = named(reference);
-        if (found.isEmpty()) {
-            found = list(List.of(), List.of(reference));
-        }
+    }
+
+    private Optional<T> only(String reference, List<T> found) {
         if (found.size() > 1) {
             String ids = found.stream().limit(IDS_IN_MESSAGE).map(StoredObjects::id).collect(Collectors.joining(", "));
             throw new LookupException(LookupException.Reason.AMBIGUOUS, kind,
@@ -111,8 +112,15 @@ public class Catalog<T> {
         return found.stream().findFirst();
     }
 
-    List<T> named(String name) {
-        return list(List.of(name), List.of());
+    /**
+     * The object with this name, in any letter case. Unlike {@link #find}, it never takes the name for a prefix of an id, so it is
+     * the test for the absence of an object.
+     *
+     * @throws LookupException if the name is empty, or several nodes have it
+     */
+    public Optional<T> named(String name) {
+        requireText(name);
+        return only(name, list(List.of(name), List.of()));
     }
 
     private List<T> list(List<String> names, List<String> idPrefixes) {

@@ -47,7 +47,7 @@ final class Writes<T extends Message, S extends Message> {
             if (!wasFree || !retries.hasRetried() || e.getStatus().getCode() != Status.Code.ALREADY_EXISTS) {
                 throw e;
             }
-            return latest.named(name).stream().filter(found -> has(found, wanted)).findFirst().orElseThrow(() -> e);
+            return latest.named(name).filter(found -> has(found, wanted)).orElseThrow(() -> e);
         }
     }
 
