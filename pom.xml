@@ -41,6 +41,7 @@
     <module>bundles/allocator</module>
     <module>bundles/ca</module>
     <module>bundles/importer</module>
+    <module>bundles/karaf</module>
     <module>bundles/listener</module>
     <module>bundles/client</module>
     <module>bundles/control</module>
@@ -186,60 +187,12 @@
 
   <dependencyManagement>
     <dependencies>
-      <!-- the interfaces, tests and annotations that vendors use too -->
+      <!-- the published modules, and the annotations that vendors use too -->
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-bom</artifactId><version>${project.version}</version><type>pom</type><scope>import</scope></dependency>
 
-      <!-- our own modules -->
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-agent</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-allocator</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-autoscaler</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-ca</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-client</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-containment</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-constraint-engine</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-constraint-expression</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-constraint-node</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-importer</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-listener</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-control</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-dispatcher</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-metrics</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-dashboard</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-docker-api</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-drivers</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-network</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dnsjava</groupId><artifactId>dnsjava</artifactId><version>${dnsjava.version}</version></dependency>
+      <!-- the modules that are not published -->
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-distribution</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-engines</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-executor-docker</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-executor-podman</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-executor-process</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-executor-shared</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-lib-docker</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-lib-grpc</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-lib-okhttp</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-lib-ratis</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-lib-slf4j</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-node</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-orchestrator</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-plugin-archetype</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-plugins</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-raft</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-roles</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-scheduler</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-shell</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-stack</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-console</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-store</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-strategy-binpack</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-metric-load</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-strategy-random</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-strategy-spread</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-volumes</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-templates</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-text</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-transport</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-wire</artifactId><version>${project.version}</version></dependency>
 
       <!-- annotations: needed by the compiler and bnd, never at run time -->
       <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId><version>${errorprone.version}</version></dependency>
@@ -260,6 +213,7 @@
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcutil-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
+      <dependency><groupId>dnsjava</groupId><artifactId>dnsjava</artifactId><version>${dnsjava.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency><groupId>org.jline</groupId><artifactId>jline</artifactId><version>${jline.version}</version></dependency>
       <dependency><groupId>org.apache.sshd</groupId><artifactId>sshd-osgi</artifactId><version>${sshd.version}</version></dependency>
@@ -517,6 +471,13 @@
     </plugins>
   </build>
   <profiles>
+    <!-- Tests the feature in Karaf, which is a download of 40 MB. -->
+    <profile>
+      <id>karaf</id>
+      <modules>
+        <module>itests/karaf</module>
+      </modules>
+    </profile>
     <!-- For a release. The generated messages and the internal bundles would add minutes to every build. -->
     <profile>
       <id>javadoc</id>

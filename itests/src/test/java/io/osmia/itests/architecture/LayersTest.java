@@ -71,6 +71,7 @@ class LayersTest {
             Map.entry("client", Set.of("text", "transport", "wire")),
             // The module docker serves the Docker Engine API.
             Map.entry("docker", Set.of("client", "listener", "wire", "roles")),
+            Map.entry("karaf", Set.of("raft")),
             Map.entry("importer", Set.of("client", "wire")),
             Map.entry("dashboard", Set.of("listener", "roles", "wire")),
             Map.entry("stack", Set.of("client", "text", "wire")),
