@@ -43,6 +43,7 @@ final class StockKaraf {
                     "org.apache.felix.eventadmin.AddSubject", "false"),
             KarafDistributionOption.features(
                     "mvn:io.osmia/osmia-karaf/" + System.getProperty("osmia.version") + "/xml/features", "osmia"),
+            CoreOptions.systemPackage("com.sun.net.httpserver"),
             executor("process", true),
             executor("docker", false),
             executor("podman", false),
