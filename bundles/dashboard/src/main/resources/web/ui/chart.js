@@ -15,7 +15,7 @@ export function Chart({ name, samples, least, format }) {
   const points = samples.map((sample) => `${x(sample.time)},${100 - (100 * sample.value) / top}`);
   return html`
     <figure class="chart">
-      <figcaption><span class="muted">${name}</span><strong>${last ? format(last.value) : 'measuring…'}</strong></figcaption>
+      <figcaption><span class="muted">${name}</span><strong>${last ? format(last.value) : '–'}</strong></figcaption>
       <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
         ${
           first &&

@@ -11,7 +11,7 @@ import { Text, visible } from './text.js';
 
 const NAMED_SERVICES = 14;
 const CELLS_OF_SERVICE = 8;
-const CELLS_OF_NODE = 108;
+const CELLS_OF_NODE = 102;
 // The number of the cells that are left out takes the room of this many.
 const REST_CELLS = 4;
 

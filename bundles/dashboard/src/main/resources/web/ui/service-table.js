@@ -12,7 +12,7 @@ import { Table } from './table.js';
 const COLUMNS = [
   { name: 'Service', cell: (service) => link('service', service.id, service.name) },
   { name: 'State', width: '8.75rem', cell: (service) => html`<${ServiceState} service=${service} />` },
-  { name: 'Tasks', width: '18%', cell: (service) => html`<${ServiceProgress} service=${service} />` },
+  { name: 'Tasks', width: '25%', cell: (service) => html`<${ServiceProgress} service=${service} />` },
   {
     name: 'Stack',
     from: 'medium',

@@ -48,9 +48,10 @@ const COLUMNS = [
 
 /**
  * The tasks of a service or a node. The manager sends only the rows near the screen.
- * @param {{owner: {serviceId?: string, nodeId?: string}, title: string}} props
+ * @param {{owner: {serviceId?: string, nodeId?: string}, title: string, command?: string}} props
+ *   command: what to type if there are no tasks
  */
-export function TaskTable({ owner, title }) {
+export function TaskTable({ owner, title, command }) {
   const [history, setHistory] = useParameter('history');
   const [range, setRange] = useState({ offset: 0, limit: 0 });
   const { data, error } = useStream('Overviews/WatchTasks', {
@@ -65,7 +66,7 @@ export function TaskTable({ owner, title }) {
     <${Section} title=${html`${title} <span class="muted">${data && count(data.total)}</span>`}
       tools=${html`<${Checkbox} checked=${Boolean(history)} onChange=${showEnded}>Show ended tasks<//>`}>
       ${!data && html`<${Pending} error=${error} />`}
-      ${data?.total === 0 && html`<${Empty} title="No tasks" />`}
+      ${data?.total === 0 && html`<${Empty} title="No tasks" command=${command} />`}
       ${
         data?.total > 0 &&
         html`

@@ -16,7 +16,7 @@ const COLUMNS = [
     width: '7.5rem',
     cell: (node) => html`<${NodeState} state=${node.state} availability=${node.availability} />`,
   },
-  { name: 'Role', width: '6rem', cell: nodeRole },
+  { name: 'Role', from: 'medium', width: '6rem', cell: nodeRole },
   { name: 'Address', from: 'wide', width: '9rem', cell: (node) => node.address },
   {
     name: 'Labels',

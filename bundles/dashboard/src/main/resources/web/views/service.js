@@ -62,7 +62,8 @@ function Tab({ tab, service, stored }) {
           : html`<${Usage} selector=${selector} running=${service.tasks.running} command="osmia service top ${service.name}" />`
       }
     </div>
-    <${TaskTable} owner=${{ serviceId: service.id }} title=${service.mode === 'replicated' ? 'Slots' : 'Tasks'} />`;
+    <${TaskTable} owner=${{ serviceId: service.id }} title=${service.mode === 'replicated' ? 'Slots' : 'Tasks'}
+      command=${service.mode === 'replicated' && !service.desired && `osmia service scale ${service.name}=1`} />`;
 }
 
 /** @param {{service: ServiceSummary, stored?: Message}} props */
