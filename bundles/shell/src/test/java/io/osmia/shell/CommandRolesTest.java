@@ -74,7 +74,7 @@ class CommandRolesTest {
     void theseAreForNobody() {
         assertThat(of("nobody"))
                 .containsExactly("cluster certificate", "cluster import", "cluster recover", "cluster restore",
-                        "dashboard", "docker context", "docker env", "node doctor",
+                        "dashboard", "docker context", "docker env", "image push", "node doctor",
                         "node leave",
                         "quickstart", "shell");
     }

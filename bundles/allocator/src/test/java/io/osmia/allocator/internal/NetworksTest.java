@@ -3,6 +3,7 @@ package io.osmia.allocator.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.store.By;
 import io.osmia.store.Table;
+import io.osmia.wire.ContainerTasks;
 import io.osmia.wire.swarmkit.Endpoint;
 import io.osmia.wire.swarmkit.EndpointSpec;
 import io.osmia.wire.swarmkit.EndpointSpec.ResolutionMode;
@@ -54,6 +55,30 @@ class NetworksTest extends AllocatedCluster {
         assertThat(task("second").getStatus().getErr()).isEqualTo("network back (back) has no free address 10.0.0.9");
         move("first", TaskState.COMPLETE, "n");
         assertThat(addresses("second")).containsExactly("10.0.0.9/24");
+    }
+
+    @Test
+    void aRunningContainerGetsFurtherAddressesAndKeepsItsOwnWhileItWaitsForOne() {
+        network("back", "");
+        network("front", "");
+        start();
+        attachment("holder", "10.0.0.9");
+        Task.Builder container = ContainerTasks.with(Task.getDefaultInstance(), record -> record).toBuilder()
+                .setId("box").setDesiredState(TaskState.RUNNING);
+        container.getSpecBuilder().addNetworksBuilder().setTarget("front");
+        store.update(1, tx -> tx.create(Table.TASKS, container.build()));
+        simulation.settle();
+        move("box", TaskState.RUNNING, "n");
+
+        Task.Builder connected = task("box").toBuilder();
+        connected.getSpecBuilder().addNetworksBuilder().setTarget("back").addAddresses("10.0.0.9");
+        store.update(1, tx -> tx.update(Table.TASKS, connected.build()));
+        simulation.settle();
+        assertThat(task("box").getStatus().getErr()).endsWith("has no free address 10.0.0.9");
+
+        move("holder", TaskState.COMPLETE, "n");
+        assertThat(addresses("box")).containsExactly("10.0.1.2/24", "10.0.0.9/24");
+        assertThat(task("box").getStatus().getState()).isEqualTo(TaskState.RUNNING);
     }
 
     private void attachment(String id, String address) {

@@ -28,6 +28,8 @@ public final class RandomContainerRun {
 
     private static final List<String> NAMES = List.of("one", "two", "three", "four", "five", "six");
 
+    private static final String NETWORK = "back";
+
     private final SimulatedCluster cluster;
     private final Users users;
     private final FaultInjector injector;
@@ -61,6 +63,7 @@ public final class RandomContainerRun {
     private void all() {
         cluster.haveContainers();
         FaultInjector.NODES.forEach(this::join);
+        users.network(NETWORK, false);
         users.create("web", false,
                 spec -> Settings.set(Settings.usual(spec), List.of("memory=1g", "port=80", "replicas=2")));
         cluster.run(Duration.ofSeconds(3));
@@ -73,6 +76,8 @@ public final class RandomContainerRun {
         injector.end();
         ContainerInvariants.atRest(cluster.view(), engines);
         started.forEach(this::survives);
+        ContainerInvariants.tasks(cluster.view()).forEach(task -> Rules.require(!ContainerTasks.lacksAddress(task),
+                "a container has an address in each of its networks", task.getId()));
         long version = cluster.view().version();
         cluster.run(Duration.ofSeconds(40));
         Rules.require(cluster.view().version() == version, "a cluster at rest writes nothing",
@@ -98,7 +103,7 @@ public final class RandomContainerRun {
     private void something() {
         String name = chance.of(NAMES);
         Optional<Task> named = cluster.view().find(Table.TASKS, By.name(name)).stream().findFirst();
-        switch (chance.below(22)) {
+        switch (chance.below(24)) {
             case 0, 1, 2, 3, 4, 5, 6, 7, 8 -> named.ifPresentOrElse(this::start, () -> create(name));
             case 9 -> named.ifPresent(this::remove);
             case 10 -> named.ifPresent(task -> onMachine(task, "is removed", (_, _) -> {
@@ -112,6 +117,7 @@ public final class RandomContainerRun {
             case 15 -> injector.node();
             case 16, 17, 18, 19 -> injector.machine();
             case 20 -> injector.leader();
+            case 21, 22 -> named.filter(task -> !ContainerTasks.containerId(task).isEmpty()).ifPresent(this::toggleNetwork);
             default -> replaceNode();
         }
     }
@@ -130,6 +136,9 @@ public final class RandomContainerRun {
         if (chance.in(3)) {
             request.addPortsBuilder().setPublishedPort(80);
         }
+        if (chance.in(2)) {
+            request.addNetworksBuilder().setTarget(NETWORK);
+        }
         String id = cluster.ids().next();
         cluster.history().add("container %s is created as task %s, reschedule %s", name, id,
                 request.getRecord().getReschedule());
@@ -143,6 +152,17 @@ public final class RandomContainerRun {
                 return container.toBuilder().setState("running").build();
             });
         }
+    }
+
+    private void toggleNetwork(Task task) {
+        Task.Builder changed = task.toBuilder().clearNetworks();
+        changed.getSpecBuilder().clearNetworks();
+        if (task.getSpec().getNetworksCount() == 0) {
+            changed.getSpecBuilder().addNetworksBuilder().setTarget(NETWORK);
+        }
+        cluster.history().add("container %s gets %d networks", ContainerTasks.name(task),
+                changed.getSpec().getNetworksCount());
+        write(tx -> tx.update(Table.TASKS, changed.build()));
     }
 
     private void onMachine(Task task, String what,
