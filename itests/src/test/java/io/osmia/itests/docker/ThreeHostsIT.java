@@ -152,8 +152,8 @@ class ThreeHostsIT {
                 echo copied > in; docker cp in box:/file; docker cp box:/file out; cat out
                 echo piped | docker exec -i box cat
                 docker logs box | uniq
-                docker rename box crate; docker commit crate committed:%2$s >/dev/null
-                docker run --rm -e affinity:image==committed:%2$s committed:%2$s cat /file
+                docker rename box crate; docker commit crate localhost/committed:%2$s >/dev/null
+                docker run --rm -e affinity:image==localhost/committed:%2$s localhost/committed:%2$s cat /file
                 docker kill crate >/dev/null; docker wait crate
                 docker start crate >/dev/null; docker stop -t 0 crate >/dev/null; state crate
                 docker events --since 10m --until "$(date +%%s.%%N)" --filter event=rename | grep -q crate

@@ -48,15 +48,22 @@ public final class ContainerNetworks {
         pauses.remove(task.getId()); // may be left from an interrupted attempt
         service.prepare(task);
         pauses.create(task, body, service.of(task.getId()).resolvConf());
-        service.connect(task, OptionalLong.of(pauses.hold(task.getId())), List.of());
+        if (!awaitsPorts(task)) {
+            service.connect(task, OptionalLong.of(pauses.hold(task.getId())), List.of());
+        }
         connected.put(task.getId(), new Connected(task, Set.of()));
+    }
+
+    /** Whether the container that this one replaces still has its ports. The rename after its removal connects this one. */
+    private boolean awaitsPorts(Task task) {
+        return connected.containsKey(ContainerTasks.record(task).getReplaces().getTaskId());
     }
 
     /** Gives an existing container the interfaces of its task. */
     void keep(NodeEngine.Current node, Task task) throws IOException, ExecutorException, InterruptedException {
         String id = ContainerTasks.containerId(task);
         Optional<JsonElement> container = node.engine().get("/containers/" + id + "/json");
-        if (container.isEmpty()) {
+        if (container.isEmpty() || awaitsPorts(task)) {
             return;
         }
         JsonElement state = GoJson.member(container.get(), "State");

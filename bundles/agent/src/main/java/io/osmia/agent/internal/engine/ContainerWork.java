@@ -86,7 +86,7 @@ final class ContainerWork {
         Thread.ofVirtual().name("container-order").start(() -> {
             for (Duration pause = FIRST_PAUSE; !over.isDone() && task.equals(orders.get(task.getId())); pause =
                     Comparators.min(pause.multipliedBy(2), LONGEST_PAUSE)) {
-                if (ContainerTasks.isCreating(task)) { // a former pause container may still have the same ports
+                if (TaskFacts.isWanted(task)) { // a former pause container may still have the same ports
                     List.copyOf(releases).forEach(CompletableFuture::join);
                 }
                 Done done = inTurn(task.getId(), node -> carryOut(node, task));
@@ -150,11 +150,13 @@ final class ContainerWork {
         if (!TaskFacts.isWanted(task)) {
             return remove(node, id);
         }
-        if (!ContainerTasks.isCreating(task) && !ContainerTasks.record(task).getRenaming()) {
-            node.networks().keep(node, task);
-            return new Done(id, EngineOutcome.newBuilder());
-        }
         if (!ContainerTasks.isCreating(task)) {
+            if (ContainerTasks.hasNetworks(task)) {
+                node.networks().keep(node, task);
+            }
+            if (!ContainerTasks.record(task).getRenaming()) {
+                return new Done(id, EngineOutcome.newBuilder());
+            }
             return done(id, send(node,
                     LocalEngine.request("POST", "/containers/" + id + "/rename", "name", ContainerTasks.name(task))));
         }

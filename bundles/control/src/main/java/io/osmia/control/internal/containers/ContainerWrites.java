@@ -61,11 +61,23 @@ record ContainerWrites(StoreAccess access, ContainerTracker tracker, PlacementRu
         return tracker.following(id, wait -> {
             write(tx -> {
                 claim(tx, name, id);
-                return tx.create(Table.TASKS, ContainerSync.newTask(id, name, request.toBuilder().clearNetworks()
-                        .addAllNetworks(NetworkMemberships.resolved(tx, request.getNetworksList())).build(), tx.now()));
+                return tx.create(Table.TASKS, ContainerSync.newTask(id, name, resolved(tx, request), tx.now()));
             });
             return awaitCreation(id, wait);
         });
+    }
+
+    private static CreateContainerRequest resolved(View view, CreateContainerRequest request) {
+        CreateContainerRequest.Builder resolved = request.toBuilder().clearNetworks()
+                .addAllNetworks(NetworkMemberships.resolved(view, request.getNetworksList()));
+        resolved.getRecordBuilder().clearReplaces();
+        if (view.get(Table.TASKS, request.getRecord().getReplaces().getTaskId()) instanceof Task former
+                && ContainerTasks.is(former) && !former.getNodeId().isEmpty()) {
+            resolved.getRecordBuilder().getReplacesBuilder()
+                    .setTaskId(former.getId()).setNodeId(former.getNodeId()).setEndpoint(former.getEndpoint());
+            resolved.addConstraints("constraint:node.id==~" + former.getNodeId());
+        }
+        return resolved.build();
     }
 
     /** The names that engines invent would collide among a few hundred containers. */

@@ -18,6 +18,9 @@ final class ContainerCreation {
 
     private static final String CONTAINER_MODE = "container:";
 
+    /** Compose's label on a container that is to take the place of another one. */
+    private static final String REPLACES = "com.docker.compose.replace";
+
     private final Request request;
     private final ClusterContainers containers;
     private final JsonObject body;
@@ -61,6 +64,7 @@ final class ContainerCreation {
                 (key, value) -> wanted.putLabels(key, value instanceof JsonPrimitive text ? text.getAsString() : ""));
         wanted.setName(request.parameter("name").replaceFirst("^/", "")).addAllConstraints(rules.constraints());
         ContainerNetworks.take(request, body, wanted);
+        replace(GoJson.text(labels, REPLACES));
         for (JsonElement host : HostAccessRequest.hostConfigs(body)) {
             wanted.mergeReservations(Reservations.resources(host)).addAllPorts(Reservations.ports(host));
             if (host instanceof JsonObject config) {
@@ -73,6 +77,20 @@ final class ContainerCreation {
                 .setVersion(request.version())
                 .setReschedule(rules.reschedule())
                 .addAllPermissions(HostAccessRequest.of(body).needed());
+    }
+
+    /** The label's value differs between versions of Compose, but the temporary name begins with the former id in all. */
+    private void replace(String label) throws HttpException {
+        if (!label.isEmpty() && wanted.getName().matches("[0-9a-f]{12}_.+")) {
+            try {
+                wanted.getRecordBuilder().getReplacesBuilder()
+                        .setTaskId(containers.get(wanted.getName().split("_", 2)[0]).getTaskId());
+            } catch (HttpException e) {
+                if (e.status() != 404) {
+                    throw e;
+                }
+            }
+        }
     }
 
     /** Requires the node of each container whose volumes, address or namespaces the new one uses. */

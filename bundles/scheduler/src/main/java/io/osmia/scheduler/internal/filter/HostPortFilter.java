@@ -3,17 +3,24 @@ package io.osmia.scheduler.internal.filter;
 import io.osmia.scheduler.internal.cluster.NodeState;
 import io.osmia.scheduler.internal.cluster.TakenPort;
 import io.osmia.wire.ContainerTasks;
+import io.osmia.wire.osmia.ReplacedContainer;
 import io.osmia.wire.swarmkit.Task;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The ports that the task publishes on its host must be free there (rule 4.3, 6). */
-record HostPortFilter(List<TakenPort> ports) implements Filter {
+/** The ports that the task publishes on its host must be free there (rule 4.3, 6). A container may have those of the one that it replaces. */
+record HostPortFilter(List<TakenPort> ports, String replacedNode, List<TakenPort> replacedPorts) implements Filter {
 
     static Optional<Filter> of(Task task) {
         List<TakenPort> ports = TakenPort.of(task);
-        return ports.isEmpty() ? Optional.empty() : Optional.of(new HostPortFilter(ports));
+        if (ports.isEmpty()) {
+            return Optional.empty();
+        }
+        ReplacedContainer replaced = ContainerTasks.is(task) ? ContainerTasks.record(task).getReplaces()
+                : ReplacedContainer.getDefaultInstance();
+        return Optional.of(new HostPortFilter(ports, replaced.getNodeId(),
+                TakenPort.of(Task.newBuilder().setEndpoint(replaced.getEndpoint()).build())));
     }
 
     @Override
@@ -23,7 +30,8 @@ record HostPortFilter(List<TakenPort> ports) implements Filter {
 
     @Override
     public boolean passes(NodeState node) {
-        return ports.stream().noneMatch(node::uses);
+        return ports.stream().noneMatch(port -> node.uses(port)
+&& !(node.node().getId().equals(replacedNode) && replacedPorts.contains(port)));
     }
 
     @Override
