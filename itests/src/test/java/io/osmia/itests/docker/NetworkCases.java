@@ -43,7 +43,7 @@ abstract class NetworkCases {
         assertThat(docker.failure("docker network rm " + name)).contains("in use by container " + name);
 
         assertThat(docker.sh("docker rm " + name + "; docker run --rm" + run)).contains(address + "/24");
-        docker.sh("docker network rm " + name);
+        await("the removed container frees the network", () -> docker.attempt("docker network rm " + name).code() == 0);
         await("the pause containers are gone", () -> host.engine(node).sh(PAUSES).isEmpty());
     }
 

@@ -131,7 +131,8 @@ public final class ContainerSupervisor implements Reconciler {
         private Task successor(Tx tx, Task task) {
             Task.Builder next = ContainerTasks
                     .with(task, record -> record.setMoves(record.getMoves() + 1).clearRenaming()
-.clearReplaces().setPause(task.getSpec().getNetworksCount() > 0)).toBuilder()
+                            .clearReplaces().setPause(task.getSpec().getNetworksCount() > 0))
+                    .toBuilder()
                     .setId(successorId).clearMeta().clearNodeId().clearNetworks().clearStatus();
             next.getStatusBuilder().setState(TaskState.NEW).setMessage("rescheduled").setTimestamp(tx.now());
             return next.build();

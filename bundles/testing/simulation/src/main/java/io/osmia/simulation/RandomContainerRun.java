@@ -117,7 +117,8 @@ public final class RandomContainerRun {
             case 15 -> injector.node();
             case 16, 17, 18, 19 -> injector.machine();
             case 20 -> injector.leader();
-            case 21, 22 -> named.filter(task -> !ContainerTasks.containerId(task).isEmpty()).ifPresent(this::toggleNetwork);
+            case 21, 22 ->
+                named.filter(task -> !ContainerTasks.containerId(task).isEmpty()).ifPresent(this::toggleNetwork);
             default -> replaceNode();
         }
     }

@@ -31,7 +31,7 @@ record HostPortFilter(List<TakenPort> ports, String replacedNode, List<TakenPort
     @Override
     public boolean passes(NodeState node) {
         return ports.stream().noneMatch(port -> node.uses(port)
-&& !(node.node().getId().equals(replacedNode) && replacedPorts.contains(port)));
+                && !(node.node().getId().equals(replacedNode) && replacedPorts.contains(port)));
     }
 
     @Override
