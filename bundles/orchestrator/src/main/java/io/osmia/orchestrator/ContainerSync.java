@@ -172,7 +172,10 @@ public final class ContainerSync {
     private record Restore(String taskId, String nodeId, EngineContainer container) implements Edit {
 
         Optional<Task> task(View view) {
-            return view.get(Table.TASKS, taskId) != null || view.get(Table.NODES, nodeId) == null
+            // Two nodes may use one engine, and a machine that has joined again has a new id.
+            String creator = container.getLabelsOrDefault(ContainerTasks.NODE_LABEL, "");
+            boolean foreign = !creator.equals(nodeId) && view.get(Table.NODES, creator) != null;
+            return foreign || view.get(Table.TASKS, taskId) != null || view.get(Table.NODES, nodeId) == null
                     ? Optional.empty()
                     : ContainerTasks.fromBackup(container.getLabelsOrDefault(ContainerTasks.BACKUP_LABEL, ""))
                             .map(backup -> restored(view, backup));

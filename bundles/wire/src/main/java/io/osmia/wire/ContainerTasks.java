@@ -27,7 +27,7 @@ public final class ContainerTasks {
     /** The label of a container with the id of its task. */
     public static final String TASK_LABEL = "io.osmia.container.id";
 
-    /** The label of a container with the id of its node; several nodes may use one engine. */
+    /** The label of a container with the id of the node that has created it. */
     public static final String NODE_LABEL = "io.osmia.container.node";
 
     /** The label of a container from which the leader restores a lost task. */

@@ -67,6 +67,13 @@ class OneHostIT {
     }
 
     @Nested
+    class Recovery extends RecoveryCases {
+        Recovery() {
+            super(host);
+        }
+    }
+
+    @Nested
     class Tasks extends TaskContainerCases {
         Tasks() {
             super(host);

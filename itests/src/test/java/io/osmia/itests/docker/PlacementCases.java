@@ -1,6 +1,15 @@
 package io.osmia.itests.docker;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.itests.network.HostCluster;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -40,5 +49,115 @@ abstract class PlacementCases {
 
         String once = "docker run --rm --network none --name " + name + " -l " + name + on + " " + OneHost.IMAGE;
         assertThat(docker.sh(once + " echo one; " + once + " echo two" + state)).isEqualTo("one\ntwo");
+    }
+
+    private String nodeOf(String options) throws Exception {
+        return docker.sh("docker inspect -f {{.Node.Name}} $(docker create " + options + SLEEP + ")");
+    }
+
+    private void removeAll(String label) throws Exception {
+        docker.sh("docker rm -f $(docker ps -aq --filter label=" + label + ")");
+    }
+
+    @Test
+    void rulesChooseTheNodeAndAnErrorNamesEachOneThatFails() throws Exception {
+        host.cluster().osmia("node", "update", "--label-add", "storage=ssd", "n2");
+        String rule = "-l rules ";
+        assertThat(nodeOf(rule + "--name db -l tier=back -v /data -e 'constraint:storage==/^s.d$/'")).isEqualTo("n2");
+        assertThat(nodeOf(rule + "-e 'affinity:container==d*'")).isEqualTo("n2");
+        assertThat(nodeOf(rule + "--volumes-from n2/db:ro")).isEqualTo("n2");
+        assertThat(nodeOf(rule + "-l 'com.docker.swarm.affinities=[\"tier==back\"]'")).isEqualTo("n2");
+        assertThat(nodeOf(rule + "-e constraint:storage==~ssd")).isEqualTo("n2");
+        assertThat(nodeOf(rule + "-e constraint:storage==~tape -e affinity:container!=db")).isEqualTo("n1");
+
+        assertThat(
+                docker.failure("docker create --name none -e constraint:storage==ssd -e affinity:tier!=back" + SLEEP))
+                .contains("Unable to find a node", "n1: constraint:storage==ssd, but storage is \"\"",
+                        "n2: affinity:label.tier!=back, but it has a container with the label tier=back");
+        assertThat(docker.failure("docker create -e constraint:storage" + SLEEP)).contains("invalid rule");
+        assertThat(docker.failure("docker create -e 'constraint:a==/(/'" + SLEEP)).contains("regular expression");
+        assertThat(docker.failure("docker create -e reschedule:always" + SLEEP)).contains("on-node-failure");
+        assertThat(docker.failure("docker create --link nothing" + SLEEP)).contains("No such container: nothing");
+        assertThat(names("name=none")).isEmpty();
+        removeAll("rules");
+    }
+
+    @Test
+    void containersAndServicesShareOneAccount() throws Exception {
+        long memory = Long.parseLong(docker.sh("docker node inspect -f {{.Description.Resources.MemoryBytes}} n1"));
+        String most = Long.toString(memory / 3 * 2);
+        docker.sh("docker service create -d --no-resolve-image --stop-grace-period 0s --name large --reserve-memory "
+                + most + " --constraint node.hostname==n2 " + OneHost.IMAGE + " sleep 100000");
+        host.cluster().awaitRunning("large", 1);
+        assertThat(names("is-task=true --filter node=n2 --filter name=large")).startsWith("n2/large.1.");
+
+        String large = "-l account --memory-reservation " + most;
+        assertThat(nodeOf(large + " --name first")).isEqualTo("n1");
+        assertThat(docker.failure("docker create " + large + SLEEP)).contains("insufficient resources on 2 nodes");
+        assertThat(docker.sh("docker info")).contains("Reserved Memory: " + (memory / 3 * 2 >> 20) + " MiB");
+        assertThat(docker.sh("docker node ps n1")).doesNotContain("first");
+
+        host.engine(OneHost.DOCKER).sh("docker rm first");
+        HostCluster.await("the container has left the list", () -> names("label=account").isEmpty());
+        assertThat(nodeOf(large + " --name first")).isEqualTo("n1");
+        removeAll("account");
+        docker.sh("docker service rm large");
+    }
+
+    @Test
+    void aFixedPortIsGivenOnceOnEachNode() throws Exception {
+        String create = "docker create -l port -p 8032:80 " + OneHost.IMAGE + " sleep 100000";
+        docker.sh(create + "; " + create);
+        assertThat(docker.failure(create)).contains("port 8032/tcp is taken by container");
+        assertThat(docker.sh("docker start $(docker ps -aq --filter label=port --filter node=n1) >&2;"
+                + " docker ps --filter publish=8032 --format {{.Ports}}"))
+                .isEqualTo(host.cluster().hosts().address(1) + ":8032->80/tcp");
+        removeAll("port");
+    }
+
+    @Test
+    void ofSeveralCreationsWithOneNameOneWins() throws Exception {
+        List<Integer> statuses;
+        try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
+            Callable<Integer> create = () -> docker.call("POST", "/containers/create?name=contested",
+                    "{\"Image\": \"" + OneHost.IMAGE + "\", \"Cmd\": [\"true\"]}").status();
+            statuses = clients.invokeAll(Collections.nCopies(4, create)).stream().map(Future::resultNow).toList();
+        }
+        assertThat(statuses).containsExactlyInAnyOrder(201, 409, 409, 409);
+        assertThat(docker.failure("docker create --name other" + SLEEP + "; docker rename other contested"))
+                .contains("already in use");
+        docker.sh("docker rm contested other");
+    }
+
+    @Test
+    void theEventsOfAllNodesAreMergedAndStoppedContainersArePruned() throws Exception {
+        Instant start = Instant.now();
+        for (int node : List.of(OneHost.DOCKER, OneHost.PODMAN)) {
+            docker.sh(
+                    "docker run --network none -l pruned -e constraint:node==n" + node + " " + OneHost.IMAGE + " true");
+        }
+        nodeOf("-l kept");
+        assertThat(docker.sh("docker container prune -f --filter label=pruned").lines())
+                .filteredOn(line -> line.matches("[0-9a-f]{64}")).hasSize(2);
+        assertThat(names("label=pruned")).isEmpty();
+        removeAll("kept");
+        assertThat(docker.sh("docker events --since " + start + " --until " + Instant.now() + " --filter label=pruned"
+                + " --filter event=start --format '{{index .Actor.Attributes \"node.name\"}} {{.Action}}'").lines())
+                .containsExactlyInAnyOrder("n1 start", "n2 start");
+    }
+
+    @Test
+    void aContainerGoesToTheNodeThatHasItsImage() throws Exception {
+        host.engine(OneHost.DOCKER).sh("docker tag " + OneHost.IMAGE + " localhost/rare:1");
+        assertThat(nodeOf("-l image -e affinity:image==rar*")).isEqualTo("n1");
+        assertThat(nodeOf("-l image -e affinity:image!=localhost/rare:1")).isEqualTo("n2");
+        assertThat(docker.failure("docker create -e affinity:image==absent" + SLEEP))
+                .contains("affinity:image==absent");
+        docker.sh("docker create -l image -e constraint:node==~n2 localhost/rare:1 true");
+        assertThat(names("ancestor=localhost/rare")).startsWith("n1/rare_");
+        assertThat(docker.call("POST", "/containers/create", "{\"Image\": \"localhost/absent\"}").status())
+                .isEqualTo(404);
+        removeAll("image");
+        host.engine(OneHost.DOCKER).sh("docker rmi localhost/rare:1");
     }
 }

@@ -145,7 +145,7 @@ final class ContainerReports extends StandingCall.Call<ContainerReport, Containe
                 }
             }
         } catch (IOException | StatusException | InterruptedException | RuntimeException e) {
-            LOG.debug("containers: the reports end: {}", e.toString());
+            LOG.debug("containers: the reports of node {} end: {}", nodeId, e.toString());
         } finally {
             Objects.requireNonNull(requests()).cancel("the engine has changed or does not answer", null);
             Optional.ofNullable(events).ifPresent(EngineConnection::close);
@@ -163,7 +163,7 @@ final class ContainerReports extends StandingCall.Call<ContainerReport, Containe
     }
 
     private List<String> ids(NodeEngine.Current node) throws IOException {
-        return node.engine().containers(node.scope().isShared() ? "" : ContainerTasks.NODE_LABEL + "=" + nodeId)
+        return node.engine().containers(node.scope().isShared() ? "" : ContainerTasks.TASK_LABEL)
                 .stream()
                 .filter(container -> isReported(node, GoJson.member(container, "Labels")))
                 .map(container -> GoJson.text(container, "Id"))
@@ -171,9 +171,8 @@ final class ContainerReports extends StandingCall.Call<ContainerReport, Containe
     }
 
     /** The leader knows the containers of services from their tasks. */
-    private boolean isReported(NodeEngine.Current node, JsonElement labels) {
-        return node.scope().shows(labels) && !node.scope().isTask(labels) && (!ContainerScope.isMarked(labels)
-                || List.of("", nodeId).contains(GoJson.text(labels, ContainerTasks.NODE_LABEL)));
+    private static boolean isReported(NodeEngine.Current node, JsonElement labels) {
+        return node.scope().shows(labels) && !node.scope().isTask(labels);
     }
 
     /** A report with the present state of one container; an empty one for an empty id. */

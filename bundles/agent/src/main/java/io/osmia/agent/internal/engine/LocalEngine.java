@@ -61,7 +61,7 @@ public record LocalEngine(Path socket, int version) {
         return request;
     }
 
-    /** @param label {@code KEY=VALUE}; empty for all containers */
+    /** @param label {@code KEY} or {@code KEY=VALUE}; empty for all containers */
     List<JsonElement> containers(String label) throws IOException {
         String filters = label.isEmpty() ? "" : "&filters=" + encoded("{\"label\":[\"" + label + "\"]}");
         return get("/containers/json?all=1" + filters).orElse(null) instanceof JsonArray all ? all.asList() : List.of();

@@ -22,6 +22,7 @@ import io.osmia.wire.osmia.EngineContainer;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -133,6 +134,9 @@ final class ContainerTracker implements Reactor, AutoCloseable {
             if (change.object() instanceof Task task && ContainerTasks.is(task)) {
                 changed.add(task.getNodeId());
                 Optional.ofNullable(waits.get(task.getId())).ifPresent(TaskWait::wake);
+                if (change.kind() == Change.Kind.REMOVE && task.getStatus().getState() == TaskState.ORPHANED) {
+                    changed.addAll(nodes.keySet()); // the machine of the removed node may have joined again
+                }
                 if (change.former() instanceof Task former
                         && (change.kind() == Change.Kind.REMOVE
                                 || !former.getAnnotations().equals(task.getAnnotations()))) {

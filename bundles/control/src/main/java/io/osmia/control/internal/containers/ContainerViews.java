@@ -79,7 +79,7 @@ record ContainerViews(View view, ContainerTracker tracker) {
                         .limit(1).toList()
                 : Stream.<Supplier<Stream<Container>>>of(() -> reported(name), () -> tasksNamed(name),
                         () -> inSlot(name), () -> withEngineName(name), () -> withPrefix(name))
-                        .map(search -> search.get().toList())
+                        .map(search -> search.get().distinct().toList())
                         .filter(matches -> !matches.isEmpty())
                         .findFirst().orElse(List.of());
         if (found.size() > 1) {

@@ -14,7 +14,6 @@ import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.Resources;
 import io.osmia.wire.swarmkit.Task;
 import java.util.Map;
-import java.util.Optional;
 
 /** Counts the containers and reservations of each node, for {@code docker info}. Ended tasks of services do not count. */
 final class NodeLoads {
@@ -24,24 +23,32 @@ final class NodeLoads {
     static CountContainersResponse count(View view, ContainerTracker tracker) {
         CountContainersResponse.Builder loads = CountContainersResponse.newBuilder();
         for (Node node : view.find(Table.NODES, By.ALL)) {
-            Optional<Map<String, EngineContainer>> reported = tracker.containers(node);
+            Map<String, EngineContainer> reported = tracker.containers(node).orElse(Map.of());
             NodeLoad.Builder load = NodeLoad.newBuilder();
-            reported.ifPresent(containers -> containers.values().forEach(container -> add(load, container.getState())));
+            reported.values().stream()
+                    .filter(container -> !container.containsLabels(ContainerTasks.TASK_LABEL))
+                    .forEach(shared -> add(load, shared.getState()));
             for (Task task : view.find(Table.TASKS, By.node(node.getId()))) {
                 if (Rejections.isOnNode(task)) {
                     Resources reserved = task.getSpec().getResources().getReservations();
                     load.setReservedNanoCpus(load.getReservedNanoCpus() + reserved.getNanoCpus())
                             .setReservedMemoryBytes(load.getReservedMemoryBytes() + reserved.getMemoryBytes());
                 }
-                if (TaskFacts.isRunning(task) && !task.getSpec().hasAttachment()
-                        && (!ContainerTasks.is(task) || reported.isEmpty())) {
-                    boolean away = ContainerTasks.is(task) || node.getStatus().getState() == NodeStatus.State.DOWN;
-                    add(load, away ? ContainerTasks.UNREACHABLE : "running");
+                if (TaskFacts.isRunning(task) && !task.getSpec().hasAttachment()) {
+                    add(load, state(task, node, reported));
                 }
             }
             loads.putNodes(node.getId(), load.build());
         }
         return loads.build();
+    }
+
+    private static String state(Task task, Node node, Map<String, EngineContainer> reported) {
+        if (ContainerTasks.is(task)) {
+            EngineContainer container = reported.get(ContainerTasks.containerId(task));
+            return container == null ? ContainerTasks.UNREACHABLE : container.getState();
+        }
+        return node.getStatus().getState() == NodeStatus.State.DOWN ? ContainerTasks.UNREACHABLE : "running";
     }
 
     private static void add(NodeLoad.Builder load, String state) {

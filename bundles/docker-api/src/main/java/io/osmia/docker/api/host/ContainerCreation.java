@@ -23,12 +23,14 @@ final class ContainerCreation {
 
     private final Request request;
     private final ClusterContainers containers;
+    private final ImagePlacement images;
     private final JsonObject body;
     private final CreateContainerRequest.Builder wanted = CreateContainerRequest.newBuilder();
 
     ContainerCreation(Request request) throws IOException {
         this.request = request;
         containers = new ClusterContainers(request);
+        images = new ImagePlacement(request, containers);
         body = request.body();
     }
 
@@ -38,7 +40,7 @@ final class ContainerCreation {
             read();
             created = VolumePlacement.around(request, body, wanted, () -> {
                 wanted.getRecordBuilder().setBody(body.toString());
-                return containers.call(leader -> leader.createContainer(wanted.build()));
+                return images.create(wanted.build());
             });
         } catch (IllegalArgumentException e) {
             throw new HttpException(400, String.valueOf(e.getMessage()));
@@ -60,6 +62,9 @@ final class ContainerCreation {
         JsonObject labels = GoJson.member(body, "Labels") instanceof JsonObject given ? given : new JsonObject();
         body.add(GoJson.key(body, "Labels").orElse("Labels"), labels);
         ClassicRules rules = ClassicRules.take(body, labels);
+        for (ClassicRules.ImageRule rule : rules.images()) {
+            images.add(rule);
+        }
         labels.asMap().forEach(
                 (key, value) -> wanted.putLabels(key, value instanceof JsonPrimitive text ? text.getAsString() : ""));
         wanted.setName(request.parameter("name").replaceFirst("^/", "")).addAllConstraints(rules.constraints());

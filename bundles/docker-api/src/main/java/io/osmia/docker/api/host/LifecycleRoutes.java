@@ -1,16 +1,23 @@
 package io.osmia.docker.api.host;
 
+import com.google.gson.JsonArray;
+import io.osmia.client.engine.EngineReply;
+import io.osmia.client.engine.NodeEngines;
 import io.osmia.docker.api.Request;
 import io.osmia.docker.api.Routes;
 import io.osmia.listener.http.HttpException;
 import io.osmia.wire.ContainerTasks;
+import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.osmia.Container;
 import io.osmia.wire.osmia.EngineOutcome;
 import io.osmia.wire.osmia.RemoveContainerRequest;
 import io.osmia.wire.osmia.RenameContainerRequest;
 import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
-/** The routes that give and take the names of containers: create, rename and remove. */
+/** The routes that give and take the names of containers: create, rename, remove and prune. */
 final class LifecycleRoutes {
 
     private LifecycleRoutes() {}
@@ -18,6 +25,7 @@ final class LifecycleRoutes {
     static void addTo(Routes routes) {
         routes.add("POST /containers/create", request -> new ContainerCreation(request).answer())
                 .add("POST /containers/{}/rename", LifecycleRoutes::rename)
+                .add("POST /containers/prune", LifecycleRoutes::prune)
                 .add("DELETE /containers/{}", LifecycleRoutes::remove);
     }
 
@@ -50,5 +58,27 @@ final class LifecycleRoutes {
                     .removeContainer(RemoveContainerRequest.newBuilder().setTaskId(container.getTaskId()).build()));
             request.response().empty(204);
         }
+    }
+
+    /** Asks only the nodes with containers of this API, which are the only ones that a node prunes. */
+    private static void prune(Request request) throws IOException {
+        request.filters("label", "label!", "until");
+        ClusterContainers containers = new ClusterContainers(request);
+        Set<String> nodes = containers.list(true).stream()
+                .filter(container -> ClusterContainers.isOwn(container) && container.getProblem().isEmpty())
+                .map(Container::getNodeId)
+                .collect(Collectors.toSet());
+        List<EngineReply> replies = NodeEngines.of(request.client()).only(node -> nodes.contains(node.getId()))
+                .ask(EngineRelay.request(request, "", "/containers/prune"));
+        JsonArray deleted = new JsonArray();
+        long bytes = 0;
+        for (EngineReply reply : replies.isEmpty() ? replies : EngineReplies.successes(replies)) {
+            for (String id : GoJson.texts(reply.json(), "ContainersDeleted")) {
+                deleted.add(id);
+                containers.refresh(reply.node().getId(), id);
+            }
+            bytes += GoJson.number(reply.json(), "SpaceReclaimed");
+        }
+        request.response().json("{\"ContainersDeleted\":" + deleted + ",\"SpaceReclaimed\":" + bytes + "}");
     }
 }

@@ -1,0 +1,99 @@
+package io.osmia.itests.docker;
+
+import static io.osmia.itests.docker.OneHost.DOCKER;
+import static io.osmia.itests.docker.OneHost.PODMAN;
+import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.itests.cluster.PluginJars;
+import io.osmia.itests.harness.Distribution;
+import io.osmia.itests.network.HostCluster;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Containers while executors, managers and nodes come and go. */
+abstract class RecoveryCases {
+
+    private final OneHost host;
+    private final HostCluster cluster;
+    private final DockerHost docker;
+
+    RecoveryCases(OneHost host) {
+        this.host = host;
+        cluster = host.cluster();
+        docker = host.docker();
+    }
+
+    private void run(String name, String options) throws Exception {
+        docker.sh("docker run -d --network none -l recovered --name " + name + " " + options + " " + OneHost.IMAGE
+                + " sleep 100000");
+    }
+
+    private void awaitList(String... expected) {
+        HostCluster.await("the list is " + List.of(expected), () -> docker
+                .attempt("docker ps -a --filter label=recovered --format '{{.Names}} {{.State}}' | sort").lines()
+                .equals(List.of(expected)));
+    }
+
+    private String starts() throws Exception {
+        String inspect = "docker inspect -f '{{.Id}} {{.State.StartedAt}} {{.State.Running}}' ";
+        return host.engine(DOCKER).sh(inspect + "early") + host.engine(PODMAN).sh(inspect + "late");
+    }
+
+    @Test
+    void containersOutliveASwapALostManagerAndAnOldBackup() throws Throwable {
+        run("early", "-e constraint:node==n1");
+        run("gone", "-e constraint:node==n1");
+        Path backup = host.dir().resolve("backup");
+        cluster.osmia("cluster", "backup", backup.toString());
+        run("late", "-e constraint:node==n2 --memory-reservation 77m");
+        String starts = starts();
+
+        Path jar = Files.write(host.dir().resolve("docker.jar"),
+                PluginJars.withVersion(PluginJars.shipped("osmia-executor-docker.jar"), "9.0.0"));
+        cluster.osmia("plugin", "update", jar.toString());
+        cluster.whileStopped(DOCKER, () -> {
+            host.engine(DOCKER).sh("docker rm -f gone");
+            Path state = cluster.on(DOCKER).stateDir();
+            for (String part : List.of("raft", "worker/tasks", "state.json")) {
+                if (Files.exists(state.resolve(part))) {
+                    Files.move(state.resolve(part), host.dir().resolve("lost-" + part.replace('/', '-')));
+                }
+            }
+            Distribution.Result restored =
+                    Distribution.osmia("cluster", "restore", "--state-dir", state.toString(), backup.toString());
+            assertThat(restored.code()).as(restored.err()).isZero();
+        });
+
+        awaitList("n1/early running", "n2/late running");
+        assertThat(starts()).isEqualTo(starts);
+        assertThat(docker.sh("docker info")).contains("Reserved Memory: 77 MiB");
+        assertThat(docker.failure("docker create --name late " + OneHost.IMAGE + " true")).contains("already in use");
+        docker.sh("docker kill early late; docker wait early late; docker rm early late");
+    }
+
+    @Test
+    void onlyAContainerThatAsksForItLeavesALostNode() throws Throwable {
+        run("mobile", "-e constraint:node==~n2 -e reschedule:on-node-failure");
+        run("fixed", "-e constraint:node==n2");
+        run("unwanted", "-e constraint:node==n2");
+        awaitList("n2/fixed running", "n2/mobile running", "n2/unwanted running");
+
+        // A new leader waits some periods for the nodes. Until the restart the sessions keep their long period.
+        cluster.osmia("cluster", "update", "--heartbeat-period", "2s");
+        cluster.whileStopped(PODMAN, () -> {
+            awaitList("n2/fixed unreachable", "n2/mobile unreachable", "n2/unwanted unreachable");
+            assertThat(docker.failure("docker rm unwanted")).contains("node n2", "--force");
+            docker.sh("docker rm -f unwanted");
+            cluster.on(DOCKER).kill();
+            cluster.on(DOCKER).launch();
+            awaitList("n1/mobile running", "n2/fixed unreachable");
+            cluster.osmia("cluster", "update", "--heartbeat-period", "40s");
+        });
+
+        awaitList("n1/mobile running", "n2/fixed running");
+        HostCluster.await("the former containers are gone", () -> host.engine(PODMAN)
+                .sh("docker ps -a --filter label=recovered --format {{.Names}}").equals("fixed"));
+        docker.sh("docker kill mobile fixed; docker wait mobile fixed; docker rm mobile fixed");
+    }
+}
