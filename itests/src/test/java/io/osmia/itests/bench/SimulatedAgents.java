@@ -49,6 +49,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 
 /**
  * Agents that behave like real ones towards the manager: each has its own certificate, a connection with mutual TLS, a
@@ -215,6 +216,11 @@ final class SimulatedAgents implements AutoCloseable {
         if (!closed) {
             failures.add(e);
         }
+    }
+
+    /** Opens a call of each agent, whose answers are ignored. */
+    <Q, A> List<StreamObserver<Q>> call(BiFunction<ManagedChannel, StreamObserver<A>, StreamObserver<Q>> method) {
+        return channels.stream().map(channel -> method.apply(channel, new Observer<>())).toList();
     }
 
     /** How many of these nodes are simulated agents and READY. */
