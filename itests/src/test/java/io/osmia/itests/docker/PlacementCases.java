@@ -75,7 +75,7 @@ abstract class PlacementCases {
                 .contains("Unable to find a node", "n1: constraint:storage==ssd, but storage is \"\"",
                         "n2: affinity:label.tier!=back, but it has a container with the label tier=back");
         assertThat(docker.failure("docker create -e constraint:storage" + SLEEP)).contains("invalid rule");
-        assertThat(docker.failure("docker create -e 'constraint:a==/(/'" + SLEEP)).contains("regular expression");
+        assertThat(docker.failure("docker create -e 'constraint:zone==/(/'" + SLEEP)).contains("regular expression");
         assertThat(docker.failure("docker create -e reschedule:always" + SLEEP)).contains("on-node-failure");
         assertThat(docker.failure("docker create --link nothing" + SLEEP)).contains("No such container: nothing");
         assertThat(names("name=none")).isEmpty();

@@ -1,6 +1,7 @@
 package io.osmia.agent.internal.engine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.common.util.concurrent.Runnables;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
@@ -179,7 +180,7 @@ final class ContainerReports extends StandingCall.Call<ContainerReport, Containe
     private ContainerReport.Builder inspect(NodeEngine.Current node, String id) throws IOException {
         ContainerReport.Builder report = ContainerReport.newBuilder();
         if (ID.matcher(id).matches()) {
-            Optional<JsonElement> container = node.engine().get("/containers/" + id + "/json")
+            Optional<JsonElement> container = Inspections.read(node.engine(), id)
                     .filter(found -> isReported(node, GoJson.member(GoJson.member(found, "Config"), "Labels")));
             if (container.isPresent()) {
                 report.addChanged(Inspections.container(node.networks().amend(node, container.get())));
@@ -221,7 +222,6 @@ final class ContainerReports extends StandingCall.Call<ContainerReport, Containe
         JsonElement actor = GoJson.member(event, "Actor");
         String id = GoJson.text(actor, "ID");
         String action = GoJson.text(event, "Action");
-        // Podman leaves the labels out of some events.
         if (node.scope().isTask(GoJson.member(actor, "Attributes"))) {
             return;
         }

@@ -1,6 +1,7 @@
 package io.osmia.agent.internal.engine;
 
 import com.google.common.primitives.Ints;
+import com.google.common.util.concurrent.Uninterruptibles;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -10,19 +11,52 @@ import io.osmia.wire.Times;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.osmia.ContainerPort;
 import io.osmia.wire.osmia.EngineContainer;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
-/** Converts an engine's inspection of a container to the message for the leader. */
+/** Reads an engine's inspection of a container, and converts it to the message for the leader. */
 final class Inspections {
 
     /** Docker's words for the states that only Podman has. */
     private static final Map<String, String> STATES =
             Map.of("configured", "created", "initialized", "created", "stopping", "running", "stopped", "exited");
 
+    /** Time for a removal in progress to end. */
+    private static final Duration REMOVAL = Duration.ofMillis(100);
+
     private Inspections() {}
+
+    /**
+     * Empty if the container does not exist. Podman fails to inspect a container that is being removed or is damaged; its
+     * entry in the list then has to do, so that the node's other containers are still reported.
+     */
+    static Optional<JsonElement> read(LocalEngine engine, String id) throws IOException {
+        try {
+            return engine.get("/containers/" + id + "/json");
+        } catch (IOException e) {
+            Uninterruptibles.sleepUninterruptibly(REMOVAL);
+            return engine.containers("").stream().filter(entry -> GoJson.text(entry, "Id").equals(id)).findFirst()
+                    .map(Inspections::ofListEntry);
+        }
+    }
+
+    private static JsonElement ofListEntry(JsonElement entry) {
+        JsonObject state = new JsonObject();
+        state.addProperty("Status", GoJson.text(entry, "State"));
+        JsonObject inspection = new JsonObject();
+        inspection.addProperty("Id", GoJson.text(entry, "Id"));
+        inspection.addProperty("Name", GoJson.texts(entry, "Names").stream().findFirst().orElse(""));
+        inspection.addProperty("Created", Instant.ofEpochSecond(GoJson.number(entry, "Created")).toString());
+        inspection.add("Config", entry); // for its image and labels
+        inspection.add("State", state);
+        return inspection;
+    }
 
     static EngineContainer container(JsonElement inspection) {
         JsonElement config = GoJson.member(inspection, "Config");

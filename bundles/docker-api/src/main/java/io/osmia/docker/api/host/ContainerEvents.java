@@ -1,6 +1,7 @@
 package io.osmia.docker.api.host;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.common.collect.Comparators;
 import com.google.common.collect.Maps;
 import com.google.common.util.concurrent.Uninterruptibles;
@@ -12,6 +13,7 @@ import io.grpc.StatusRuntimeException;
 import io.osmia.client.NodeName;
 import io.osmia.client.OsmiaClient;
 import io.osmia.client.engine.EngineCall;
+import io.osmia.client.engine.NodeEngines;
 import io.osmia.docker.api.Filters;
 import io.osmia.docker.api.Request;
 import io.osmia.listener.http.HttpException;
@@ -19,7 +21,6 @@ import io.osmia.wire.ContainerTasks;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.osmia.EngineRequest;
 import io.osmia.wire.swarmkit.Node;
-import io.osmia.wire.swarmkit.NodeStatus;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -40,7 +41,7 @@ public final class ContainerEvents implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     /** How long the engines have for past events when the time of the request has run out. */
-    private static final Duration GRACE = Duration.ofSeconds(2);
+    private static final Duration GRACE = Duration.ofSeconds(5);
 
     /** Filters with these keys select objects of other types. */
     private static final List<String> OTHER_TYPES =
@@ -86,9 +87,9 @@ public final class ContainerEvents implements AutoCloseable {
 
     /** Follows a change of a node. */
     public void changed(Node node, boolean removed) {
-        if (removed || node.getStatus().getState() == NodeStatus.State.DOWN) {
+        if (removed || NodeEngines.isDown(node)) {
             nodes.remove(node.getId());
-        } else if (wanted && node.getDescription().getEngine().containsLabels(ContainerTasks.ENGINE_LABEL)) {
+        } else if (wanted && !NodeEngines.kind(node).isEmpty()) {
             nodes.put(node.getId(), node);
             readers.computeIfAbsent(node.getId(),
                     id -> Thread.ofVirtual().name("osmia-engine-events").start(calls.wrap(() -> follow(id))));
@@ -110,7 +111,10 @@ public final class ContainerEvents implements AutoCloseable {
         EngineRequest.Builder request = EngineCall.request(node.getId(), "GET", "/events")
                 .addQuery(EngineCall.pair("since", Long.toString(from.getEpochSecond())))
                 .addQuery(EngineCall.pair("filters", "{\"type\":[\"container\"]}"));
-        if (!until.equals(Instant.MAX)) {
+        // Podman answers with no events if until has passed.
+        if (NodeEngines.kind(node).equals("podman") && until.isBefore(Instant.now())) {
+            request.addQuery(EngineCall.pair("stream", "false"));
+        } else if (!until.equals(Instant.MAX)) {
             request.addQuery(EngineCall.pair("until", until.getEpochSecond() + ".%09d".formatted(until.getNano())));
         }
         try (EngineCall call = EngineCall.open(client.channel(), request)) {
@@ -118,7 +122,7 @@ public final class ContainerEvents implements AutoCloseable {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 JsonElement event = JsonParser.parseString(line);
                 Instant time = Instant.EPOCH.plusNanos(GoJson.number(event, "timeNano"));
-                if (!time.isBefore(from) && GoJson.text(event, "Type").equals("container")) {
+                if (!time.isBefore(from) && !time.isAfter(until) && GoJson.text(event, "Type").equals("container")) {
                     pass(node, event.getAsJsonObject());
                     next = Comparators.max(next, time.plusNanos(1));
                 }
