@@ -41,10 +41,12 @@ public final class ContainerListBench {
         try (Cluster cluster = Cluster.in(dir)) {
             Node manager = cluster.found("m1");
             DockerHost docker = DockerHost.of(manager);
-            try (SimulatedAgents agents = new SimulatedAgents(cluster.apiAddress(manager), cluster.tokens().getWorker())) {
+            try (SimulatedAgents agents =
+                    new SimulatedAgents(cluster.apiAddress(manager), cluster.tokens().getWorker())) {
                 agents.join(NODES);
                 long begin = System.nanoTime();
-                List<StreamObserver<ContainerReport>> calls = agents.<ContainerReport, ContainerOrders>call((channel, orders) -> ContainersGrpc.newStub(channel).report(orders));
+                List<StreamObserver<ContainerReport>> calls = agents.<ContainerReport, ContainerOrders>call(
+                        (channel, orders) -> ContainersGrpc.newStub(channel).report(orders));
                 for (int node = 0; node < NODES; node++) {
                     calls.get(node).onNext(report(node));
                 }
@@ -63,7 +65,8 @@ public final class ContainerListBench {
 
     private static ContainerReport report(int node) {
         ContainerReport.Builder report = ContainerReport.newBuilder().setComplete(true);
-        String backup = ContainerTasks.backup(ContainerTasks.with(Task.getDefaultInstance(), record -> record.setImage("app:1")));
+        String backup = ContainerTasks
+                .backup(ContainerTasks.with(Task.getDefaultInstance(), record -> record.setImage("app:1")));
         for (int number = node * ON_EACH; number < (node + 1) * ON_EACH; number++) {
             String id = Hashing.sha256().hashInt(number).toString();
             report.addChangedBuilder().setId(id).setName("app-" + number).setImage("app:1").setImageId("sha256:" + id)

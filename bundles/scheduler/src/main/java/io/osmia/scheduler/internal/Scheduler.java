@@ -361,7 +361,9 @@ public final class Scheduler implements Reconciler {
                 .filter(Decision.Assign.class::isInstance)
                 .filter(decision -> !missed.contains(decision.task().getId()))
                 .count();
-        if (own > 0) {
+        if (own > 0 && outcome.serviceId().isEmpty()) {
+            LOG.debug("placed a task without a service");
+        } else if (own > 0) {
             LOG.info(
                     "service {} ({}): {} placed {} of its tasks",
                     outcome.serviceName(),

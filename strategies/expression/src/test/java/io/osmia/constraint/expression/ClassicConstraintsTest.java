@@ -27,7 +27,8 @@ class ClassicConstraintsTest extends EvaluatorTck {
             ResourceAmounts.NONE);
 
     private static final NodeTasks TASKS =
-            new NodeTasks(Set.of("shop-db", "web"), Set.of("redis:7@sha256:abc", "host:5000/team/app"));
+            new NodeTasks(Set.of("shop-db", "web"), Set.of("redis:7@sha256:abc", "host:5000/team/app"),
+                    Set.of("cache"), Set.of("tier=back"));
 
     @Override
     protected ConstraintEvaluator open() {
@@ -44,7 +45,7 @@ class ClassicConstraintsTest extends EvaluatorTck {
     @Override
     protected List<String> refused() {
         return List.of(
-                "constraint:storage==/(/", "affinity:container==web.1", "constraint:node==/(a)\\1/",
+                "constraint:storage==/(/", "affinity:volume==data", "constraint:node==/(a)\\1/",
                 "constraint:node==" + "a".repeat(4_097));
     }
 
@@ -62,7 +63,7 @@ class ClassicConstraintsTest extends EvaluatorTck {
     @CsvSource({
         "storage==ssd, true", "storage==disk, false", "zone==a, true", "none==x, false", "storage==s*, true",
         "storage==s, false", "storage==/ssd|nvme/, true", "storage==/^s.$/, false", "node==DB-*, true",
-        "ostype==linux, true", "architecture==x86*, true"
+        "node.id==/^(a|id)$/, true", "ostype==linux, true", "architecture==x86*, true"
     })
     void aConstraintComparesAPropertyOfTheNode(String constraint, boolean met) {
         assertThat(compile("constraint:" + constraint).test(NODE)).isEqualTo(met);
@@ -72,7 +73,8 @@ class ClassicConstraintsTest extends EvaluatorTck {
     @ParameterizedTest
     @CsvSource({
         "service==web, true", "service==db, false", "service==*-db, true", "image==redis, true", "image==redis:7, true",
-        "image==redis:6, false", "image==host:5000/team/app, true", "image==app, false", "image==/app/, true"
+        "image==redis:6, false", "image==host:5000/team/app, true", "image==app, false", "image==/app/, true",
+            "container==ca*, true", "container==web, false", "label.tier==back, true", "label.tie==*, false"
     })
     void anAffinityLooksAtTheTasksOfTheNode(String affinity, boolean met) {
         assertThat(affinity(affinity).test(NODE, TASKS)).isEqualTo(met);

@@ -1,7 +1,6 @@
 package io.osmia.docker.api.host;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.google.common.collect.Comparators;
 import com.google.common.collect.Maps;
 import com.google.common.util.concurrent.Uninterruptibles;
