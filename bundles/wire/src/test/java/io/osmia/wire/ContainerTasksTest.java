@@ -1,7 +1,6 @@
 package io.osmia.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.wire.osmia.ContainerRecord;
 import io.osmia.wire.swarmkit.Task;
 import java.util.List;

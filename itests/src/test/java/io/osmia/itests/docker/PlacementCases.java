@@ -63,12 +63,13 @@ abstract class PlacementCases {
     void rulesChooseTheNodeAndAnErrorNamesEachOneThatFails() throws Exception {
         host.cluster().osmia("node", "update", "--label-add", "storage=ssd", "n2");
         String rule = "-l rules ";
-        assertThat(nodeOf(rule + "--name db -l tier=back -v /data -e 'constraint:storage==/^s.d$/'")).isEqualTo("n2");
-        assertThat(nodeOf(rule + "-e 'affinity:container==d*'")).isEqualTo("n2");
-        assertThat(nodeOf(rule + "--volumes-from n2/db:ro")).isEqualTo("n2");
+        assertThat(nodeOf(rule + "--name anchor -l tier=back -v /data -e 'constraint:storage==/^s.d$/'"))
+                .isEqualTo("n2");
+        assertThat(nodeOf(rule + "-e 'affinity:container==anch*'")).isEqualTo("n2");
+        assertThat(nodeOf(rule + "--volumes-from n2/anchor:ro")).isEqualTo("n2");
         assertThat(nodeOf(rule + "-l 'com.docker.swarm.affinities=[\"tier==back\"]'")).isEqualTo("n2");
         assertThat(nodeOf(rule + "-e constraint:storage==~ssd")).isEqualTo("n2");
-        assertThat(nodeOf(rule + "-e constraint:storage==~tape -e affinity:container!=db")).isEqualTo("n1");
+        assertThat(nodeOf(rule + "-e constraint:storage==~tape -e affinity:container!=anchor")).isEqualTo("n1");
 
         assertThat(
                 docker.failure("docker create --name none -e constraint:storage==ssd -e affinity:tier!=back" + SLEEP))
@@ -77,7 +78,8 @@ abstract class PlacementCases {
         assertThat(docker.failure("docker create -e constraint:storage" + SLEEP)).contains("invalid rule");
         assertThat(docker.failure("docker create -e 'constraint:zone==/(/'" + SLEEP)).contains("regular expression");
         assertThat(docker.failure("docker create -e reschedule:always" + SLEEP)).contains("on-node-failure");
-        assertThat(docker.failure("docker create --link nothing" + SLEEP)).contains("No such container: nothing");
+        assertThat(docker.failure("docker create --volumes-from nothing" + SLEEP))
+                .contains("No such container: nothing");
         assertThat(names("name=none")).isEmpty();
         removeAll("rules");
     }

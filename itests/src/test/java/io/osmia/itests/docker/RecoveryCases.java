@@ -83,11 +83,11 @@ abstract class RecoveryCases {
         cluster.osmia("cluster", "update", "--heartbeat-period", "2s");
         cluster.whileStopped(PODMAN, () -> {
             awaitList("n2/fixed unreachable", "n2/mobile unreachable", "n2/unwanted unreachable");
-            assertThat(docker.failure("docker rm unwanted")).contains("node n2", "--force");
             docker.sh("docker rm -f unwanted");
             cluster.on(DOCKER).kill();
             cluster.on(DOCKER).launch();
             awaitList("n1/mobile running", "n2/fixed unreachable");
+            assertThat(docker.failure("docker rm fixed")).contains("n2", "--force");
             cluster.osmia("cluster", "update", "--heartbeat-period", "40s");
         });
 

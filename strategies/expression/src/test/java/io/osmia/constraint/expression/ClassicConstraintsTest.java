@@ -74,7 +74,7 @@ class ClassicConstraintsTest extends EvaluatorTck {
     @CsvSource({
         "service==web, true", "service==db, false", "service==*-db, true", "image==redis, true", "image==redis:7, true",
         "image==redis:6, false", "image==host:5000/team/app, true", "image==app, false", "image==/app/, true",
-            "container==ca*, true", "container==web, false", "label.tier==back, true", "label.tie==*, false"
+        "container==ca*, true", "container==web, false", "label.tier==back, true", "label.tie==*, false"
     })
     void anAffinityLooksAtTheTasksOfTheNode(String affinity, boolean met) {
         assertThat(affinity(affinity).test(NODE, TASKS)).isEqualTo(met);

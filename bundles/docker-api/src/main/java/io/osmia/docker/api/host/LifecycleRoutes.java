@@ -48,15 +48,20 @@ final class LifecycleRoutes {
         ClusterContainers containers = new ClusterContainers(request);
         Container container = containers.get(request.argument());
         boolean unreachable = container.getEngine().getState().equals(ContainerTasks.UNREACHABLE);
-        if (!ClusterContainers.isOwn(container) || (!unreachable && ClusterContainers.isInEngine(container))) {
-            ContainerRoutes.change(request, container, "");
-        } else if (unreachable && !request.flag("force")) {
-            throw new HttpException(503, "cannot remove container " + request.argument() + ": " + container.getProblem()
-                    + "; with --force its name is free at once, and the node removes it when it returns");
-        } else {
+        if (ClusterContainers.isOwn(container)
+                && (!ClusterContainers.isInEngine(container) || (unreachable && request.flag("force")))) {
             containers.call(leader -> leader
                     .removeContainer(RemoveContainerRequest.newBuilder().setTaskId(container.getTaskId()).build()));
             request.response().empty(204);
+            return;
+        }
+        try {
+            ContainerRoutes.change(request, container, ""); // a node that has just returned answers before it reports
+        } catch (HttpException e) {
+            throw unreachable && e.status() == 503 && ClusterContainers.isOwn(container)
+                    ? new HttpException(503, e.getMessage()
+                            + "; with --force the name is free at once, and the node removes the container when it returns")
+                    : e;
         }
     }
 

@@ -2,7 +2,6 @@ package io.osmia.docker.api.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 import org.junit.jupiter.api.Test;
@@ -17,8 +16,8 @@ class ImageNamesTest {
 
     @ParameterizedTest
     @CsvSource({
-            "redis, true", "redis:7, true", "redis:6, false", "red, false", "re*:7, true", "/^red/, true", "/^edis/, false",
-            "docker.io/library/redis, true", "0123456789ab, true", "sha256:0123456789ab, true", "123456789abc, false"
+        "redis, true", "redis:7, true", "redis:6, false", "red, false", "re*:7, true", "/^red/, true", "/^edis/, false",
+        "docker.io/library/redis, true", "0123456789ab, true", "sha256:0123456789ab, true", "123456789abc, false"
     })
     void anImageIsFoundUnderTheNameThatPodmanGivesIt(String value, boolean found) {
         assertThat(ImageNames.pattern(value).test(image("docker.io/library/redis:7"))).isEqualTo(found);
