@@ -66,7 +66,7 @@ final class Concerns {
     }
 
     /** The most urgent problem of a service. */
-    static Optional<Concern> ofService(Service service, TaskIndex.OfService tasks, Summaries summaries) {
+    static Optional<Concern> ofService(Service service, TaskIndex.OfService tasks) {
         TaskCounts counts = tasks.tally.counts();
         String name = service.getSpec().getAnnotations().getName();
         Concern.Builder concern = Concern.newBuilder()
@@ -100,7 +100,7 @@ final class Concerns {
                 : lastFailure(service, tasks).map(failed -> concern
                         .setReason(Texts.cut(done + " of " + desired + " tasks "
                                 + (ConvergenceRules.isJob(service) ? "run or are done; " : "run; ")
-                                + summaries.task(failed).getName() + " has failed: " + failed.getStatus().getErr()))
+                                + "the last one has failed: " + failed.getStatus().getErr()))
                         .setNextStep("Read the output of the failed task.")
                         .setCommand("osmia service logs " + name)
                         .setTaskId(failed.getId())

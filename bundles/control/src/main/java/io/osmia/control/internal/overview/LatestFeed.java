@@ -26,7 +26,7 @@ abstract class LatestFeed<M> implements Feed<M> {
             public void update(Overview.Round round) {
                 boolean touched = key.serviceId().isEmpty()
                         ? round.specsChanged() || round.nodes().contains(key.nodeId())
-                        : round.services().contains(key.serviceId());
+                        : round.hostnamesChanged() || round.services().contains(key.serviceId());
                 if (touched || isNew()) {
                     TaskList list = round.lists().apply(key);
                     offer(TaskWindow.newBuilder()

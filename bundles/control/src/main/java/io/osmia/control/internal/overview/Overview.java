@@ -41,9 +41,11 @@ final class Overview {
      * @param nodes ids of nodes whose summary or tasks may have changed
      * @param services the same for services
      * @param specsChanged whether a service object has changed, which can make tasks on any node outdated
+     * @param hostnamesChanged whether a node has come, gone or changed its name, which tasks of any service may show
      */
     record Round(View view, Summaries summaries, ClusterSummary cluster, Set<String> nodes, Set<String> services,
-            boolean specsChanged, List<EventLog.Item> events, Function<TaskList.Key, TaskList> lists) {}
+            boolean specsChanged, boolean hostnamesChanged, List<EventLog.Item> events,
+            Function<TaskList.Key, TaskList> lists) {}
 
     private final String managerId;
     private final DirtyCheck dirtyCheck;
@@ -62,6 +64,7 @@ final class Overview {
     private Set<String> services = new HashSet<>();
     private List<EventLog.Item> events = new ArrayList<>();
     private boolean specsChanged;
+    private boolean hostnamesChanged;
 
     Overview(String managerId, DirtyCheck dirtyCheck, View view) {
         this.managerId = managerId;
@@ -93,7 +96,11 @@ final class Overview {
             switch (change.object()) {
                 case Task task when change.kind() == Change.Kind.REMOVE -> replace(task, null);
                 case Task task -> replace((Task) change.former(), task);
-                case Node node -> nodes.add(node.getId());
+                case Node node -> {
+                    nodes.add(node.getId());
+                    hostnamesChanged |=
+                            !(change.former() instanceof Node former && Texts.name(former).equals(Texts.name(node)));
+                }
                 case Service service -> {
                     services.add(service.getId());
                     specsChanged = true;
@@ -132,13 +139,15 @@ final class Overview {
         Summaries summaries = new Summaries(view, index, members, dirtyCheck);
         nodes.forEach(id -> judgeNode(id, summaries));
         services.forEach(id -> note(id, Optional.ofNullable(view.get(Table.SERVICES, id))
-                .flatMap(service -> Concerns.ofService(service, index.service(id), summaries))));
-        Round round = new Round(view, summaries, cluster(polled), nodes, services, specsChanged, events,
-                key -> lists.computeIfAbsent(key, _ -> new TaskList(key, view)));
+                .flatMap(service -> Concerns.ofService(service, index.service(id)))));
+        Round round =
+                new Round(view, summaries, cluster(polled), nodes, services, specsChanged, hostnamesChanged, events,
+                        key -> lists.computeIfAbsent(key, _ -> new TaskList(key, view)));
         nodes = new HashSet<>();
         services = new HashSet<>();
         events = new ArrayList<>();
         specsChanged = false;
+        hostnamesChanged = false;
         return round;
     }
 

@@ -88,18 +88,13 @@ final class Summaries {
         return node(id).map(node -> nodesWithServices.computeIfAbsent(id, _ -> node.toBuilder()
                 .addAllServices(index.node(id).services.entrySet().stream()
                         .map(entry -> ServiceTasks.newBuilder()
-                                .setServiceId(entry.getKey())
-                                .setServiceName(serviceName(entry.getKey()))
+                                .setServiceId(entry.getKey().id())
+                                .setServiceName(entry.getKey().name())
                                 .setTasks(entry.getValue().counts())
                                 .build())
                         .sorted(Comparator.comparing(ServiceTasks::getServiceName))
                         .toList())
                 .build()));
-    }
-
-    private String serviceName(String id) {
-        Service service = view.get(Table.SERVICES, id);
-        return service == null ? id : service.getSpec().getAnnotations().getName();
     }
 
     Optional<ServiceSummary> service(String id) {
@@ -192,7 +187,7 @@ final class Summaries {
                 .build());
     }
 
-    boolean isOutdated(Task task) {
+    private boolean isOutdated(Task task) {
         Service service = view.get(Table.SERVICES, task.getServiceId());
         return service != null && dirtyCheck.dirtyOn(service, task, () -> view.get(Table.NODES, task.getNodeId()));
     }

@@ -17,9 +17,11 @@ import java.util.TreeMap;
 /** What the tasks add up to, for the cluster, each node and each service. It is kept current task by task. Not thread-safe. */
 final class TaskIndex {
 
+    record ServiceName(String id, String name) {}
+
     static final class OfNode {
         final Tally tally = new Tally();
-        final Map<String, Tally> services = new HashMap<>();
+        final Map<ServiceName, Tally> services = new HashMap<>();
         long nanoCpus;
         long memoryBytes;
         private int stored;
@@ -73,10 +75,11 @@ final class TaskIndex {
     private void addToNode(Task task, int sign) {
         OfNode node = nodes.computeIfAbsent(task.getNodeId(), _ -> new OfNode());
         node.tally.add(task, sign);
-        Tally ofService = node.services.computeIfAbsent(task.getServiceId(), _ -> new Tally());
+        ServiceName service = new ServiceName(task.getServiceId(), task.getServiceAnnotations().getName());
+        Tally ofService = node.services.computeIfAbsent(service, _ -> new Tally());
         ofService.add(task, sign);
         if (ofService.total() == 0) {
-            node.services.remove(task.getServiceId());
+            node.services.remove(service);
         }
         int state = task.getStatus().getStateValue();
         if (state >= TaskState.ASSIGNED_VALUE && state <= TaskState.RUNNING_VALUE) {
