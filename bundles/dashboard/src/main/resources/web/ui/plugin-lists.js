@@ -13,13 +13,23 @@ const AT_ONCE = 8;
 const SHORTEST_PAUSE_MILLIS = 3000;
 const PAUSE_MILLIS_PER_NODE = 60;
 
+/** A shipped jar that an installed one overlays is shown only as the version of a rollback. @param {Plugin[]} plugins */
+function withoutOverlaid(plugins) {
+  const overlaid = plugins.filter((plugin) => plugin.state === 'overlaid');
+  const shipped = (/** @type {Plugin} */ plugin) =>
+    overlaid.find((other) => other.symbolicName === plugin.symbolicName)?.version ?? '';
+  return plugins
+    .filter((plugin) => !overlaid.includes(plugin))
+    .map((plugin) => ({ ...plugin, formerVersion: plugin.formerVersion || shipped(plugin) }));
+}
+
 /** @param {import('./overview.js').NodeSummary} node @returns {Promise<NodePlugins>} */
 async function ask({ id, hostname, state }) {
   if (state !== 'READY') return { id, hostname, plugins: [], away: 'The node is not ready.' };
   const report = await call('NodePlugins/Order', { nodeId: id, list: {} }).catch((error) => ({
     refusal: { reason: error.message },
   }));
-  return { id, hostname, plugins: report.list?.plugins ?? [], away: report.refusal?.reason ?? '' };
+  return { id, hostname, plugins: withoutOverlaid(report.list?.plugins ?? []), away: report.refusal?.reason ?? '' };
 }
 
 /**

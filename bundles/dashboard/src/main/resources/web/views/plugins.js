@@ -27,13 +27,10 @@ export function Plugins({ id }) {
 
 /** An active plugin has a message if it does not work. @param {Plugin} plugin */
 function condition({ state, message, executor }) {
-  if (state !== 'active') return { tone: state === 'overlaid' ? 'idle' : 'bad', word: state };
+  if (state !== 'active') return { tone: 'bad', word: state };
   if (!message) return { tone: 'good', word: 'active' };
   return executor ? { tone: 'idle', word: 'unavailable' } : { tone: 'warn', word: 'set aside' };
 }
-
-/** Without the shipped jars that an installed one overlays. @param {NodePlugins} node */
-const relevant = (node) => node.plugins.filter((plugin) => plugin.state !== 'overlaid');
 
 /** @type {import('../ui/table.js').Column<{id: string, copies: Plugin[]}>[]} */
 const COLUMNS = [
@@ -62,7 +59,12 @@ const COLUMNS = [
 
 /** @param {Lists} props */
 function All({ nodes, onChanged }) {
-  const rows = [...Map.groupBy(nodes.flatMap(relevant), (plugin) => plugin.name)]
+  const rows = [
+    ...Map.groupBy(
+      nodes.flatMap((node) => node.plugins),
+      (plugin) => plugin.name,
+    ),
+  ]
     .map(([id, copies]) => ({ id, copies }))
     .sort((a, b) => byName(a.copies[0].kind, b.copies[0].kind) || byName(a.id, b.id));
   const away = nodes.filter((node) => node.away);
@@ -96,7 +98,7 @@ const NODE_COLUMNS = [
 /** @param {Lists & {name: string}} props */
 function One({ name, nodes, onChanged }) {
   const rows = nodes.flatMap((node) => {
-    const own = relevant(node).filter((plugin) => plugin.name === name);
+    const own = node.plugins.filter((plugin) => plugin.name === name);
     return (own.length ? own : [undefined]).map((plugin) => ({ node, plugin }));
   });
   const kind = rows.find((row) => row.plugin)?.plugin?.kind;

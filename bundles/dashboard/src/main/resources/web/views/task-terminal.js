@@ -58,7 +58,7 @@ export function Terminal({ taskId, running }) {
     <form class="row" onSubmit=${submit}>
       <input class="mono" aria-label="Command" required spellcheck=${false} autocapitalize="off" value=${command}
         onInput=${(/** @type {{currentTarget: HTMLInputElement}} */ event) => setCommand(event.currentTarget.value)} />
-      <button class=${start && !outcome ? '' : 'primary'} disabled=${!running}>${start ? 'Start again' : 'Start'}</button>
+      <button class=${start ? '' : 'primary'} disabled=${!running}>${start ? 'Start again' : 'Start'}</button>
     </form>`;
   return html`
     <${Section} title="Terminal" tools=${tools}>
@@ -74,10 +74,10 @@ export function Terminal({ taskId, running }) {
 /**
  * Runs the program in a new terminal that fills the element.
  * @param {any} Xterm @param {HTMLElement} element @param {{taskId: string, command: string[]}} start
- * @param {(outcome: Outcome) => void} onEnd
+ * @param {(outcome: Outcome) => void} onOutcome
  * @returns {() => void} ends the program and removes the terminal
  */
-function attach(Xterm, element, start, onEnd) {
+function attach(Xterm, element, start, onOutcome) {
   const { fontFamily, backgroundColor, color } = getComputedStyle(element);
   const terminal = new Xterm({
     fontFamily,
@@ -88,27 +88,43 @@ function attach(Xterm, element, start, onEnd) {
   });
   terminal.open(element);
   fit(terminal, element);
-  let exitCode = 0;
-  const call = open('TaskExecs/Exec', {
-    onMessage(output) {
-      exitCode = output.exitCode ?? exitCode;
-      terminal.write(toBytes(output.stdout ?? output.stderr ?? ''));
-    },
-    onEnd: (error) =>
-      onEnd(
-        error
-          ? { tone: 'bad', text: error.message }
-          : { tone: 'idle', text: `The program has ended with exit code ${exitCode}.` },
-      ),
-  });
   const size = () => ({ columns: terminal.cols, rows: terminal.rows });
-  call.send({ start: { ...start, env: ['TERM=xterm-256color'], tty: true, stdin: true, size: size() } });
-  terminal.onData((/** @type {string} */ text) => {
+  /** @type {(text: string) => void} */
+  let typed = sendInput;
+  let call = run(true);
+
+  /** The executor for processes refuses a terminal. The program then gets pipes, and the page edits the lines. */
+  function run(/** @type {boolean} */ tty) {
+    let exitCode = 0;
+    const opened = open('TaskExecs/Exec', {
+      onMessage(output) {
+        exitCode = output.exitCode ?? exitCode;
+        terminal.write(toBytes(output.stdout ?? output.stderr ?? ''));
+      },
+      onEnd(error) {
+        if (tty && error?.code === 'FAILED_PRECONDITION' && error.message.includes('terminal')) {
+          terminal.setOption('convertEol', true);
+          typed = lineEditor(terminal, sendInput, () => call.send({ end: true }));
+          call = run(false);
+          onOutcome({ tone: 'idle', text: 'This task has no terminal, so there is no prompt. Enter sends a line.' });
+        } else if (error) {
+          onOutcome({ tone: 'bad', text: error.message });
+        } else {
+          onOutcome({ tone: 'idle', text: `The program has ended with exit code ${exitCode}.` });
+        }
+      },
+    });
+    opened.send({ start: { ...start, stdin: true, ...(tty && { tty, env: ['TERM=xterm-256color'], size: size() }) } });
+    return opened;
+  }
+  function sendInput(/** @type {string} */ text) {
     const input = new TextEncoder().encode(text);
-    for (let at = 0; at < input.length; at += INPUT_BYTES)
+    for (let at = 0; at < input.length; at += INPUT_BYTES) {
       call.send({ stdin: fromBytes(input.subarray(at, at + INPUT_BYTES)) });
-  });
-  terminal.onResize(() => call.send({ size: size() }));
+    }
+  }
+  terminal.onData((/** @type {string} */ text) => typed(text));
+  terminal.onResize(() => typed === sendInput && call.send({ size: size() }));
   // The program gets the Tab key, so another key has to leave.
   terminal.attachCustomKeyEventHandler((/** @type {KeyboardEvent} */ event) => {
     if (event.key !== 'F6') return true;
@@ -123,6 +139,31 @@ function attach(Xterm, element, start, onEnd) {
     resizes.disconnect();
     call.cancel();
     terminal.dispose();
+  };
+}
+
+/**
+ * Shows the typed characters, and passes on whole lines. Backspace removes a character, and Ctrl-D ends the input.
+ * @param {any} terminal @param {(line: string) => void} onLine @param {() => void} onEnd
+ */
+function lineEditor(terminal, onLine, onEnd) {
+  /** @type {string[]} */
+  const line = [];
+  return (/** @type {string} */ text) => {
+    // Arrows and function keys arrive as escape sequences.
+    for (const key of text.startsWith('\x1b') ? '' : text) {
+      if (key === '\r') {
+        terminal.write('\n');
+        onLine(`${line.splice(0).join('')}\n`);
+      } else if (key === '\x7f') {
+        if (line.pop()) terminal.write('\b \b');
+      } else if (key === '\x04') {
+        onEnd();
+      } else if (key >= ' ') {
+        line.push(key);
+        terminal.write(key);
+      }
+    }
   };
 }
 

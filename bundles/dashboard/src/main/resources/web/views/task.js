@@ -77,7 +77,11 @@ function Details({ task }) {
 
 /** @type {import('../ui/table.js').Column<Step>[]} */
 const STEP_COLUMNS = [
-  { name: 'State', width: '7.5rem', cell: (step) => html`<${TaskState} state=${step.state} />` },
+  {
+    name: 'State',
+    width: '7.5rem',
+    cell: (step) => (step.lasted === undefined ? html`<${TaskState} state=${step.state} />` : words(step.state)),
+  },
   {
     name: 'Time',
     width: '5.75rem',

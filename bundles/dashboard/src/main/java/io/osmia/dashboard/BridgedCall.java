@@ -1,6 +1,7 @@
 package io.osmia.dashboard;
 
 import com.google.gson.JsonObject;
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.grpc.CallOptions;
@@ -17,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** One call of a page. The next answer is requested when the last one is written, so a slow page slows the call down. */
-final class BridgedCall extends ClientCall.Listener<Message> {
+final class BridgedCall extends ClientCall.Listener<ByteString> {
 
     /** How long a request may hold up the other calls of the page while the manager does not read it. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
@@ -27,7 +28,7 @@ final class BridgedCall extends ClientCall.Listener<Message> {
 
     private final long id;
     private final ApiMethod method;
-    private final ClientCall<Message, Message> call;
+    private final ClientCall<Message, ByteString> call;
     private final WebSocket socket;
     private final Runnable ended;
 
@@ -51,7 +52,7 @@ final class BridgedCall extends ClientCall.Listener<Message> {
 
     synchronized void send(String json) throws InterruptedIOException {
         try {
-            Message request = MessageJson.parse(json, method.requestType());
+            Message request = method.request(json);
             if (sent && !awaitReady()) {
                 cancel(Status.RESOURCE_EXHAUSTED.withDescription("the input of this call is not read"));
             } else if (!inputClosed) {
@@ -97,11 +98,11 @@ final class BridgedCall extends ClientCall.Listener<Message> {
     }
 
     @Override
-    public void onMessage(Message answer) {
+    public void onMessage(ByteString answer) {
         try {
-            socket.send("{\"id\":" + id + ",\"message\":" + MessageJson.print(answer) + "}");
+            socket.send("{\"id\":" + id + ",\"message\":" + method.json(answer) + "}");
             call.request(1);
-        } catch (IOException | IllegalArgumentException e) {
+        } catch (IOException e) {
             cancel(Status.INTERNAL.withDescription("the answer cannot be sent: " + e.getMessage()));
         }
     }

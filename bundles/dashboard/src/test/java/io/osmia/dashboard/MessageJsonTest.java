@@ -1,0 +1,32 @@
+package io.osmia.dashboard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.osmia.wire.swarmkit.ServiceSpec;
+import org.junit.jupiter.api.Test;
+
+class MessageJsonTest {
+
+    @Test
+    void aSpecComesBackUnchangedWithThePayloadOfAVendor() throws InvalidProtocolBufferException {
+        ServiceSpec.Builder spec = ServiceSpec.newBuilder();
+        spec.getAnnotationsBuilder().putLabels("a", "<b>");
+        spec.getGlobalBuilder();
+        spec.getTaskBuilder().setForceUpdate(-1).getGenericBuilder().setKind("vm").getPayloadBuilder()
+                .setTypeUrl("example.org/Machine").setValue(ByteString.copyFromUtf8("not protobuf"));
+
+        String json = MessageJson.print(spec.build());
+
+        assertThat(json).contains("\"typeUrl\":\"example.org/Machine\"", "\"networks\":[]");
+        assertThat(ServiceSpec.parseFrom(MessageJson.parse(json, ServiceSpec.getDescriptor()).toByteString()))
+                .isEqualTo(spec.build());
+    }
+
+    @Test
+    void pagesGetTheMethodsOfClientsUnderDistinctNames() {
+        assertThat(ApiMethod.named("Control/GetService").descriptor().getFullMethodName())
+                .isEqualTo("docker.swarmkit.v1.Control/GetService");
+        assertThat(ApiMethod.named("ManagerState/GetLogKeys")).isNull();
+    }
+}
