@@ -35,6 +35,7 @@ public final class DashboardBench {
     private static final int NODES = Integer.getInteger("osmia.bench.nodes", 1_000);
     private static final int TASKS = 100 * NODES;
     private static final int SERVICES = 100;
+    private static final int JOINING = 20;
     private static final int PAGES = 20;
     private static final Duration WINDOW = Duration.ofSeconds(30);
 
@@ -73,7 +74,9 @@ public final class DashboardBench {
             manager.cli("cluster", "update", "--heartbeat-period", "30s");
             try (SimulatedAgents agents =
                     new SimulatedAgents(cluster.apiAddress(manager), cluster.tokens().getWorker())) {
-                agents.join(NODES);
+                for (int left = NODES; left > 0; left -= JOINING) {
+                    agents.join(Math.min(left, JOINING));
+                }
                 DashboardBench bench = new DashboardBench(manager);
                 bench.fill();
                 if (List.of(arguments).contains("keep")) {

@@ -60,6 +60,7 @@ final class WebDriver implements AutoCloseable {
                     .until(() -> send("GET", "/status", Map.of()).getAsJsonObject().get("ready").getAsBoolean());
             Map<String, Object> capabilities = Map.of(
                     "goog:chromeOptions", Map.of("binary", chromium.toString(), "args", flags),
+                    "timeouts", Map.of("script", Node.SOON.toMillis()),
                     "goog:loggingPrefs", Map.of("browser", "SEVERE"));
             address += "/session/" + post("/session", Map.of("capabilities", Map.of("alwaysMatch", capabilities)))
                     .getAsJsonObject().get("sessionId").getAsString();
