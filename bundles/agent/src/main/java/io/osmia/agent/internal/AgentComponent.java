@@ -20,6 +20,7 @@ import io.osmia.roles.Credentials;
 import io.osmia.roles.DockerSockets;
 import io.osmia.roles.Endpoints;
 import io.osmia.roles.ExecutorExchange;
+import io.osmia.roles.Leadership;
 import io.osmia.roles.ManagerLink;
 import io.osmia.roles.NodeSettings;
 import io.osmia.roles.Registration;
@@ -132,6 +133,18 @@ public final class AgentComponent implements Workloads, ExecutorExchange {
             own = null;
             agent.managerGone();
         }
+    }
+
+    /** The manager on this node has refused sessions until now, so the agent need not wait for the end of its back-off. */
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY, unbind = "leadershipGone")
+    synchronized void leadershipHere(Leadership leadership) {
+        if (own != null) {
+            agent.managerHere(own.selfAddress());
+        }
+    }
+
+    void leadershipGone(Leadership leadership) {
+        // The session ends by itself.
     }
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY, unbind = "removeSessionListener")
