@@ -201,6 +201,10 @@ public final class NodeBuilder {
             }
         }
         if (installation == null) {
+            if (flags.containsKey(NodeFlag.LOG_LEVEL)) {
+                throw new NodeException(
+                        "--log-level has no effect here; set the level of io.osmia in the program's logging");
+            }
             LibraryCheck.run();
         }
         Path stateDir = Path.of(dir).toAbsolutePath().normalize();
