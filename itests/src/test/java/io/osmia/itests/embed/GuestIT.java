@@ -26,6 +26,7 @@ class GuestIT {
         return Distribution.run(Map.of(), List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:SoftRefLRUPolicyMSPerMB=0",
+                "-XX:MarkSweepDeadRatio=0", // otherwise a collection may leave gaps, which count as objects
                 "--add-opens=java.base/java.lang=ALL-UNNAMED", "-Djdk.net.hosts.file=/etc/hosts",
                 "-Dslf4j.provider=org.slf4j.simple.SimpleServiceProvider",
                 "-Dorg.slf4j.simpleLogger.logFile=System.out",

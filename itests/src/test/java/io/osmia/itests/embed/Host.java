@@ -28,8 +28,8 @@ final class Host {
 
     private static final Duration BOUND = Duration.ofMinutes(2);
 
-    /** Caches of the JDK and of netty still grow a little; a leaked node has several times this size. */
-    private static final long SLACK_KIB = 1024;
+    /** The JDK still loads classes and fills caches. A leaked node shows in {@link Leftovers#objects} instead. */
+    private static final long SLACK_KIB = 2048;
 
     private Host() {}
 
