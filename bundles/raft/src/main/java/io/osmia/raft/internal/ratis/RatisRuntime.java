@@ -12,6 +12,9 @@ import org.apache.ratis.util.ReflectionUtils;
 /** Reverts the process-wide settings that Ratis makes, and gives it the class loader that it needs. */
 final class RatisRuntime {
 
+    /** Ratis sets this system property when its transport is first used; its netty has read it when the call returns. */
+    private static final String NETTY_CACHE = "org.apache.ratis.thirdparty.io.netty.allocator.useCacheForAllThreads";
+
     private static boolean prepared; // guarded by the class
 
     private RatisRuntime() {}
@@ -63,12 +66,16 @@ final class RatisRuntime {
     static <T> T run(Callable<T> action) throws Exception {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
+        boolean wasSet = System.getProperty(NETTY_CACHE) != null;
         thread.setContextClassLoader(RaftServer.class.getClassLoader());
         try {
             prepare();
             return action.call();
         } finally {
             thread.setContextClassLoader(before);
+            if (!wasSet) {
+                System.clearProperty(NETTY_CACHE);
+            }
         }
     }
 }
