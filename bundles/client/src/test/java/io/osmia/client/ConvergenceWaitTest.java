@@ -105,6 +105,12 @@ class ConvergenceWaitTest {
     }
 
     @Test
+    void theWaitEndsWhereAnUpdateNeedsItsPromotion() {
+        answers.add(state(State.AWAITING_PROMOTION).build());
+        assertThat(waitForWeb().await().outcome()).isEqualTo(Outcome.AWAITING_PROMOTION);
+    }
+
+    @Test
     void aRemovedServiceIsAnError() {
         assertThatThrownBy(waitForWeb()::await).isInstanceOf(StatusRuntimeException.class).hasMessage("NOT_FOUND");
     }

@@ -50,7 +50,7 @@ public final class Staging {
             if (hasTwoSets(update)) {
                 put(tx, withLiveSet(update));
             }
-        } else if (differ(stored.getSpec(), spec)) {
+        } else if (!updated.hasUpdateStatus() && differ(stored.getSpec(), spec)) {
             begin(tx, update, updated);
         } else if (isTrial(update) && update.getPhase() != trialPhase(spec)) {
             put(tx, update.toBuilder().setPhase(trialPhase(spec)).clearSince());

@@ -52,13 +52,23 @@ final class ReaperRules {
         }
         // If no task is to run, the newest one stays: it tells the orchestrator whether the slot needs a restart.
         boolean atRest = tasks.stream().noneMatch(TaskStates::runnable);
+        List<Task> newestOfSets = newestOfSets(view, service, slot);
         List<Task> old = tasks.stream()
                 .sorted(TaskStates.BY_CREATION)
                 .limit(atRest ? tasks.size() - 1 : tasks.size())
-                .filter(task -> TaskStates.reapable(task) && !counts(service, task))
+                .filter(task -> TaskStates.reapable(task) && !counts(service, task) && !newestOfSets.contains(task))
                 .toList();
         old.stream().limit(surplus).forEach(t -> edits.add(new TaskEdits.Reap(t.getId())));
         return tasks.size() - old.size() <= 1;
+    }
+
+    /** The newest task of the slot in each set of a staged update. Without it, a slot that gave up would start again. */
+    private static List<Task> newestOfSets(View view, Service service, SlotKey slot) {
+        List<TaskSet> sets = TaskSet.all(view, service);
+        return sets.stream()
+                .filter(_ -> sets.size() > 1)
+                .flatMap(set -> SlotTasks.tasks(set.view(), slot).stream().max(TaskStates.BY_CREATION).stream())
+                .toList();
     }
 
     /**

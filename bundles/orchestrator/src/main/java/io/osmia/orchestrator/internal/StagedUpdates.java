@@ -14,6 +14,7 @@ import io.osmia.wire.Times;
 import io.osmia.wire.osmia.StagedUpdate;
 import io.osmia.wire.osmia.StagedUpdate.Phase;
 import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.UpdateConfig;
@@ -102,8 +103,9 @@ final class StagedUpdates {
     private List<Edit> advance(List<TaskSet> sets, Service service, StagedUpdate update, Instant now) {
         TaskSet live = sets.getFirst();
         TaskSet second = sets.getLast();
-        Plan livePlan = plan(live);
-        Plan secondPlan = plan(second);
+        Plan livePlan = orchestrator.plan(live.view(), live.service());
+        Plan whole = orchestrator.plan(second.view(), second.service());
+        Plan secondPlan = second.role() == TaskRole.CANARY ? canaries(service.getSpec(), whole, livePlan) : whole;
         List<Edit> edits = new ArrayList<>(edits(live, livePlan, now));
         edits.addAll(edits(second, secondPlan, now));
         if (update.getPhase() == Phase.STANDBY) {
@@ -112,25 +114,33 @@ final class StagedUpdates {
             edits.add(UpdateReport.begun(service));
         } else {
             // A new set that no node may run must not replace tasks that exist.
-            boolean ready =
-                    runs(second, secondPlan, now) && (livePlan.keep().isEmpty() || !secondPlan.keep().isEmpty());
+            boolean nowhere =
+                    service.getSpec().hasGlobal() && secondPlan.keep().isEmpty() && !livePlan.keep().isEmpty();
+            boolean ready = !nowhere && runs(second, secondPlan, now);
             watchTrial(service, update, second, secondPlan, ready, now).ifPresent(edits::add);
         }
         return edits;
     }
 
-    /** The canaries of a global service run on the first nodes of its plan. */
-    private Plan plan(TaskSet set) {
-        Plan plan = orchestrator.plan(set.view(), set.service());
-        if (set.role() != TaskRole.CANARY || !set.service().getSpec().hasGlobal()) {
-            return plan;
+    /**
+     * Limits the plan of a whole new set to the canaries. Those of a replicated service get slots of old tasks, so that
+     * the promotion leaves no surplus slot.
+     */
+    private static Plan canaries(ServiceSpec spec, Plan whole, Plan live) {
+        Plan places = spec.hasGlobal() ? whole : live;
+        SortedSet<SlotKey> free = new TreeSet<>(places.create());
+        places.keep().forEach(slot -> free.add(slot.key()));
+        long wanted = Math.min(StagingLabels.canaries(spec), whole.keep().size() + whole.create().size());
+        List<Slot> keep = new ArrayList<>();
+        List<String> remove = new ArrayList<>(whole.remove());
+        for (Slot slot : whole.keep()) {
+            if (free.remove(slot.key()) && keep.size() < wanted) {
+                keep.add(slot);
+            } else {
+                slot.tasks().forEach(task -> remove.add(task.getId()));
+            }
         }
-        int wanted = StagingLabels.canaries(set.service().getSpec());
-        List<Slot> keep = plan.keep().stream().limit(wanted).toList();
-        List<String> surplus =
-                plan.keep().stream().skip(wanted).flatMap(slot -> slot.tasks().stream()).map(Task::getId).toList();
-        return new Plan(plan.create().stream().limit((long) wanted - keep.size()).toList(), plan.shutDown(), surplus,
-                List.of(), keep);
+        return new Plan(free.stream().limit(wanted - keep.size()).toList(), whole.shutDown(), remove, List.of(), keep);
     }
 
     /** The commit of these edits leads to the next step of a large plan. */

@@ -5,11 +5,9 @@ import com.google.protobuf.Message;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.StagingLabels;
 import io.osmia.wire.TaskRole;
 import io.osmia.wire.osmia.StagedUpdate;
 import io.osmia.wire.swarmkit.Service;
-import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
 import io.osmia.wire.swarmkit.Version;
@@ -22,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * sets of a canary or blue-green update complete without knowing of them (rule 3.16.4).
  *
  * @param view lacks the other tasks of the service
- * @param service has the spec, the spec version and the replicas of this set
+ * @param service has the spec and the spec version of this set
  */
 record TaskSet(TaskRole role, View view, Service service) {
 
@@ -32,7 +30,7 @@ record TaskSet(TaskRole role, View view, Service service) {
         return switch (update.getPhase()) {
             case NONE, UNRECOGNIZED -> List.of(new TaskSet(TaskRole.LIVE, view, service));
             case CANARY -> List.of(of(TaskRole.LIVE, view, update, older(service, update)),
-                    of(TaskRole.CANARY, view, update, canaries(newer(service, update))));
+                    of(TaskRole.CANARY, view, update, newer(service, update)));
             case PREVIEW -> List.of(of(TaskRole.LIVE, view, update, older(service, update)),
                     of(TaskRole.PREVIEW, view, update, newer(service, update)));
             case STANDBY -> List.of(of(TaskRole.LIVE, view, update, newer(service, update)),
@@ -64,15 +62,6 @@ record TaskSet(TaskRole role, View view, Service service) {
     private static Service.Builder newer(Service service, StagedUpdate update) {
         long version = Math.max(service.getSpecVersion().getIndex(), update.getNewFrom());
         return service.toBuilder().setSpecVersion(Version.newBuilder().setIndex(version));
-    }
-
-    private static Service.Builder canaries(Service.Builder service) {
-        ServiceSpec spec = service.getSpec();
-        if (spec.hasReplicated()) {
-            service.getSpecBuilder().getReplicatedBuilder()
-                    .setReplicas(Math.min(spec.getReplicated().getReplicas(), StagingLabels.canaries(spec)));
-        }
-        return service;
     }
 
     private record Members(View view, StagedUpdate update, TaskRole role) implements View {

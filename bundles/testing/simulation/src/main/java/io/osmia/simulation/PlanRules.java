@@ -1,11 +1,14 @@
 package io.osmia.simulation;
 
+import static io.osmia.store.ServiceRecords.STAGED_UPDATE;
+import io.osmia.orchestrator.Staging;
 import io.osmia.store.By;
 import io.osmia.store.Commit;
 import io.osmia.store.Subscription;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.Rejections;
+import io.osmia.wire.StagingLabels;
 import io.osmia.wire.osmia.GetPlanResponse;
 import io.osmia.wire.osmia.PendingTasks;
 import io.osmia.wire.osmia.PlanChange;
@@ -48,7 +51,7 @@ final class PlanRules {
                 .map(service -> service.getSpec().getAnnotations().getName()).distinct().toList()) {
             Optional<ServicePlan> planned =
                     plan.getServicesList().stream().filter(each -> each.getName().equals(name)).findFirst();
-            if (isUpdating(before, name)) {
+            if (isUpdating(before, name) && !isStaged(before, name)) {
                 continue; // a plan continues an update as a new leader does, without the progress in this leader's memory
             }
             if (planned.isPresent()) {
@@ -69,6 +72,11 @@ final class PlanRules {
                         .anyMatch(service -> service.getSpec().getUpdate().getParallelism() > 1);
     }
 
+    private static boolean isStaged(View view, String name) {
+        return view.find(Table.SERVICES, By.name(name)).stream()
+                .anyMatch(service -> Staging.hasTwoSets(STAGED_UPDATE.get(view, service.getId())));
+    }
+
     private static boolean isUpdating(View view, String name) {
         return view.find(Table.SERVICES, By.name(name)).stream().map(service -> service.getUpdateStatus().getState())
                 .anyMatch(state -> state == UpdateStatus.UpdateState.UPDATING
@@ -79,8 +87,13 @@ final class PlanRules {
         String name = plan.getName();
         List<Task> old = live(before, name);
         List<Task> now = live(states.getLast(), name);
-        same(name, "slots with new tasks", plan.getCreated() + plan.getReplaced(), slots(without(now, old)));
-        same(name, "slots with stopped tasks", plan.getStopped() + plan.getReplaced(), slots(without(old, now)));
+        // A pending task that gets a node counts as a replacement if an old task of its slot stops.
+        List<Task> placed = without(now.stream().filter(Rejections::isOnNode).toList(),
+                old.stream().filter(Rejections::isOnNode).toList());
+        long entered = plan.getCreated() + plan.getReplaced();
+        same(name, "slots with new tasks", entered,
+                Math.clamp(entered, slots(name, without(now, old)), slots(name, without(now, without(old, placed)))));
+        same(name, "slots with stopped tasks", plan.getStopped() + plan.getReplaced(), slots(name, without(old, now)));
         same(name, "running before", plan.getRunningBefore(), (long) running(before, name).size());
         same(name, "running after", plan.getRunningAfter(), (long) running(states.getLast(), name).size());
         same(name, "fewest running", plan.getFewestRunning(),
@@ -123,9 +136,13 @@ final class PlanRules {
         return tasks.stream().filter(task -> !ids(others).contains(task.getId())).toList();
     }
 
-    private static long slots(List<Task> tasks) {
-        return tasks.stream().map(task -> task.getSlot() == 0 ? task.getNodeId() : "." + task.getSlot()).distinct()
-                .count();
+    /** A slot of a service with staged updates counts once for each task. */
+    private long slots(String name, List<Task> tasks) {
+        boolean staged = before.find(Table.SERVICES, By.name(name)).stream()
+                .anyMatch(service -> StagingLabels.isStaged(service.getSpec()));
+        return staged ? tasks.size()
+                : tasks.stream().map(task -> task.getSlot() == 0 ? task.getNodeId() : "." + task.getSlot()).distinct()
+                        .count();
     }
 
     private static List<String> ids(List<Task> tasks) {

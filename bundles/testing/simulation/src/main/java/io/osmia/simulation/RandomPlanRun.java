@@ -3,6 +3,7 @@ package io.osmia.simulation;
 import io.osmia.store.By;
 import io.osmia.store.Subscription;
 import io.osmia.store.Table;
+import io.osmia.wire.StagingLabels;
 import io.osmia.wire.osmia.GetPlanRequest;
 import io.osmia.wire.osmia.GetPlanResponse;
 import io.osmia.wire.osmia.PlanChange;
@@ -93,7 +94,9 @@ public final class RandomPlanRun {
         ServiceSpec.Builder spec = service.getSpec().toBuilder();
         UpdateServiceRequest.Builder update = change.getUpdateServiceBuilder()
                 .setServiceId(service.getId()).setServiceVersion(service.getMeta().getVersion());
-        if (service.hasPreviousSpec() && chance.in(5)) {
+        if (StagingLabels.awaitsPromotion(service) && chance.in(2)) {
+            spec.getAnnotationsBuilder().putLabels(StagingLabels.PROMOTE, StagingLabels.NOW);
+        } else if (service.hasPreviousSpec() && chance.in(5)) {
             update.setRollback(UpdateServiceRequest.Rollback.PREVIOUS);
         } else if (spec.hasReplicated() && chance.in(2)) {
             spec.getReplicatedBuilder().setReplicas(chance.below(8));
@@ -111,6 +114,8 @@ public final class RandomPlanRun {
                 List.of("image=steady", "parallelism=" + chance.below(3), "delay=" + chance.of(List.of("0s", "5s")),
                         "order=" + chance.of(List.of("stop-first", "start-first")),
                         "constraint=" + chance.of(List.of("", "", "node.id!=a", "node.id==b"))));
+        Settings.set(spec, chance.of(List.of(List.of(), List.of(), List.of("canary=1"),
+                List.of("canary=2", "promote-after=20s"), List.of("blue-green", "keep-old=30s"))));
         if (name.equals("agent")) {
             spec.getGlobalBuilder();
             return spec;

@@ -11,6 +11,7 @@ import io.osmia.wire.NodeLossPolicy;
 import io.osmia.wire.Rebalance;
 import io.osmia.wire.Rejections;
 import io.osmia.wire.RolloutLabels;
+import io.osmia.wire.TaskRole;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeSpec;
 import io.osmia.wire.swarmkit.RestartPolicy;
@@ -18,6 +19,7 @@ import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +38,7 @@ final class RolloutRules {
                 startOrder(view, service, former, task);
                 singleTask(view, service, former, task);
                 if (former != null && Rules.wanted(former) && task.getDesiredState() == TaskState.SHUTDOWN) {
-                    stopped(view, service, task);
+                    stopped(view, service, task, StagingRules.isLive(commit, task));
                 }
             }
         }
@@ -66,16 +68,17 @@ final class RolloutRules {
         }
     }
 
-    private static void stopped(View view, Service service, Task task) {
+    private static void stopped(View view, Service service, Task task, boolean live) {
         require(!isKept(view, service, task) || task.getStatus().getState() != TaskState.RUNNING
                 || Rules.startsFirst(service.getSpec()), "a kept task is not stopped", Rules.slot(task));
-        boolean moved = task.getStatus().getState() == TaskState.RUNNING
+        boolean moved = live && task.getStatus().getState() == TaskState.RUNNING
                 && (isDrained(view, task) || Rebalance.moves(service, task))
                 && !Rules.isOnDownNode(task, view)
                 && task.getSpec().getRestart().getCondition() != RestartPolicy.RestartCondition.NONE;
-        if (moved && slot(view, task).noneMatch(other -> serves(view, other))) {
+        Predicate<Task> counts = other -> serves(view, other) && StagingRules.role(view, other) == TaskRole.LIVE;
+        if (moved && slot(view, task).noneMatch(counts)) {
             long running = view.find(Table.TASKS, By.service(service.getId())).stream()
-                    .filter(other -> serves(view, other))
+                    .filter(counts)
                     .map(Task::getSlot)
                     .distinct()
                     .count();

@@ -16,8 +16,10 @@ import io.osmia.wire.osmia.StagedUpdate.Phase;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeSpec;
 import io.osmia.wire.swarmkit.NodeStatus;
+import io.osmia.wire.swarmkit.Resource;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,13 @@ final class StagingRules {
 
     static TaskRole role(View view, Task task) {
         return TaskRole.of(STAGED_UPDATE.get(view, task.getServiceId()), task);
+    }
+
+    /** False in the commit that ends a staged update, where discarded tasks stop and lose their role. */
+    static boolean isLive(Commit commit, Task task) {
+        return role(commit.after(), task) == TaskRole.LIVE && commit.changes().stream()
+                .noneMatch(change -> change.kind() == Change.Kind.REMOVE && change.object() instanceof Resource resource
+                        && STAGED_UPDATE.serviceId(resource).equals(Optional.of(task.getServiceId())));
     }
 
     void look(Commit commit) {

@@ -20,17 +20,23 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What happens to the tasks of one service in a dry run. */
 final class ServiceTrace {
 
-    /** A slot, or for a global service a node. */
-    private record SlotKey(long slot, String nodeId) {}
+    /**
+     * A slot, or for a global service a node.
+     *
+     * @param number counts the changes of a slot that has a task in each set of a staged update
+     */
+    private record SlotKey(long slot, String nodeId, int number) {}
 
     /** The tasks that leave and enter a slot. */
     private static final class SlotChange {
@@ -43,6 +49,14 @@ final class ServiceTrace {
         SlotChange(Instant began, long slot) {
             this.began = began;
             this.slot = slot;
+        }
+
+        Optional<Task> old() {
+            return Optional.ofNullable(old);
+        }
+
+        Optional<Task> next() {
+            return Optional.ofNullable(next);
         }
 
         boolean concernsNode() {
@@ -65,6 +79,9 @@ final class ServiceTrace {
     private int fewest;
     private String name;
     private boolean requested;
+
+    /** Whether a slot may have a task in each set of a canary or blue-green update. */
+    private boolean staged;
 
     /** The slots of a replicated job begin at 0, which otherwise marks a task of a global service. */
     private boolean replicatedJob;
@@ -94,6 +111,7 @@ final class ServiceTrace {
     private void describe(Service service) {
         name = ObjectChanges.name(service);
         replicatedJob = service.getSpec().hasReplicatedJob();
+        staged |= StagingLabels.isStaged(service.getSpec());
     }
 
     /** A stalled update may exchange pending tasks when the plan takes it over; that alone is no effect of the change. */
@@ -128,25 +146,46 @@ final class ServiceTrace {
         Task former = origin.get(Table.TASKS, task.getId());
         if (former == null) {
             if (!removed && isLive(task)) {
-                SlotChange slot = slot(task, now);
+                SlotChange slot = slot(task, now, SlotChange::next);
                 slot.next = task;
                 slot.created = true;
+            } else if (staged) {
+                dropNext(task);
             }
         } else if (isLive(former)
                 && (removed || (!isLive(task) && task.getStatus().getState() != TaskState.COMPLETE))) {
-            SlotChange slot = slot(task, now);
-            slot.old = former;
-            if (slot.next != null && slot.next.getId().equals(task.getId())) {
-                slot.next = null; // the task was placed in this plan, and now stops
-            }
+            slot(task, now, SlotChange::old).old = former;
+            dropNext(task);
         } else if (isLive(task) && !Rejections.isOnNode(former) && Rejections.isOnNode(task)) {
-            slot(task, now).next = task;
+            slot(task, now, SlotChange::next).next = task;
         }
     }
 
-    private SlotChange slot(Task task, Instant now) {
-        SlotKey key = new SlotKey(task.getSlot(), task.getSlot() == 0 && !replicatedJob ? task.getNodeId() : "");
-        return slots.computeIfAbsent(key, any -> new SlotChange(now, task.getSlot()));
+    /** The change of the task's slot; during a staged update, the first one in which no other task has this side. */
+    private SlotChange slot(Task task, Instant now, Function<SlotChange, Optional<Task>> side) {
+        for (int number = 0;; number++) {
+            SlotChange slot = slots.computeIfAbsent(key(task, number), any -> new SlotChange(now, task.getSlot()));
+            if (!staged || side.apply(slot).map(Task::getId).orElse(task.getId()).equals(task.getId())) {
+                return slot;
+            }
+        }
+    }
+
+    private SlotKey key(Task task, int number) {
+        return new SlotKey(task.getSlot(), task.getSlot() == 0 && !replicatedJob ? task.getNodeId() : "", number);
+    }
+
+    /** Forgets that a task was created or placed in this plan, since it stops again. */
+    private void dropNext(Task task) {
+        for (int number = 0; slots.get(key(task, number)) instanceof SlotChange slot; number++) {
+            if (slot.next != null && slot.next.getId().equals(task.getId())) {
+                slot.next = null;
+            }
+        }
+    }
+
+    private Stream<SlotChange> changes() {
+        return slots.values().stream().filter(slot -> slot.old != null || slot.next != null);
     }
 
     /** Called after each commit; the states within a transaction are never visible. */
@@ -159,20 +198,20 @@ final class ServiceTrace {
         List<Task> live = end.find(Table.TASKS, By.service(id)).stream().filter(ServiceTrace::isLive).toList();
         List<Task> pending = live.stream().filter(task -> task.getStatus().getState() != TaskState.RUNNING).toList();
         long wanted = wanted(end, live);
+        boolean awaitsPromotion =
+                end.get(Table.SERVICES, id) instanceof Service service && StagingLabels.awaitsPromotion(service);
         return ServicePlan.newBuilder()
                 .setName(name)
-                .setConverges(pending.isEmpty() && running.size() >= wanted)
+                .setConverges(pending.isEmpty() && (awaitsPromotion || running.size() >= wanted))
                 .setCreated(slotsWith(PlanStep.Action.CREATE))
                 .setReplaced(slotsWith(PlanStep.Action.REPLACE))
                 .setStopped(slotsWith(PlanStep.Action.STOP))
-                .setWaves((int) slots.values().stream().map(slot -> slot.began).distinct().count())
+                .setWaves((int) changes().map(slot -> slot.began).distinct().count())
                 .setRunningBefore(runningBefore)
                 .setFewestRunning(fewest)
                 .setRunningAfter(running.size())
                 .setWanted(wanted)
-                .setAwaitsPromotion(
-                        end.get(Table.SERVICES, id) instanceof Service service
-                                && StagingLabels.awaitsPromotion(service))
+                .setAwaitsPromotion(awaitsPromotion)
                 .addAllPending(reasons.of(end, pending));
     }
 
@@ -184,12 +223,12 @@ final class ServiceTrace {
     }
 
     private long slotsWith(PlanStep.Action action) {
-        return slots.values().stream().filter(slot -> slot.action() == action).count();
+        return changes().filter(slot -> slot.action() == action).count();
     }
 
     /** Adds the nodes, and the first steps. */
     void addDetails(ServicePlan.Builder plan, View end, int mostSteps) {
-        List<SlotChange> ordered = slots.values().stream()
+        List<SlotChange> ordered = changes()
                 .sorted(Comparator.comparing((SlotChange slot) -> slot.began).thenComparingLong(slot -> slot.slot))
                 .toList();
         SortedMap<String, NodeTasks.Builder> nodes = new TreeMap<>();
