@@ -1,6 +1,7 @@
 package io.osmia.itests.bench;
 
 import com.google.protobuf.util.Timestamps;
+import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.Services;
 import io.osmia.itests.network.HostCluster;
@@ -29,7 +30,8 @@ import java.util.stream.IntStream;
  */
 public final class NetworkBench {
 
-    private static final List<String> PARTS = List.of("throughput", "connections", "tasks", "update", "services");
+    private static final List<String> PARTS =
+            List.of("throughput", "connections", "tasks", "update", "rollouts", "services");
 
     private static final int ROUNDS = Integer.getInteger("osmia.bench.rounds", 7);
     private static final int SERVICES = Integer.getInteger("osmia.bench.services", 1000);
@@ -102,6 +104,7 @@ public final class NetworkBench {
                     case "connections" -> bench.connections();
                     case "tasks" -> bench.tasks();
                     case "update" -> bench.update();
+                    case "rollouts" -> bench.rollouts();
                     case "services" -> bench.services();
                     default -> throw new IllegalArgumentException("no part " + part + "; there are " + PARTS);
                 }
@@ -207,6 +210,56 @@ public final class NetworkBench {
         System.out.printf("%d updates under load: %d requests answered, %d lost %s%n", updates, answers,
                 failures.size(),
                 failures.stream().distinct().toList());
+    }
+
+    /** Repeats canary, blue-green, their rollbacks, a drain and a rebalance under clients at full speed. */
+    private void rollouts() throws Exception {
+        Load.service(cluster, "staged", 8073);
+        String[] servers = IntStream.rangeClosed(1, 3).mapToObj(host -> cluster.hosts().address(host) + ":8073")
+                .toArray(String[]::new);
+        long answers = 0;
+        int rounds = 0;
+        List<String> failures = new ArrayList<>();
+        for (; rounds == 0 || (answers < REQUESTS && rounds < 100); rounds++) {
+            try (Load load = new Load(cluster.hosts(), 3, servers)) {
+                rollout();
+                Load.Result result = load.end();
+                answers += result.answers();
+                failures.addAll(result.failures());
+            }
+        }
+        System.out.printf(
+                "%d rounds of canary, blue-green, rollback, drain and rebalance: %d requests answered, %d lost %s%n",
+                rounds, answers, failures.size(), failures.stream().distinct().toList());
+    }
+
+    private void rollout() throws Exception {
+        for (String command : List.of(
+                "service update staged --force --update-order start-first --update-canary 1 --update-monitor 1s",
+                "service rollback staged",
+                "service update staged --force --update-order start-first --update-canary 1 --update-monitor 1s",
+                "service promote staged",
+                "service update staged --force --update-canary= --update-order blue-green",
+                "service promote staged",
+                "service rollback staged",
+                "service update staged --force --update-canary= --update-order blue-green --update-keep-old 1s",
+                "service promote staged",
+                "node drain n2 n3")) {
+            run(command + " --wait");
+        }
+        run("node activate n2 n3");
+        HostCluster.await("the old set has stopped", () -> cluster.running("staged").size() == 2);
+        if (!run("service rebalance staged --wait").contains("staged")) {
+            throw new IllegalStateException("the rebalance has moved no task");
+        }
+    }
+
+    private String run(String command) {
+        Distribution.Result result = cluster.manager().cli(command.split(" "));
+        if (result.code() != 0) {
+            throw new IllegalStateException(command + ": " + result.err());
+        }
+        return result.out();
     }
 
     private void services() throws Exception {

@@ -3,10 +3,12 @@ package io.osmia.itests.network;
 import static io.osmia.itests.network.HostCluster.await;
 import static io.osmia.itests.network.HostCluster.inside;
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** Traffic while tasks are replaced and nodes restart. */
@@ -68,6 +70,37 @@ abstract class ChangeCases {
                     .count() == 1);
             assertThat(load.end().failures()).isEmpty();
         }
+    }
+
+    @Test
+    void aBlueGreenUpdateMovesTheTrafficOnlyAtThePromotionAndBackAtTheRollback() throws Exception {
+        cluster.osmia("network", "create", "stage");
+        Task blue = cluster.task("site", 2, Perl.GREETER, "--network", "stage", "--publish", "8072:80",
+                "--update-order", "blue-green", "--stop-signal", "SIGKILL");
+        try (Load load = new Load(hosts, 1, "10.0.5.3:8072")) {
+            cluster.osmia("service", "update", "site", "--force");
+            cluster.awaitUpdate("site", "waiting for promotion");
+            String green = Load.ids(cluster, "site").stream().filter(id -> !id.equals(blue.getId())).findAny()
+                    .orElseThrow();
+            await("the preview answers", () -> Perl.ask(inside(blue), "preview.site:80").startsWith(green));
+            assertThat(answering(blue)).containsExactly(blue.getId());
+
+            cluster.osmia("service", "promote", "site");
+            await("only green answers", () -> answering(blue).equals(Set.of(green)));
+            assertThat(cluster.osmia("service", "ps", "site")).containsPattern(blue.getId() + ".* standby");
+
+            cluster.osmia("service", "rollback", "site");
+            await("only blue answers", () -> answering(blue).equals(Set.of(blue.getId())));
+            assertThat(load.end().failures()).isEmpty();
+        }
+    }
+
+    /** The tasks that answer several requests to the name of the service site, and to its published port. */
+    private Set<String> answering(Task client) throws Exception {
+        String program = "for (1 .. 6) { my $s = IO::Socket::INET->new(PeerAddr => $ARGV[0], Timeout => 5);"
+                + " print $s && <$s> =~ /(\\w+)/ ? $1 : 'nobody', qq(\\n) }";
+        return (Perl.run(inside(client), program, "site:80")
+                + Perl.run(hosts.node(hosts.client()), program, "10.0.5.1:8072")).lines().collect(Collectors.toSet());
     }
 
     @Test

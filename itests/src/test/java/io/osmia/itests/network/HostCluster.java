@@ -10,6 +10,7 @@ import io.osmia.wire.Subnet;
 import io.osmia.wire.swarmkit.JoinTokens;
 import io.osmia.wire.swarmkit.ListClustersRequest;
 import io.osmia.wire.swarmkit.ListNodesRequest;
+import io.osmia.wire.swarmkit.ListServicesRequest;
 import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
@@ -213,6 +214,14 @@ public final class HostCluster implements AutoCloseable {
         return manager().running().stream()
                 .filter(task -> task.getServiceAnnotations().getName().equals(service))
                 .toList();
+    }
+
+    /** Waits until the update message of a service begins with the text. */
+    public void awaitUpdate(String service, String message) {
+        await(service + ": " + message, () -> manager().control().listServices(ListServicesRequest.getDefaultInstance())
+                .getServicesList().stream()
+                .anyMatch(each -> each.getSpec().getAnnotations().getName().equals(service)
+                        && each.getUpdateStatus().getMessage().startsWith(message)));
     }
 
     public void awaitRunning(String service, int count) {
