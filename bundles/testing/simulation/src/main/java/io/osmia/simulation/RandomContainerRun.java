@@ -89,6 +89,7 @@ public final class RandomContainerRun {
         machine.describe(description -> {
             description.getEngineBuilder().putLabels(ContainerTasks.ENGINE_LABEL, "docker")
                     .putLabels("osmia.executor.docker.images", ExecutorClaims.ANY_IMAGE)
+                    .putLabels("osmia.executor.docker.networks", "true")
                     .addPluginsBuilder().setType("Executor").setName("docker@1");
             return Settings.set(description, List.of("memory=3g"));
         });
