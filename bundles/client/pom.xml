@@ -26,7 +26,7 @@
       <plugin>
         <artifactId>maven-javadoc-plugin</artifactId>
         <configuration>
-          <excludePackageNames>io.osmia.client.text:io.osmia.client.trial</excludePackageNames>
+          <excludePackageNames>io.osmia.client.engine:io.osmia.client.text:io.osmia.client.trial</excludePackageNames>
         </configuration>
       </plugin>
       <!-- Compares the public packages with the released ones, as bundles/api does. -->

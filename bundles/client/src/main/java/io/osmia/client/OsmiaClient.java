@@ -90,10 +90,15 @@ public final class OsmiaClient implements AutoCloseable, FormerSignatures {
 
     private static OsmiaClient open(Function<Connections, Channel> connect) {
         Connections connections = new Connections();
+        ClosedCheck closed = new ClosedCheck();
         try {
             return new OsmiaClient(
-                    connect.apply(connections), InstantSource.system(), OsmiaClient::park, RETRY_TIME,
-                    connections::close);
+                    ClientInterceptors.intercept(connect.apply(connections), closed), InstantSource.system(),
+                    OsmiaClient::park, RETRY_TIME,
+                    () -> {
+                        closed.close();
+                        connections.close();
+                    });
         } catch (NotReachableException e) {
             connections.close();
             throw e;

@@ -55,6 +55,8 @@ class ClientIT {
                 runsAServiceAndReadsItsOutput(client);
                 saysWhyAServiceFails(client);
                 countsWhileItsManagerIsKilled(client, cluster.leader());
+                client.close();
+                assertThatThrownBy(client.nodes()::list).hasMessageContaining("the client is closed");
             }
         }
     }

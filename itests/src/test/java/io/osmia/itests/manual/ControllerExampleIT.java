@@ -22,12 +22,8 @@ class ControllerExampleIT {
                 "stopping the node one",
                 "the service english has converged: replicas=2",
                 "removing a service whose object still exists",
-                "the service english has converged: replicas=2");
-        // The line of a write can be missing if the leadership ends between the write and its answer.
-        assertThat(result.lines().stream().filter(line -> line.endsWith("has created the service french")))
-                .hasSizeLessThanOrEqualTo(1);
-        assertThat(result.out().substring(result.out().indexOf("changing an object")))
-                .containsPattern("(two|three) has removed the service french")
-                .doesNotContain("  one ");
+                "the service english has converged: replicas=2",
+                "services at the end: [english]");
+        assertThat(result.out().substring(result.out().indexOf("changing an object"))).doesNotContain("  one ");
     }
 }

@@ -45,6 +45,9 @@ public final class Main {
             IO.println("removing a service whose object still exists");
             client.services().remove("english");
             show(client, "english", service -> true);
+
+            IO.println("services at the end: " + client.linearizable().services().list().stream()
+                    .map(service -> service.getSpec().getAnnotations().getName()).toList());
         }
     }
 
