@@ -206,7 +206,7 @@ class LayersTest {
         classes().that().resideInAPackage("io.osmia.client..")
                 .should().onlyDependOnClassesThat().resideInAnyPackage(
                         "java..", "javax.net..", "javax.security..", "org.jspecify..", "org.osgi.annotation..",
-                        "io.grpc..", "io.netty..", "com.google.protobuf..",
+                        "io.grpc..", "io.netty..", "com.google.protobuf..", "com.google.gson..",
                         "io.osmia.client..", "io.osmia.text..", "io.osmia.transport..", "io.osmia.wire..")
                 .check(OsmiaClasses.ALL);
         noClasses().that().resideInAPackage("io.osmia.client..")
