@@ -7,6 +7,7 @@ import io.osmia.client.engine.EngineCall;
 import io.osmia.docker.api.Request;
 import io.osmia.docker.api.Routes;
 import io.osmia.wire.engine.GoJson;
+import io.osmia.wire.engine.TaskNetworksJson;
 import io.osmia.wire.osmia.Container;
 import io.osmia.wire.osmia.EnginePair;
 import io.osmia.wire.osmia.EngineRequest;
@@ -67,10 +68,15 @@ final class ContainerRoutes {
     }
 
     private static void inspect(Request request) throws IOException {
-        EngineRequest.Builder passed = passed(request, "json");
-        JsonObject container = EngineRelay.fetch(request, passed);
-        Node node = request.client().nodes().get(passed.getNodeId());
+        Container found = new ClusterContainers(request).inEngine(request.argument());
+        JsonObject container = EngineRelay.fetch(request, passed(request, found, "/json"));
+        Node node = request.client().nodes().get(found.getNodeId());
         container.add("Node", describe(node));
+        if (!found.getServiceId().isEmpty()) { // the engine does not know the networks of a task
+            JsonObject networks = GoJson.object(GoJson.object(container, "NetworkSettings"), "Networks");
+            request.client().tasks().find(found.getTaskId())
+                    .ifPresent(task -> networks.asMap().putAll(TaskNetworksJson.endpoints(task).asMap()));
+        }
         if (GoJson.member(GoJson.member(container, "NetworkSettings"), "Ports") instanceof JsonObject ports) {
             ports.keySet().forEach(port -> GoJson.list(ports, port).forEach(binding -> publishAt(node, binding)));
         }
