@@ -66,7 +66,7 @@ abstract class RequestCases {
         assertThat(osmia.sh("docker volume ls --format '{{.Name}} {{.Driver}} {{.Scope}}'"))
                 .isEqualTo("disk absent global");
         assertThat(osmia.sh("docker volume rm --force disk; docker volume ls --quiet")).isEqualTo("disk");
-        assertThat(osmia.failure("docker volume create local")).contains("would be local to one engine");
+        assertThat(osmia.sh("docker volume create local; docker volume rm local")).isEqualTo("local\nlocal");
     }
 
     @Test

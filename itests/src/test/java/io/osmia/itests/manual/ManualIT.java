@@ -45,8 +45,13 @@ class ManualIT {
                 Page.below(REPOSITORY.resolve("distribution")).stream());
 
         assertThat(pages.flatMap(page -> Stream
-                .concat(page.codeBlocks().flatMap(check::inScript), page.codeSpans().flatMap(check::inSpan))
+                .concat(page.codeBlocks().flatMap(check::inScript), spans(page).flatMap(check::inSpan))
                 .map(unknown -> REPOSITORY.relativize(page.file()) + ": " + unknown))).isEmpty();
+    }
+
+    /** On the page about {@code docker run}, a flag alone is one of the docker command. */
+    private static Stream<String> spans(Page page) {
+        return page.codeSpans().filter(span -> !span.startsWith("--") || !page.file().endsWith("docker-run.md"));
     }
 
     @Test

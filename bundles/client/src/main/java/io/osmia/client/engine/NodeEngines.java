@@ -1,6 +1,5 @@
 package io.osmia.client.engine;
 
-import com.google.common.util.concurrent.Uninterruptibles;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonStreamParser;
 import io.grpc.Channel;
@@ -25,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -121,13 +121,13 @@ public record NodeEngines(Channel channel, List<Node> nodes) {
             Reader reader) throws IOException {
         BlockingQueue<Outcome> outcomes = new LinkedBlockingQueue<>();
         List<EngineCall> calls = new ArrayList<>();
-        List<Thread> readers = new ArrayList<>();
+        List<CompletableFuture<Boolean>> readers = new ArrayList<>();
         try {
             for (Node node : only(node -> !isDown(node)).nodes()) {
                 EngineCall call = EngineCall.open(channel, request.clone().setNodeId(node.getId()));
                 calls.add(call);
-                readers.add(Thread.ofVirtual().name("osmia-engine-reply")
-                        .start(() -> outcomes.add(read(node, call, reader))));
+                readers.add(CompletableFuture.supplyAsync(() -> outcomes.add(read(node, call, reader)),
+                        Thread.ofVirtual().name("osmia-engine-reply")::start));
             }
             if (archive != null) {
                 broadcast(archive, calls);
@@ -138,7 +138,7 @@ public record NodeEngines(Channel channel, List<Node> nodes) {
             throw Status.CANCELLED.withDescription("the request was interrupted").asRuntimeException();
         } finally {
             calls.forEach(EngineCall::close);
-            readers.forEach(Uninterruptibles::joinUninterruptibly);
+            readers.forEach(CompletableFuture::join); // no progress may follow the return
         }
     }
 
