@@ -207,6 +207,7 @@ class LayersTest {
                 .should().onlyDependOnClassesThat().resideInAnyPackage(
                         "java..", "javax.net..", "javax.security..", "org.jspecify..", "org.osgi.annotation..",
                         "io.grpc..", "io.netty..", "com.google.protobuf..", "com.google.gson..",
+                        "com.google.common.util.concurrent",
                         "io.osmia.client..", "io.osmia.text..", "io.osmia.transport..", "io.osmia.wire..")
                 .check(OsmiaClasses.ALL);
         noClasses().that().resideInAPackage("io.osmia.client..")
