@@ -54,6 +54,9 @@ final class PlanRules {
             if (isUpdating(before, name) && !isStaged(before, name)) {
                 continue; // a plan continues an update as a new leader does, without the progress in this leader's memory
             }
+            if (hasStagedUpdates(name) && live(before, name).size() > running(before, name).size()) {
+                continue; // pending old tasks compete with the new set for nodes, in the order of their ids
+            }
             if (planned.isPresent()) {
                 checkNumbers(planned.get());
                 if (plan.getServicesCount() == 1 && !wavesOverlap(name)) {
@@ -70,6 +73,11 @@ final class PlanRules {
         return states.stream().anyMatch(view -> isUpdating(view, name))
                 && before.find(Table.SERVICES, By.name(name)).stream()
                         .anyMatch(service -> service.getSpec().getUpdate().getParallelism() > 1);
+    }
+
+    private boolean hasStagedUpdates(String name) {
+        return before.find(Table.SERVICES, By.name(name)).stream()
+                .anyMatch(service -> StagingLabels.isStaged(service.getSpec()));
     }
 
     private static boolean isStaged(View view, String name) {
@@ -138,9 +146,7 @@ final class PlanRules {
 
     /** A slot of a service with staged updates counts once for each task. */
     private long slots(String name, List<Task> tasks) {
-        boolean staged = before.find(Table.SERVICES, By.name(name)).stream()
-                .anyMatch(service -> StagingLabels.isStaged(service.getSpec()));
-        return staged ? tasks.size()
+        return hasStagedUpdates(name) ? tasks.size()
                 : tasks.stream().map(task -> task.getSlot() == 0 ? task.getNodeId() : "." + task.getSlot()).distinct()
                         .count();
     }
