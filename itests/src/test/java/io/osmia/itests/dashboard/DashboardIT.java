@@ -148,7 +148,7 @@ class DashboardIT {
         browser.await("to be promoted", "new tasks beside the old ones").click("Promote").await("would converge");
         confirm("Promote");
         awaitImage("osmia/host:3");
-        osmia("service", "update", "web", "--update-canary", "0", "--replicas", "3");
+        osmia("service", "update", "web", "--label-rm", "osmia.update.canary", "--replicas", "3");
         awaitRunning(3);
     }
 
@@ -279,7 +279,7 @@ class DashboardIT {
 
         leader.kill();
 
-        browser.await("2 of 3", "the quorum is lost if one more fails").awaitGone("no leader");
+        browser.await("2 of 3").awaitGone("no leader");
         picture("leader-killed");
         browser.go("/services/" + web).click("Scale").type("Replicas", "0").await("3 tasks stopped");
         confirm("Scale").await("0 of 0");

@@ -131,7 +131,8 @@ final class Overview {
     }
 
     /** The result is valid until the next commit is applied. */
-    Round round(List<Membership.Member> current, List<Concern> polled) {
+    Round round(List<Membership.Member> known, List<Concern> polled) {
+        List<Membership.Member> current = known.stream().map(this::withNodeState).toList();
         if (!current.equals(members)) {
             Stream.concat(members.stream(), current.stream()).forEach(member -> nodes.add(member.nodeId()));
             members = current;
@@ -149,6 +150,16 @@ final class Overview {
         specsChanged = false;
         hostnamesChanged = false;
         return round;
+    }
+
+    /** Only the leader knows whether the others answer it. A follower learns of a dead manager by the state of its node. */
+    private Membership.Member withNodeState(Membership.Member member) {
+        Node node = view.get(Table.NODES, member.nodeId());
+        boolean down = node != null && node.getStatus().getState() == NodeStatus.State.DOWN;
+        return down && !member.leader() && !member.nodeId().equals(managerId)
+                ? new Membership.Member(member.raftId(), member.nodeId(), member.address(), member.raftAddress(), false,
+                        false)
+                : member;
     }
 
     private void judgeNode(String id, Summaries summaries) {

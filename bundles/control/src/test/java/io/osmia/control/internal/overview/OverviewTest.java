@@ -182,6 +182,15 @@ class OverviewTest {
     }
 
     @Test
+    void aFollowerCountsAManagerWhoseNodeIsDownAsUnreachable() throws InterruptedException {
+        members = List.of(member("a", false, true), member("b", true, true), member("c", false, true));
+        assertThat(round().cluster().getConcernsList()).isEmpty();
+        node("c", NodeStatus.State.DOWN);
+        assertThat(round().cluster().getConcernsList())
+                .anyMatch(concern -> concern.getReason().startsWith("2 of 3 managers"));
+    }
+
+    @Test
     void theNewestCertificateOfAClientIsAConcernInItsLastTenth() {
         put(Table.CLUSTERS, Cluster.newBuilder().setId("c")
                 .putBlacklistedCertificates("revoked", BlacklistedCertificate.getDefaultInstance()).build());
