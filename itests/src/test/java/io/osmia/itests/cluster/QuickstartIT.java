@@ -32,6 +32,7 @@ class QuickstartIT {
         Map<String, HostProcesses.Identity> processes = HostProcesses.live(state);
         assertThat(processes).hasSize(3);
         assertThat(processes.keySet()).allSatisfy(id -> assertThat(first.out()).contains(id));
+        assertThat(first.lines()).anyMatch(line -> line.matches("http://127.0.0.1:\\d+/\\?login=\\w+"));
 
         Distribution.Result next = run(List.of("sh", "-ec", commands(first.out())));
         assertThat(next.code()).as(next.err()).isZero();

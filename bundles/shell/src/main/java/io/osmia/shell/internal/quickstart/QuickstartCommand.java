@@ -72,7 +72,7 @@ public final class QuickstartCommand extends SessionCommand {
             session.out().println();
             session.out().println(
                     "The cluster in a browser (valid once, for a minute; 'osmia dashboard' gives a new link):");
-            session.out().println("  " + link);
+            session.out().println(link);
         });
         whatNext(session.out(), launcher, folder);
     }
