@@ -2,6 +2,8 @@ package io.osmia.itests.docker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.itests.network.HostCluster;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -104,6 +106,24 @@ abstract class PlacementCases {
         assertThat(nodeOf(large + " --name first")).isEqualTo("n1");
         removeAll("account");
         docker.sh("docker service rm large");
+    }
+
+    @Test
+    void aContainerOfTheMachineIsListedOnceItsNodeSharesIt() throws Exception {
+        Path settings = host.cluster().on(OneHost.DOCKER).stateDir().resolve("conf/io.osmia.executor.docker.cfg");
+        String before = Files.readString(settings);
+        host.engine(OneHost.DOCKER).sh("docker create --name native -l native" + SLEEP);
+        try {
+            Files.writeString(settings, before + "allow = other-containers\n");
+            HostCluster.await("the container is shared", () -> names("label=native").equals("n1/native"));
+            assertThat(nodeOf("-l native --name guest --volumes-from native")).isEqualTo("n1");
+        } finally {
+            Files.writeString(settings, before);
+        }
+        HostCluster.await("the container is hidden", () -> docker
+                .sh("docker ps -a --filter label=native --format '{{.Names}} {{.State}}'").equals("n1/guest created"));
+        docker.sh("docker rm guest");
+        host.engine(OneHost.DOCKER).sh("docker rm native");
     }
 
     @Test
