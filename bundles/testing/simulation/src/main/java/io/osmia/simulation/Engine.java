@@ -89,6 +89,9 @@ final class Engine {
             containers.remove(task.getId());
             return ContainerTasks.GONE;
         }
+        if (!ContainerTasks.isCreating(task) && !ContainerTasks.record(task).getRenaming()) {
+            return 200; // the order only concerns its networks
+        }
         if (containers.entrySet().stream()
                 .anyMatch(other -> other.getValue().getName().equals(name) && !other.getKey().equals(task.getId()))) {
             return 409;
