@@ -85,6 +85,17 @@ public final class Browser implements AutoCloseable {
         return use("input, textarea", label, "/value", Map.of("text", text));
     }
 
+    /** Presses a key for each character, in the element that has the focus. */
+    public Browser press(String keys) {
+        List<Map<String, String>> strokes = keys.chars().mapToObj(Character::toString)
+                .flatMap(key -> Stream.of(Map.of("type", "keyDown", "value", key),
+                        Map.of("type", "keyUp", "value", key)))
+                .toList();
+        driver.post("/actions",
+                Map.of("actions", List.of(Map.of("type", "key", "id", "keyboard", "actions", strokes))));
+        return this;
+    }
+
     private Browser use(String selector, String name, String command, Map<String, ?> parameters) {
         return await("a control named " + name, () -> {
             JsonElement element = script(FIND, selector, name);
