@@ -43,7 +43,7 @@ import java.util.function.Supplier;
  * unreachable, the catalogs repeat their calls: see {@link #retryingFor}. For calls that have no method here, use
  * {@link #control()} or make a stub on {@link #channel()}; those are not repeated.
  */
-public final class OsmiaClient implements AutoCloseable, FormerSignatures {
+public final class OsmiaClient implements AutoCloseable {
 
     /** The deadline of a call that has one answer. */
     public static final Duration CALL_TIMEOUT = Duration.ofSeconds(30);
@@ -149,7 +149,6 @@ public final class OsmiaClient implements AutoCloseable, FormerSignatures {
     }
 
     /** {@return the services} */
-    @Override
     public ServiceCatalog services() {
         return new ServiceCatalog(this);
     }
@@ -160,13 +159,11 @@ public final class OsmiaClient implements AutoCloseable, FormerSignatures {
     }
 
     /** {@return the nodes} */
-    @Override
     public NodeCatalog nodes() {
         return new NodeCatalog(this);
     }
 
     /** {@return the networks} */
-    @Override
     public NetworkCatalog networks() {
         return new NetworkCatalog(this);
     }
