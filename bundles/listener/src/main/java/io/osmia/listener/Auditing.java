@@ -29,7 +29,7 @@ final class Auditing implements ServerInterceptor {
 
     /** Methods are audited unless they are excluded here, so that a new one is audited from the start. */
     private static final Pattern NO_CHANGE = Pattern.compile(
-            "(Dispatcher|LogBroker|NodeNetworks|Raft|Health|ServerReflection)\\..*"
+            "(Dispatcher|LogBroker|NodeNetworks|Raft|Health|ServerReflection)\\..*|(Statistics|Containers)\\.Report"
                     + "|.*\\.(Get(?!UnlockKey).*|List.*|Read.*|Watch.*|SubscribeLogs|Attend|Answer|NodeCertificateStatus)");
 
     private final AuditLog log;
