@@ -169,19 +169,16 @@ public final class OsmiaClient implements AutoCloseable {
     }
 
     /** {@return the volumes} */
-    @Override
     public WritableCatalog<Volume, VolumeSpec> volumes() {
         return WritableCatalogs.volumes(this);
     }
 
     /** {@return the secrets, without their data} */
-    @Override
     public WritableCatalog<Secret, SecretSpec> secrets() {
         return WritableCatalogs.secrets(this);
     }
 
     /** {@return the configs} */
-    @Override
     public WritableCatalog<Config, ConfigSpec> configs() {
         return WritableCatalogs.configs(this);
     }
