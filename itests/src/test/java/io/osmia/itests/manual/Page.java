@@ -32,7 +32,8 @@ record Page(Path file, Node document) {
     static List<Page> below(Path folder) throws IOException {
         try (Stream<Path> files = Files.walk(folder)) {
             return files
-                    .filter(file -> folder.relativize(file).toString().matches("((?!target/|\\.)[^/]+/)*[^/]+\\.md"))
+                    .filter(file -> folder.relativize(file).toString()
+                            .matches("((?!target/|node_modules/|\\.)[^/]+/)*[^/]+\\.md"))
                     .sorted()
                     .map(Page::read)
                     .toList();
