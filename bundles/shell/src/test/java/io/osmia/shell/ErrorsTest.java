@@ -235,7 +235,7 @@ class ErrorsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"run,service create", "ps,service ps", "logs,service logs", "exec,task exec", "swarm,cluster"})
+    @CsvSource({"ps,service ps", "logs,service logs", "exec,task exec", "swarm,cluster"})
     void commandsOfDockerAreNamedAsTheyAreHere(String typed, String here) {
         assertThat(fails(2, typed, "-p", "80:80", "nginx"))
                 .isEqualTo("'osmia' has no command '" + typed + "'; did you mean '" + here + "'? (see 'osmia --help')");

@@ -248,7 +248,7 @@ class ServiceFlagsTest {
         assertThat(refused("--rollback-on-failure", "rollback"))
                 .isEqualTo("osmia: --rollback-on-failure takes continue or pause, not 'rollback'");
         assertThat(refused("--update-order", "none"))
-                .isEqualTo("osmia: --update-order takes stop-first or start-first, not 'none'");
+                .isEqualTo("osmia: --update-order takes stop-first, start-first or blue-green, not 'none'");
         assertThat(refused("--update-max-failure-ratio", "2"))
                 .isEqualTo("osmia: --update-max-failure-ratio takes a number from 0 to 1, not '2'");
     }
