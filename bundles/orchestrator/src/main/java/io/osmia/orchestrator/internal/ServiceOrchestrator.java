@@ -352,6 +352,7 @@ abstract class ServiceOrchestrator implements Reconciler {
             mark(id);
         }
         if (service != null) {
+            edits.addAll(updates.retireFormerCanaries(view, service, plan.keep(), now));
             edits.addAll(updates.update(view, service, plan.keep(), now));
         }
         return edits;

@@ -75,6 +75,27 @@ final class Updates {
         return begun(service);
     }
 
+    /**
+     * Updates skip a slot whose task is kept on a lost node, but each promotion can add a canary to it. Stops the outdated ones
+     * once an up-to-date one runs (rule 3.16.8).
+     */
+    List<Edit> retireFormerCanaries(View view, Service service, List<Slot> slots, Instant now) {
+        List<Edit> edits = new ArrayList<>();
+        for (Slot slot : slots) {
+            if (slot.tasks().size() > 2
+                    && slot.tasks().stream().anyMatch(task -> holds.lost().keeps(view, task, now))) {
+                List<String> former = slot.tasks().stream()
+                        .filter(task -> check.dirty(view, service, task) && !holds.lost().keeps(view, task, now))
+                        .map(Task::getId)
+                        .toList();
+                check.clean(view, service, slot)
+                        .filter(task -> TaskStates.serves(view, task) && !former.isEmpty())
+                        .ifPresent(task -> edits.add(new TaskEdits.Retire(former, task)));
+            }
+        }
+        return edits;
+    }
+
     private static List<Edit> settle(Service service, UpdateState state) {
         return switch (state) {
             case UPDATING -> List.of(UpdateReport.completed(service, false));

@@ -104,8 +104,10 @@ final class PlanRules {
         same(name, "slots with stopped tasks", plan.getStopped() + plan.getReplaced(), slots(name, without(old, now)));
         same(name, "running before", plan.getRunningBefore(), (long) running(before, name).size());
         same(name, "running after", plan.getRunningAfter(), (long) running(states.getLast(), name).size());
+        long fewest = states.stream().mapToLong(view -> running(view, name).size()).min().orElseThrow();
+        // In a plan the slots of a wave go down together; real ones may miss each other.
         same(name, "fewest running", plan.getFewestRunning(),
-                states.stream().mapToLong(view -> running(view, name).size()).min().orElseThrow());
+                wavesOverlap(name) ? Math.min(fewest, plan.getFewestRunning()) : fewest);
         same(name, "pending tasks",
                 plan.getPendingList().stream()
                         .collect(Collectors.toMap(PendingTasks::getReason, PendingTasks::getCount)),
