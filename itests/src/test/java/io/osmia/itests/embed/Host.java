@@ -44,12 +44,9 @@ final class Host {
             System.out.println(library.getProtectionDomain().getCodeSource().getLocation());
         }
         if (rounds > 0) {
+            startAndClose(dir.resolve("warm"), 2); // the first restart loads classes and fills their static fields
             Leftovers first = awaitNothingLeft(dir);
-            for (int i = 0; i < rounds; i++) {
-                try (EmbeddedNode node = node(dir.resolve("round" + i / 2)).start()) { // new and existing state in turn
-                    runService(node, "web" + i);
-                }
-            }
+            startAndClose(dir, rounds);
             Leftovers last = awaitNothingLeft(dir);
             System.out.println("before " + rounds + " starts: " + first + "\nafterwards: " + last);
             assertThat(last.heapKiB()).as("heap in KiB").isLessThan(first.heapKiB() + SLACK_KIB);
@@ -57,6 +54,15 @@ final class Host {
         }
         assertThat(processSettings()).isEqualTo(settings);
         URL.setURLStreamHandlerFactory(protocol -> null); // fails if Felix has set one
+    }
+
+    /** With a new and an existing state directory in turn. */
+    private static void startAndClose(Path dir, int rounds) {
+        for (int i = 0; i < rounds; i++) {
+            try (EmbeddedNode node = node(dir.resolve("round" + i / 2)).start()) {
+                runService(node, "web" + i);
+            }
+        }
     }
 
     private static NodeBuilder node(Path stateDir) {

@@ -32,6 +32,9 @@ record BundleSet(List<CoreJar> core, Map<String, Path> plugins) {
     private static final String OWN = "io.osmia.";
     private static final String EXECUTOR = OWN + "executor.";
 
+    /** Works in Karaf only, and would set system properties. */
+    private static final String KARAF = OWN + "karaf";
+
     /** The bundles on the class path, by symbolic name; guarded by the class. */
     private static @Nullable Map<String, CoreJar> classPath;
 
@@ -103,7 +106,7 @@ record BundleSet(List<CoreJar> core, Map<String, Path> plugins) {
     }
 
     private static void addIfWanted(CoreJar jar, Map<String, CoreJar> found) throws IOException {
-        boolean wanted = jar.name().startsWith(OWN) || FOREIGN.contains(jar.name());
+        boolean wanted = (jar.name().startsWith(OWN) && !jar.name().equals(KARAF)) || FOREIGN.contains(jar.name());
         if (!wanted || found.putIfAbsent(jar.name(), jar) != null) {
             jar.zip().close();
         }
