@@ -16,6 +16,8 @@ import io.osmia.wire.osmia.PlanStep;
 import io.osmia.wire.osmia.ServicePlan;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeStatus;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.UpdateStatus;
@@ -72,7 +74,13 @@ final class PlanRules {
     private boolean wavesOverlap(String name) {
         return states.stream().anyMatch(view -> isUpdating(view, name))
                 && before.find(Table.SERVICES, By.name(name)).stream()
-                        .anyMatch(service -> service.getSpec().getUpdate().getParallelism() > 1);
+                        .map(Service::getSpec).anyMatch(PlanRules::hasSeveralParallelWaves);
+    }
+
+    /** Parallelism 0 is a single wave, unless a limit for each node makes new tasks wait for old ones. */
+    private static boolean hasSeveralParallelWaves(ServiceSpec spec) {
+        long parallelism = spec.getUpdate().getParallelism();
+        return parallelism > 1 || (parallelism == 0 && spec.getTask().getPlacement().getMaxReplicas() > 0);
     }
 
     private boolean hasStagedUpdates(String name) {

@@ -366,8 +366,9 @@ class RolloutsTest {
         assertThat(piece.getData().toStringUtf8()).isEqualTo("digest");
         assertThat(piece.getSize()).isEqualTo(7);
         nodes.getLast().stop();
-        assertThatThrownBy(() -> NodePluginsGrpc.newBlockingStub(leader.as("a"))
-                .readPlugin(ReadPluginRequest.getDefaultInstance())).hasMessageContaining("no node has it any more");
+        // The node's call ends on another thread, and it answers until then.
+        Awaitility.await().untilAsserted(() -> assertThatThrownBy(() -> NodePluginsGrpc.newBlockingStub(leader.as("a"))
+                .readPlugin(ReadPluginRequest.getDefaultInstance())).hasMessageContaining("no node has it any more"));
     }
 
     @Test
