@@ -190,7 +190,8 @@ class NodeShellTest {
         assertThat(consoles.complete(VIEWER, "ser")).containsExactly("service");
         assertThat(consoles.complete(VIEWER, "osmia:ser")).containsExactly("osmia:service");
         assertThat(consoles.complete(VIEWER, "service", "l")).containsExactlyInAnyOrder("ls", "logs");
-        assertThat(consoles.complete(OPERATOR, "osmia:service", "r")).containsExactly("restart", "rollback", "rebalance", "run",
+        assertThat(consoles.complete(OPERATOR, "osmia:service", "r")).containsExactly("restart", "rollback",
+                "rebalance", "run",
                 "runs", "rm");
         assertThat(consoles.complete(VIEWER, "service", "r")).containsExactly("runs");
         assertThat(consoles.complete(OPERATOR, "node", "le")).isEmpty();
