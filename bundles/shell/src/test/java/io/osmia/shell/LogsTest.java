@@ -11,6 +11,7 @@ import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import java.io.IOException;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -97,8 +98,13 @@ class LogsTest {
     @Test
     void whatTakesAnothersPlaceIsFollowedToo() {
         cli.lines.add(line("t2", LogLine.Stream.STDOUT, "again"));
+        AtomicLong firstLine = new AtomicLong(Cli.NOW);
         cli.meanwhile = () -> {
-            long seconds = cli.now().getEpochSecond() - Cli.NOW;
+            // The streams of two tasks have no order, so the seconds count from the first task's line.
+            if (cli.printed().isEmpty()) {
+                firstLine.set(cli.now().getEpochSecond());
+            }
+            long seconds = cli.now().getEpochSecond() - firstLine.get();
             if (seconds == 2) {
                 cli.control.tasks.set(0,
                         Samples.history(Samples.task("t1", web, 1, TaskState.FAILED), TaskState.FAILED));
