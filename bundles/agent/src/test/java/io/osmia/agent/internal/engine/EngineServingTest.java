@@ -11,6 +11,7 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -62,13 +63,16 @@ class EngineServingTest {
     @Test
     void inputReachesTheEngineOnlyAfterAnUpgrade() throws Exception {
         CompletableFuture<String> rest = new CompletableFuture<>();
+        Semaphore written = new Semaphore(0);
         cluster.engine.on("/containers/own1/attach", (in, out) -> {
+            written.acquireUninterruptibly(); // the answer ends the call, which then takes no input
             out.write("HTTP/1.1 409 Conflict\r\nContent-Length: 0\r\n\r\n".getBytes(UTF_8));
             rest.complete(in.readAllAsString());
         });
         try (EngineCall call =
                 EngineCall.open(cluster.operator, request("POST /containers/own/attach").setUpgrade(true))) {
             call.output().write("GET /info HTTP/1.1\r\n\r\n".getBytes(UTF_8));
+            written.release();
             assertThat(call.answer().getStatus()).isEqualTo(409);
         }
         assertThat(rest.get()).isEmpty();
