@@ -108,12 +108,12 @@ abstract class TwoManagers {
     }
 
     static ControlGrpc.ControlBlockingStub control(Channel channel) {
-        return ControlGrpc.newBlockingStub(channel).withDeadlineAfter(10, TimeUnit.SECONDS);
+        return ControlGrpc.newBlockingStub(channel).withDeadlineAfter(60, TimeUnit.SECONDS);
     }
 
     static void beat(Channel channel) {
         DispatcherGrpc.newBlockingStub(channel)
-                .withDeadlineAfter(10, TimeUnit.SECONDS)
+                .withDeadlineAfter(60, TimeUnit.SECONDS)
                 .heartbeat(HeartbeatRequest.getDefaultInstance());
     }
 

@@ -3,6 +3,7 @@ package io.osmia.listener.http.internal;
 import io.grpc.Channel;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,4 +26,9 @@ public interface Entrance {
      * is shut down after the request.
      */
     Optional<Channel> openApi(Peer peer);
+
+    /** Time to answer a client that has ended its output, as {@code nc} does after the request. */
+    default Duration linger() {
+        return Duration.ofSeconds(2);
+    }
 }

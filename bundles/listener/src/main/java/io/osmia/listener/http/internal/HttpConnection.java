@@ -34,9 +34,6 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     /** Longest wait for a request, or for the next part of its body. */
     static final Duration IDLE = Duration.ofMinutes(5);
 
-    /** Time to answer a client that has ended its output, as {@code nc} does after the request. */
-    private static final int LINGER_SECONDS = 2;
-
     private final Channel channel;
     private final Inbound inbound;
     private final Entrance entrance;
@@ -78,7 +75,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         if (event instanceof ChannelInputShutdownEvent) {
             inbound.add(new Inbound.End());
             if (!inbound.isRaw()) {
-                var _ = context.executor().schedule(() -> channel.close(), LINGER_SECONDS, TimeUnit.SECONDS);
+                var _ = context.executor().schedule(() -> channel.close(), entrance.linger().toMillis(),
+                        TimeUnit.MILLISECONDS);
             }
         }
     }

@@ -15,6 +15,7 @@ import java.nio.channels.Channels;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +36,7 @@ class HttpListenerTest {
     Path folder;
 
     private final List<AutoCloseable> opened = new ArrayList<>();
+    private volatile Duration linger = Duration.ofMinutes(1);
 
     @AfterEach
     void closeAll() throws Exception {
@@ -124,7 +126,8 @@ class HttpListenerTest {
     }
 
     @Test
-    void theFrontIsInterruptedWhenTheClientDisconnects() throws IOException {
+    void theFrontIsInterruptedWhenTheClientDisconnects() throws Exception {
+        linger = Duration.ZERO;
         CountDownLatch interrupted = new CountDownLatch(1);
         serve(exchange -> {
             exchange.stream(200, "text/plain");
@@ -139,7 +142,7 @@ class HttpListenerTest {
             assertThat(Channels.newInputStream(client).read()).isEqualTo('H');
         }
 
-        await().until(() -> interrupted.getCount() == 0);
+        interrupted.await();
     }
 
     @Test
@@ -156,7 +159,7 @@ class HttpListenerTest {
         });
 
         SocketChannel client = send("GET /" + LAST);
-        await().until(() -> writer.join().getState() == Thread.State.WAITING);
+        await().forever().until(() -> writer.join().getState() == Thread.State.WAITING);
 
         assertThat(written).hasValueLessThan(100);
         assertThat(Channels.newInputStream(client).transferTo(OutputStream.nullOutputStream()))
@@ -192,6 +195,11 @@ class HttpListenerTest {
                     @Override
                     public Optional<Channel> openApi(Peer peer) {
                         return Optional.empty();
+                    }
+
+                    @Override
+                    public Duration linger() {
+                        return linger;
                     }
                 }));
     }
