@@ -208,9 +208,7 @@ class NodeShellTest {
     }
 
     @Test
-    void namesOfObjectsAreCompleted() throws IOException {
-        // Warms up the connection: the first call takes longer than the time limit of a completion.
-        assertThat(consoles.run(VIEWER, "service ls").code()).isZero();
+    void namesOfObjectsAreCompleted() {
         assertThat(consoles.complete(VIEWER, "service", "inspect", "")).containsExactly("db", "web");
         assertThat(consoles.complete(OPERATOR, "service", "create", "--network", "")).containsExactly("back");
         assertThat(consoles.complete(VIEWER, "version", ";", "service", "ps", "w")).containsExactly("web");

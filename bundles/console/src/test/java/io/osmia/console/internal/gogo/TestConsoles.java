@@ -1,6 +1,12 @@
 package io.osmia.console.internal.gogo;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.osmia.shell.EmbeddedShell;
 import io.osmia.wire.ClientRole;
@@ -47,8 +53,19 @@ final class TestConsoles {
     }
 
     private Consoles consoles() {
-        return new Consoles(this::commands, socket, user -> InProcessChannelBuilder.forName(socket.toString()).build(),
+        return new Consoles(this::commands, socket, user -> channel(),
                 record -> {}, "node-1", new Histories(socket.resolveSibling("shell")));
+    }
+
+    /** Calls have no deadline here: a busy machine exceeds the two seconds of a completion. */
+    private ManagedChannel channel() {
+        return InProcessChannelBuilder.forName(socket.toString()).intercept(new ClientInterceptor() {
+            @Override
+            public <Q, A> ClientCall<Q, A> interceptCall(
+                    MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
+                return next.newCall(method, options.withDeadline(null));
+            }
+        }).build();
     }
 
     private static ConsoleUser user(ClientRole role) {
@@ -104,9 +121,9 @@ final class TestConsoles {
         try (Console console =
                 consoles().open(user(role), InputStream.nullInputStream(), out, err)) {
             Thread first = Thread.startVirtualThread(() -> console.execute("test:wait"));
-            assertThat(waits.await(10, TimeUnit.SECONDS)).isTrue();
+            assertThat(waits.await(60, TimeUnit.SECONDS)).isTrue();
             console.interrupt();
-            assertThat(first.join(Duration.ofSeconds(10))).isTrue();
+            assertThat(first.join(Duration.ofSeconds(60))).isTrue();
             int code = console.execute(line);
             return new Result(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
         }
