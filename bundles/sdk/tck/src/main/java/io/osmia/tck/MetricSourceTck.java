@@ -24,14 +24,15 @@ public abstract class MetricSourceTck {
 
     @Test
     void measuresAServiceInTime() throws Exception {
-        assertThat(MetricChecks.answers(open(), measurable())).isEmpty();
         assertThat(open().measure(measurable()).gap()).isEmpty();
+        assertThat(MetricChecks.answers(open(), measurable())).isEmpty();
     }
 
     /** Otherwise the mistake of one user sets the source aside for all services. */
     @Test
     void aWrongQueryIsNoFaultOfTheSource() throws Exception {
         ScaledService service = measurable();
+        open().measure(service); // loads classes, which takes seconds on a busy machine
         for (String query : List.of(" ", "((\"\\%&\n\0\u00e4", "x".repeat(10_000))) {
             assertThat(MetricChecks.answers(open(),
                     new ScaledService(service.name(), query, service.reservations(), service.limits(),

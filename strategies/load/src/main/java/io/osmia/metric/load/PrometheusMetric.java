@@ -40,13 +40,15 @@ public final class PrometheusMetric implements MetricSource {
     }
 
     private final String url;
+    private final Duration timeLimit;
 
     @Activate
     public PrometheusMetric(Config config) {
-        this(config.url());
+        this(config.url(), TIME_LIMIT);
     }
 
-    PrometheusMetric(String url) {
+    PrometheusMetric(String url, Duration timeLimit) {
+        this.timeLimit = timeLimit;
         this.url = url.strip().replaceFirst("/+$", "");
     }
 
@@ -69,14 +71,14 @@ public final class PrometheusMetric implements MetricSource {
             // The limit of the future also covers a body that arrives slowly; that of a request does not.
             HttpResponse<String> answer = client
                     .sendAsync(request(service.query()), BodyHandlers.limiting(BodyHandlers.ofString(), LARGEST_ANSWER))
-                    .get(TIME_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+                    .get(timeLimit.toMillis(), TimeUnit.MILLISECONDS);
             return PrometheusAnswer.read(answer.statusCode(), answer.body());
         } catch (IllegalArgumentException e) {
             return Reading.missing("the url in conf/" + PID + ".cfg must look like http://HOST:9090");
         } catch (ExecutionException e) {
             return Reading.missing("the request to Prometheus failed: " + e.getCause());
         } catch (TimeoutException e) {
-            return Reading.missing("Prometheus did not answer within " + TIME_LIMIT.toSeconds() + " s");
+            return Reading.missing("Prometheus did not answer within " + timeLimit.toSeconds() + " s");
         } finally {
             client.shutdownNow();
         }

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class PrometheusMetricTest extends MetricSourceTck {
 
+    private static final Duration PATIENT = Duration.ofMinutes(1);
     private static final String QUERY = "sum(queue{name=~\"a+&b\"})";
     private static final String VECTOR = "{'status':'success','data':{'resultType':'vector','result':[%s]}}";
 
@@ -45,7 +47,7 @@ class PrometheusMetricTest extends MetricSourceTck {
 
     @Override
     protected MetricSource open() {
-        return new PrometheusMetric("http://127.0.0.1:" + server.getAddress().getPort() + "/");
+        return new PrometheusMetric("http://127.0.0.1:" + server.getAddress().getPort() + "/", PATIENT);
     }
 
     @Override
@@ -80,8 +82,8 @@ class PrometheusMetricTest extends MetricSourceTck {
 
     @Test
     void aMissingOrWrongSettingIsNamed() throws Exception {
-        assertThat(new PrometheusMetric("").measure(measurable()).gap()).startsWith("no server is set");
-        assertThat(new PrometheusMetric("no address").measure(measurable()).gap())
+        assertThat(new PrometheusMetric("", PATIENT).measure(measurable()).gap()).startsWith("no server is set");
+        assertThat(new PrometheusMetric("no address", PATIENT).measure(measurable()).gap())
                 .contains("must look like http://HOST:9090");
     }
 }
