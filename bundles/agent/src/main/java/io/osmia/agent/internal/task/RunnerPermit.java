@@ -1,6 +1,8 @@
 package io.osmia.agent.internal.task;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -28,16 +30,23 @@ final class RunnerPermit {
      */
     private static final Duration LONG_END = Duration.ofMillis(100);
 
+    /** The time that the SPI allows an interrupted call. Returning only needs a processor, so the permit is kept. */
+    private static final Duration RETURNING = Duration.ofSeconds(1);
+
     private final Queues queues;
     private final AtomicReference<@Nullable Semaphore> held = new AtomicReference<>();
 
     /**
      * The permits that all runners of a node share. Starts and stops have separate ones, so starts never delay stops.
+     *
+     * @param returning how long an interrupted call keeps its permit
      */
-    record Queues(Semaphore beginning, Semaphore ending) {
+    record Queues(Semaphore beginning, Semaphore ending, Duration returning) {
 
-        Queues() {
-            this(new Semaphore(AT_ONCE, true), new Semaphore(AT_ONCE, true));
+        /** @param returning is raised to the time that the SPI allows */
+        Queues(Duration returning) {
+            this(new Semaphore(AT_ONCE, true), new Semaphore(AT_ONCE, true),
+                    Collections.max(List.of(returning, RETURNING)));
         }
     }
 
@@ -87,7 +96,10 @@ final class RunnerPermit {
     }
 
     /** How long the runner keeps its permit during a call of the executor. */
-    Duration longCall() {
+    Duration longCall(boolean interrupted) {
+        if (interrupted) {
+            return queues.returning();
+        }
         return queues.ending().equals(held.get()) ? LONG_END : LONG_BEGINNING;
     }
 

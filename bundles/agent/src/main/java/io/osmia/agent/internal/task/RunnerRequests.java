@@ -62,12 +62,6 @@ final class RunnerRequests {
      */
     private static final Duration INTERRUPT_TIMEOUT = Duration.ofSeconds(5);
 
-    /**
-     * The time that the SPI allows an interrupted call. Returning only needs a processor, so the runner keeps its
-     * permit for that long.
-     */
-    private static final Duration RETURNING = Duration.ofSeconds(1);
-
     private static final long AWAKE = -1;
 
     private final RunnerPermit permit;
@@ -282,8 +276,7 @@ final class RunnerRequests {
             long left = INTERRUPT_TIMEOUT.toNanos();
             while (!call.returned() && !abandoned && left > 0) {
                 if (permit.isHeld()) {
-                    Duration kept = interrupted ? RETURNING : permit.longCall();
-                    if (changed.awaitNanos(kept.toNanos()) <= 0) {
+                    if (changed.awaitNanos(permit.longCall(interrupted).toNanos()) <= 0) {
                         permit.release();
                     }
                 } else if (interrupted) {

@@ -100,8 +100,8 @@ public final class Worker implements ExecutorRegistry.Listener, AutoCloseable {
         this.departure = departure;
         this.payloads = new PayloadCache(retry.multipliedBy(PAYLOAD_TIMEOUT));
         this.context = new RunnerContext(
-                node, journal, executors, payloads, reports, clock, retry, new RunnerPermit.Queues(), crash,
-                this::predecessor, this::ended);
+                node, journal, executors, payloads, reports, clock, retry,
+                new RunnerPermit.Queues(departure.returning()), crash, this::predecessor, this::ended);
     }
 
     /** Resumes the tasks of the journal. */

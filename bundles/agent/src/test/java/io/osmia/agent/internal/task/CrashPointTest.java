@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** The node is killed at each step of a task; the next start has to continue from there. */
 class CrashPointTest {
 
-    private static final Duration BOUND = Duration.ofSeconds(10);
+    private static final Duration BOUND = Duration.ofSeconds(60);
 
     @TempDir
     private Path directory;

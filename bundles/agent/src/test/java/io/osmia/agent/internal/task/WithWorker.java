@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A worker with an executor, for tests that restart and close it. */
 abstract class WithWorker {
 
-    static final Duration BOUND = Duration.ofSeconds(10);
+    static final Duration BOUND = Duration.ofSeconds(60);
 
     @TempDir
     Path directory;

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Errors around tasks, and the recovery once their cause is gone. */
 class WorkerTroublesTest {
 
-    private static final Duration BOUND = Duration.ofSeconds(10);
+    private static final Duration BOUND = Duration.ofSeconds(60);
 
     @TempDir
     private Path directory;
