@@ -17,5 +17,6 @@
   <dependencies>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-roles</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-wire</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-lib-crypto</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

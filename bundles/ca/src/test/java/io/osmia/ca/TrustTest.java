@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.osmia.ca.internal.Certificates;
 import io.osmia.ca.internal.Kek;
+import io.osmia.ca.internal.Pem;
 import io.osmia.ca.internal.PrivateKeys;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rule 7.6.6, and which client certificates are accepted. */
-class TrustTest {
+class TrustTest extends WithAndWithoutNative {
 
     @TempDir
     Path directory;
@@ -145,6 +146,16 @@ class TrustTest {
     }
 
     /** A node's certificate must not be accepted as an issuer, expired or not. */
+    @Test
+    void aCertificateWithADamagedSignatureIsRefused() throws Exception {
+        X509Certificate[] good = signed(root, Duration.ofHours(-1));
+        byte[] der = good[0].getEncoded();
+        der[der.length - 1] ^= 1;
+
+        node.trustManager().checkClientTrusted(good, "EC");
+        refuses(node.trustManager(), Certificates.parse(new Pem(Pem.CERTIFICATE, der).encode()).getFirst());
+    }
+
     @Test
     void aCertificateSignedByANodeIsWorthNothing() {
         KeyPair pair = PrivateKeys.generate();

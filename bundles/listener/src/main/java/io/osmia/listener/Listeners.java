@@ -10,6 +10,7 @@ import io.osmia.roles.NodeSettings;
 import io.osmia.roles.Registration;
 import io.osmia.text.HostPort;
 import io.osmia.transport.Handshakes;
+import io.osmia.transport.NativeCrypto;
 import io.osmia.wire.NonNullable;
 import java.io.IOException;
 import java.net.BindException;
@@ -48,6 +49,7 @@ final class Listeners {
     private final EventLoops loops = new EventLoops();
     private final LeaderFinder leaders;
     private final Handshakes handshakes = new Handshakes(LOG::warn);
+    private final RemoteTls remoteTls;
     private final Duration grace;
     private @Nullable Registration renewals;
     private @Nullable GrpcListener remote;
@@ -79,6 +81,7 @@ final class Listeners {
         this.health = new HealthServices.Standard(services);
         this.socket = new LocalSocket(settings.listenControlApi());
         this.addresses = new AddressesFile(settings.stateDir());
+        this.remoteTls = new RemoteTls(credentials, System.getProperty(NativeCrypto.SETTING, "auto"), System::nanoTime);
         this.grace = grace;
     }
 
@@ -126,7 +129,7 @@ final class Listeners {
             GrpcListener started = GrpcListener.start(
                     wanted,
                     NioServerSocketChannel.class,
-                    Negotiation.remote(new Tls(credentials, ListenerKind.REMOTE), handshakes),
+                    Negotiation.remote(remoteTls::forNextConnection, handshakes),
                     loops,
                     handlers(ListenerKind.REMOTE),
                     callers.byCertificate(handshakes),
@@ -161,7 +164,7 @@ final class Listeners {
             local = GrpcListener.start(
                     socket.address(),
                     NioServerDomainSocketChannel.class,
-                    Negotiation.local(new Tls(credentials, ListenerKind.LOCAL)),
+                    Negotiation.local(new Tls(credentials, ListenerKind.LOCAL)::context),
                     loops,
                     handlers(ListenerKind.LOCAL),
                     callers.administrators(),
@@ -199,6 +202,7 @@ final class Listeners {
                 listener.finishStop();
             }
             loops.stop();
+            remoteTls.close();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {

@@ -12,6 +12,7 @@ import io.netty.channel.ChannelHandlerAdapter;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.ssl.SslContext;
 import io.netty.util.AsciiString;
 import io.osmia.transport.Handshakes;
 import java.net.SocketAddress;
@@ -25,21 +26,21 @@ final class Negotiation implements InternalProtocolNegotiator.ProtocolNegotiator
     /** First byte of a TLS handshake record; an HTTP/2 client without TLS begins with {@code PRI}. */
     private static final int TLS_HANDSHAKE = 0x16;
 
-    private final Tls tls;
+    private final Supplier<SslContext> tls;
     private final @Nullable Handshakes handshakes;
 
-    private Negotiation(Tls tls, @Nullable Handshakes handshakes) {
+    private Negotiation(Supplier<SslContext> tls, @Nullable Handshakes handshakes) {
         this.tls = tls;
         this.handshakes = handshakes;
     }
 
     /** For TCP, where any machine can connect. */
-    static Negotiation remote(Tls tls, Handshakes handshakes) {
+    static Negotiation remote(Supplier<SslContext> tls, Handshakes handshakes) {
         return new Negotiation(tls, handshakes);
     }
 
     /** For the unix socket. */
-    static Negotiation local(Tls tls) {
+    static Negotiation local(Supplier<SslContext> tls) {
         return new Negotiation(tls, null);
     }
 
@@ -61,7 +62,7 @@ final class Negotiation implements InternalProtocolNegotiator.ProtocolNegotiator
     }
 
     private ChannelHandler secure(GrpcHttp2ConnectionHandler grpc) {
-        return InternalProtocolNegotiators.serverTls(tls.context()).newHandler(grpc);
+        return InternalProtocolNegotiators.serverTls(tls.get()).newHandler(grpc);
     }
 
     private static ChannelHandler plain(GrpcHttp2ConnectionHandler grpc) {

@@ -1,26 +1,30 @@
 package io.osmia.listener;
 
-import io.grpc.netty.GrpcSslContexts;
+import io.netty.handler.ssl.ApplicationProtocolConfig;
+import io.netty.handler.ssl.ApplicationProtocolNames;
 import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
-import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.SupportedCipherSuiteFilter;
 import io.osmia.roles.Credentials;
 import io.osmia.transport.OptionalAlpn;
 import io.osmia.transport.TlsRules;
-import javax.net.ssl.SSLException;
-import org.jspecify.annotations.Nullable;
+import java.security.GeneralSecurityException;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 
-/**
- * The TLS configuration of a listener (rule 7.8). It is created for the first connection. Renewed certificates take
- * effect through the mutable managers of {@link Credentials}.
- */
+/** The JDK's TLS for a listener (rule 7.8). Renewed certificates take effect through the mutable managers of {@link Credentials}. */
 final class Tls {
+
+    static final ApplicationProtocolConfig HTTP2 = new ApplicationProtocolConfig(
+            ApplicationProtocolConfig.Protocol.ALPN,
+            ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
+            ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
+            ApplicationProtocolNames.HTTP_2);
 
     private final Credentials credentials;
     private final ClientAuth clientAuth;
-    private @Nullable SslContext context; // guarded by this
 
     /**
      * @param reach on TCP a client certificate is requested, and verified if there is one (rule 7.8.2); on the local
@@ -31,25 +35,19 @@ final class Tls {
         this.clientAuth = reach == ListenerKind.REMOTE ? ClientAuth.OPTIONAL : ClientAuth.NONE;
     }
 
-    synchronized SslContext context() {
-        SslContext made = context;
-        if (made == null) {
-            made = make();
-            context = made;
-        }
-        return made;
-    }
-
-    private SslContext make() {
+    /**
+     * Each connection gets a context of its own, so that no session is resumed. It is not made by SslContextBuilder, whose first
+     * server context runs a self-test of a quarter of a second.
+     */
+    SslContext context() {
         try {
-            return OptionalAlpn.of(GrpcSslContexts.configure(
-                    SslContextBuilder.forServer(credentials.keyManager()), SslProvider.JDK)
-                    .trustManager(credentials.renewalTrustManager())
-                    .clientAuth(clientAuth)
-                    .protocols(TlsRules.PROTOCOLS)
-                    .ciphers(TlsRules.SUITES, SupportedCipherSuiteFilter.INSTANCE)
-                    .build());
-        } catch (SSLException e) {
+            SSLContext jdk = SSLContext.getInstance("TLS");
+            jdk.init(new KeyManager[] {credentials.keyManager()},
+                    new TrustManager[] {credentials.renewalTrustManager()}, null);
+            return OptionalAlpn
+                    .of(new JdkSslContext(jdk, false, TlsRules.SUITES, SupportedCipherSuiteFilter.INSTANCE, HTTP2,
+                            clientAuth, TlsRules.PROTOCOLS.toArray(String[]::new), false));
+        } catch (GeneralSecurityException e) {
             throw new IllegalStateException("TLS of the gRPC servers cannot be set up", e);
         }
     }

@@ -1,6 +1,7 @@
 package io.osmia.ca.internal;
 
 import io.osmia.ca.CaException;
+import io.osmia.transport.NativeCrypto;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
@@ -232,8 +233,9 @@ public final class Issuer {
 
     private static X509Certificate sign(X509v3CertificateBuilder certificate, PrivateKey key) {
         try {
-            return new JcaX509CertificateConverter()
-                    .getCertificate(certificate.build(new JcaContentSignerBuilder(algorithm(key)).build(key)));
+            JcaContentSignerBuilder signer = new JcaContentSignerBuilder(algorithm(key));
+            NativeCrypto.signatures().ifPresent(signer::setProvider);
+            return new JcaX509CertificateConverter().getCertificate(certificate.build(signer.build(key)));
         } catch (OperatorCreationException | GeneralSecurityException e) {
             throw new CaException("certificate could not be signed: " + e.getMessage(), e);
         }
@@ -287,7 +289,7 @@ public final class Issuer {
                     new JcaPKCS10CertificationRequest(blocks.getFirst().der());
             RequestedKeys.check(request.getSubjectPublicKeyInfo());
             PublicKey key = request.getPublicKey();
-            if (!request.isSignatureValid(new JcaContentVerifierProviderBuilder().build(key))) {
+            if (!isSignedBy(request, key)) {
                 throw new CaException("the signing request is not signed by its own key");
             }
             return key;
@@ -299,6 +301,14 @@ public final class Issuer {
             // exceptions too.
             throw new CaException("invalid signing request: " + e.getMessage(), e);
         }
+    }
+
+    private static boolean isSignedBy(JcaPKCS10CertificationRequest request, PublicKey key)
+            throws OperatorCreationException, PKCSException {
+        JcaContentVerifierProviderBuilder verifier = new JcaContentVerifierProviderBuilder();
+        NativeCrypto.signatures(request.getSignatureAlgorithm().getAlgorithm().getId())
+                .ifPresent(verifier::setProvider);
+        return request.isSignatureValid(verifier.build(key));
     }
 
     /**

@@ -6,6 +6,8 @@ import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
 import io.osmia.client.connect.NotReachableException.Reason;
 import io.osmia.text.HostPort;
 import io.osmia.transport.OptionalAlpn;
@@ -91,7 +93,7 @@ final class RemoteConnector {
 
     private static SslContext context(NodeIdentity identity) {
         try {
-            return OptionalAlpn.of(GrpcSslContexts.forClient()
+            return OptionalAlpn.of(GrpcSslContexts.configure(SslContextBuilder.forClient(), SslProvider.JDK)
                     .keyManager(identity.key(), identity.chain())
                     .trustManager(identity.roots())
                     .build());

@@ -7,6 +7,8 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.nio.NioDomainSocketChannel;
 import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.osmia.client.connect.NotReachableException.Reason;
 import io.osmia.transport.OptionalAlpn;
@@ -131,7 +133,7 @@ final class SocketConnector {
 
     private static SslContext anyPeer() {
         try {
-            return OptionalAlpn.of(GrpcSslContexts.forClient()
+            return OptionalAlpn.of(GrpcSslContexts.configure(SslContextBuilder.forClient(), SslProvider.JDK)
                     .trustManager(InsecureTrustManagerFactory.INSTANCE)
                     .endpointIdentificationAlgorithm(null)
                     .build());

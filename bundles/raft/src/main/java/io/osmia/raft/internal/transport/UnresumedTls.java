@@ -1,17 +1,23 @@
 package io.osmia.raft.internal.transport;
 
 import io.osmia.roles.Credentials;
+import io.osmia.transport.TlsRules;
+import java.security.GeneralSecurityException;
 import java.util.List;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
-import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSessionContext;
-import org.apache.ratis.thirdparty.io.grpc.netty.GrpcSslContexts;
+import javax.net.ssl.TrustManager;
 import org.apache.ratis.thirdparty.io.netty.buffer.ByteBufAllocator;
+import org.apache.ratis.thirdparty.io.netty.handler.codec.http2.Http2SecurityUtil;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.ApplicationProtocolConfig;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.ApplicationProtocolNames;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.ApplicationProtocolNegotiator;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.ClientAuth;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.JdkSslContext;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContextBuilder;
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SupportedCipherSuiteFilter;
 
 /**
  * Mutual TLS without resumed sessions: each connection gets a context of its own, which knows no session and no ticket of
@@ -20,7 +26,11 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
  */
 final class UnresumedTls extends SslContext {
 
-    private static final List<String> PROTOCOLS = List.of("TLSv1.3", "TLSv1.2");
+    private static final ApplicationProtocolConfig HTTP2 = new ApplicationProtocolConfig(
+            ApplicationProtocolConfig.Protocol.ALPN,
+            ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
+            ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
+            ApplicationProtocolNames.HTTP_2);
 
     private final Credentials credentials;
     private final ManagerGate gate;
@@ -43,16 +53,14 @@ final class UnresumedTls extends SslContext {
         return new UnresumedTls(credentials, gate, true);
     }
 
+    /** Not by SslContextBuilder, whose first server context runs a self-test of a quarter of a second. */
     private SslContext fresh() {
-        SslContextBuilder builder = client
-                ? SslContextBuilder.forClient().keyManager(credentials.keyManager())
-                : SslContextBuilder.forServer(credentials.keyManager()).clientAuth(ClientAuth.REQUIRE);
         try {
-            return GrpcSslContexts.configure(builder, SslProvider.JDK)
-                    .trustManager(gate)
-                    .protocols(PROTOCOLS)
-                    .build();
-        } catch (SSLException e) {
+            SSLContext jdk = SSLContext.getInstance("TLS");
+            jdk.init(new KeyManager[] {credentials.keyManager()}, new TrustManager[] {gate}, null);
+            return new JdkSslContext(jdk, client, Http2SecurityUtil.CIPHERS, SupportedCipherSuiteFilter.INSTANCE, HTTP2,
+                    client ? ClientAuth.NONE : ClientAuth.REQUIRE, TlsRules.PROTOCOLS.toArray(String[]::new), false);
+        } catch (GeneralSecurityException e) {
             throw new IllegalStateException("raft: no TLS: " + e.getMessage(), e);
         }
     }
