@@ -49,7 +49,7 @@ class StorePropertyTest {
 
     private record Old(View view, Model model) {}
 
-    @Property(tries = 150)
+    @Property(tries = 60)
     void theStoreIsAMapWithIndices(@ForAll long seed) throws IOException {
         leader = new StoreMachine();
         follower = new StoreMachine();

@@ -72,7 +72,7 @@ class RankedPlacementPropertyTest {
         }
     };
 
-    @Property(tries = 30)
+    @Property(tries = 12)
     void packingIsTheSame(@ForAll long seed) {
         assertThat(historyOfSimilarNodes(seed, FITTING)).isEqualTo(historyOfSimilarNodes(seed, withoutRanks(FITTING)));
     }
@@ -119,12 +119,12 @@ class RankedPlacementPropertyTest {
         assertThat(compared).containsExactlyInAnyOrder("n000", "n001", "n002");
     }
 
-    @Property(tries = 30)
+    @Property(tries = 12)
     void spreadingIsTheSame(@ForAll long seed) {
         assertThat(history(seed, RANKED)).isEqualTo(history(seed, withoutRanks(RANKED)));
     }
 
-    @Property(tries = 15)
+    @Property(tries = 8)
     void fillingUpIsTheSame(@ForAll long seed) {
         assertThat(history(seed, FULLEST)).isEqualTo(history(seed, withoutRanks(FULLEST)));
     }

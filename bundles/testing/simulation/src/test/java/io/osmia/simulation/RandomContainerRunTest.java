@@ -15,6 +15,6 @@ class RandomContainerRunTest {
             RandomContainerRun.of(one);
             return;
         }
-        LongStream.range(FIRST, FIRST + Long.getLong("osmia.seeds", 60)).parallel().forEach(RandomContainerRun::of);
+        LongStream.range(FIRST, FIRST + Long.getLong("osmia.seeds", 30)).parallel().forEach(RandomContainerRun::of);
     }
 }

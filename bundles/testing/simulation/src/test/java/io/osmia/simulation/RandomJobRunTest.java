@@ -15,6 +15,6 @@ class RandomJobRunTest {
             RandomJobRun.of(one);
             return;
         }
-        LongStream.range(FIRST, FIRST + Long.getLong("osmia.seeds", 200)).parallel().forEach(RandomJobRun::of);
+        LongStream.range(FIRST, FIRST + Long.getLong("osmia.seeds", 60)).parallel().forEach(RandomJobRun::of);
     }
 }

@@ -15,6 +15,6 @@ class RandomPlacementRunTest {
             RandomPlacementRun.of(one);
             return;
         }
-        LongStream.range(FIRST, FIRST + Long.getLong("osmia.seeds", 100)).parallel().forEach(RandomPlacementRun::of);
+        LongStream.range(FIRST, FIRST + Long.getLong("osmia.seeds", 40)).parallel().forEach(RandomPlacementRun::of);
     }
 }

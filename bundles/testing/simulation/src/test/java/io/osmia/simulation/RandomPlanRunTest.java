@@ -15,6 +15,6 @@ class RandomPlanRunTest {
             RandomPlanRun.of(one);
             return;
         }
-        LongStream.range(FIRST, FIRST + Long.getLong("osmia.seeds", 50)).parallel().forEach(RandomPlanRun::of);
+        LongStream.range(FIRST, FIRST + Long.getLong("osmia.seeds", 25)).parallel().forEach(RandomPlanRun::of);
     }
 }

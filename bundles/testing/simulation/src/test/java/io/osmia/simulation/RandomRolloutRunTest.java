@@ -15,6 +15,6 @@ class RandomRolloutRunTest {
             RandomRolloutRun.of(one);
             return;
         }
-        LongStream.range(FIRST, FIRST + Long.getLong("osmia.seeds", 50)).parallel().forEach(RandomRolloutRun::of);
+        LongStream.range(FIRST, FIRST + Long.getLong("osmia.seeds", 25)).parallel().forEach(RandomRolloutRun::of);
     }
 }

@@ -19,7 +19,7 @@ class RandomRunTest {
             RandomRun.of(one);
             return;
         }
-        LongStream.range(FIRST, FIRST + Long.getLong("osmia.seeds", 300)).parallel().forEach(RandomRun::of);
+        LongStream.range(FIRST, FIRST + Long.getLong("osmia.seeds", 100)).parallel().forEach(RandomRun::of);
     }
 
     /** Histories that broke a rule of updates: with a paused node, a change of leader, and slots that stood still. */

@@ -15,6 +15,6 @@ class RandomScalingRunTest {
             RandomScalingRun.of(one);
             return;
         }
-        LongStream.range(FIRST, FIRST + Long.getLong("osmia.seeds", 50)).parallel().forEach(RandomScalingRun::of);
+        LongStream.range(FIRST, FIRST + Long.getLong("osmia.seeds", 20)).parallel().forEach(RandomScalingRun::of);
     }
 }

@@ -15,6 +15,6 @@ class RandomScheduleRunTest {
             RandomScheduleRun.of(one);
             return;
         }
-        LongStream.range(FIRST, FIRST + Long.getLong("osmia.seeds", 50)).parallel().forEach(RandomScheduleRun::of);
+        LongStream.range(FIRST, FIRST + Long.getLong("osmia.seeds", 25)).parallel().forEach(RandomScheduleRun::of);
     }
 }

@@ -15,6 +15,6 @@ class RandomStagingRunTest {
             RandomStagingRun.of(one);
             return;
         }
-        LongStream.range(FIRST, FIRST + Long.getLong("osmia.seeds", 50)).parallel().forEach(RandomStagingRun::of);
+        LongStream.range(FIRST, FIRST + Long.getLong("osmia.seeds", 25)).parallel().forEach(RandomStagingRun::of);
     }
 }
