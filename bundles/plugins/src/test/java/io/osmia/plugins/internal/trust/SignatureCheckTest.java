@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.jar.JarFile;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipInputStream;
@@ -67,6 +68,9 @@ class SignatureCheckTest {
         if (!issuer.isEmpty()) {
             command.addAll(List.of("-signer", issuer));
         }
+        // Otherwise each call derives keys from the password in 10,000 rounds, for every entry of the store.
+        Stream.of("keyPbe", "certPbe", "mac")
+                .forEach(part -> command.add("-J-Dkeystore.pkcs12." + part + "IterationCount=1"));
         command.addAll(List.of(words));
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes());
