@@ -170,6 +170,8 @@
     <!-- Java keeps some classes in caches that it clears only when memory is short, such as a record whose equals was
          called. With this option every garbage collection clears them, so that tests can tell what is really held. -->
     <test.unload>-XX:SoftRefLRUPolicyMSPerMB=0</test.unload>
+    <!-- Tests end before the optimizing compiler pays off. The two sizes spare the full collections of a growing JVM. -->
+    <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</test.jvm>
     <test.parameters>
       junit.jupiter.execution.timeout.default=10m
       junit.jupiter.execution.timeout.threaddump.enabled=true
@@ -354,7 +356,7 @@
             <properties>
               <configurationParameters>${test.parameters}</configurationParameters>
             </properties>
-            <argLine>${test.unload} -Xshare:auto -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</argLine>
+            <argLine>${test.unload} ${test.jvm}</argLine>
             <includes>
               <include>**/*Test.java</include>
             </includes>
@@ -376,6 +378,7 @@
             <properties>
               <configurationParameters>${test.parameters}</configurationParameters>
             </properties>
+            <argLine>${test.jvm}</argLine>
           </configuration>
           <executions>
             <execution>

@@ -134,10 +134,17 @@
         </executions>
       </plugin>
       <plugin>
+        <!-- No other module is left to use the second processor. -->
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <forkCount>${test.forks}</forkCount>
+        </configuration>
+      </plugin>
+      <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <!-- For nodes in the JVM of the tests; the reasons stand at OSMIA_NODE_OPTS. -->
-          <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Djdk.net.hosts.file=/etc/hosts --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</argLine>
+          <argLine>${test.jvm} -Djdk.net.hosts.file=/etc/hosts</argLine>
           <forkCount>${test.forks}</forkCount>
           <!-- The same order on every machine, in which both processes have work until the end. -->
           <runOrder>reversealphabetical</runOrder>
@@ -152,7 +159,7 @@
           <environmentVariables>
             <!-- Test nodes end before the optimizing compiler pays off, which takes half of the processor time of a start. -->
             <!-- They ask no name server, so that an image such as nginx never leads them to a real registry. -->
-            <OSMIA_NODE_OPTS>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=4 -Djdk.net.hosts.file=/etc/hosts ${test.unload}</OSMIA_NODE_OPTS>
+            <OSMIA_NODE_OPTS>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=4 -XX:-AOTReplayTraining -Xms160m -XX:MetaspaceSize=128m -Djdk.net.hosts.file=/etc/hosts ${test.unload}</OSMIA_NODE_OPTS>
           </environmentVariables>
         </configuration>
       </plugin>
