@@ -143,11 +143,16 @@ public final class NetworkCalls {
             return Optional.of(Refusal.precondition("network " + id + " is in use by service " + service.getId()));
         }
         return tx.find(Table.TASKS, By.network(id)).stream()
-                .filter(NetworkCalls::runs)
+                .filter(task -> runs(task) && !hasLostService(tx, task))
                 .findFirst()
                 .map(task -> Refusal.precondition("network " + id + " is in use by "
                         + (ContainerTasks.is(task) ? "container " + ContainerTasks.name(task)
                                 : "task " + task.getId())));
+    }
+
+    /** The orchestrator ends such a task a moment later, but 'docker stack rm' removes the networks at once. */
+    private static boolean hasLostService(Tx tx, Task task) {
+        return !task.getServiceId().isEmpty() && tx.get(Table.SERVICES, task.getServiceId()) == null;
     }
 
     private static boolean runs(Task task) {

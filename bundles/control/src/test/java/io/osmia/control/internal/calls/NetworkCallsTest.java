@@ -283,6 +283,20 @@ class NetworkCallsTest {
     }
 
     @Test
+    void theTasksOfARemovedServiceDoNotHoldTheirNetwork() {
+        String id = create(network("back")).getId();
+        Task.Builder task = Task.newBuilder()
+                .setId("t")
+                .setServiceId("removed")
+                .setSpec(in("web", id).getTask())
+                .setDesiredState(TaskState.RUNNING);
+        task.getStatusBuilder().setState(TaskState.RUNNING);
+        cluster.put(Table.TASKS, task.build());
+        remove(id);
+        assertThat(names()).isEmpty();
+    }
+
+    @Test
     void theFirstPortOnEveryNodeMakesTheIngressNetwork() {
         create(publishing("local", 80, PublishMode.HOST));
         assertThat(names()).isEmpty();
