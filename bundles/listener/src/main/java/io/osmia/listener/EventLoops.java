@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The threads of the listeners: a few event loops for I/O, and virtual threads for handlers, which may block. */
+/** The threads of the listeners: a few event loops for I/O, and virtual threads for calls within the process. */
 final class EventLoops {
 
     private static final Logger LOG = LoggerFactory.getLogger(EventLoops.class);

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.net.SocketAddress;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -77,23 +78,24 @@ final class GrpcListener {
                 .handshakeTimeout(Handshakes.SECONDS, TimeUnit.SECONDS)
                 .permitKeepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
                 .permitKeepAliveWithoutCalls(true);
-        return start(builder.addTransportFilter(callers), loops, handlers, interceptors);
+        CallThreads threads = new CallThreads();
+        return start(
+                builder.addTransportFilter(callers).directExecutor().callExecutor(threads),
+                handlers,
+                Stream.concat(Stream.of(threads), interceptors.stream()).toList());
     }
 
     /** Starts an in-process server, which is reached by its name. */
     static GrpcListener start(
             String name, EventLoops loops, HandlerRegistry handlers, List<ServerInterceptor> interceptors)
             throws IOException {
-        return start(InProcessServerBuilder.forName(name), loops, handlers, interceptors);
+        return start(InProcessServerBuilder.forName(name).executor(loops.calls()), handlers, interceptors);
     }
 
     private static GrpcListener start(
-            ServerBuilder<?> builder,
-            EventLoops loops,
-            HandlerRegistry handlers,
-            List<ServerInterceptor> interceptors)
+            ServerBuilder<?> builder, HandlerRegistry handlers, List<ServerInterceptor> interceptors)
             throws IOException {
-        builder.executor(loops.calls()).fallbackHandlerRegistry(handlers);
+        builder.fallbackHandlerRegistry(handlers);
         interceptors.reversed().forEach(builder::intercept); // the interceptor that is added last runs first
         return new GrpcListener(builder.build().start());
     }

@@ -25,6 +25,10 @@ final class LinearizableReads {
 
     private LinearizableReads() {}
 
+    static boolean isRequested(Metadata headers) {
+        return headers.containsKey(READ);
+    }
+
     static <Q, A> ServerMethodDefinition<Q, A> of(ServerMethodDefinition<Q, A> method, Services services) {
         ServerCallHandler<Q, A> handler = method.getServerCallHandler();
         return method.withServerCallHandler((call, headers) -> {
