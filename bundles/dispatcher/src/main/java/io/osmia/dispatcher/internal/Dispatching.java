@@ -104,6 +104,11 @@ public final class Dispatching implements Reactor {
     }
 
     @Override
+    public Set<Table<?>> tables() {
+        return Set.of(Table.TASKS, Table.VOLUMES, Table.NODES, Table.CLUSTERS);
+    }
+
+    @Override
     public void start(View from, Instant now) {
         view = from;
         readPeriod();
@@ -118,7 +123,7 @@ public final class Dispatching implements Reactor {
             if (node.getStatus().getState() == NodeStatus.State.DOWN) {
                 orphaning.arm(node.getId(), now.plus(timing.orphanAfter()));
             } else {
-                states.unknown(node.getId(), now);
+                states.unknown(node.getId(), view.count(Table.NODES), now);
                 writer.pending().node(NodeWrite.of(node.getId(), NodeStatus.State.UNKNOWN, UNKNOWN_MESSAGE));
             }
         }

@@ -22,6 +22,9 @@ final class NodeStates {
     private static final Status NOT_REGISTERED = Status.NOT_FOUND.withDescription("node not registered");
     private static final Status INVALID = Status.INVALID_ARGUMENT.withDescription("session invalid");
 
+    /** Number of nodes that even a slow leader registers in a second. */
+    private static final int RETURNS_PER_SECOND = 100;
+
     private static final class Entry {
         /** Null for a node that had its session with a former leader and has not returned yet. */
         @Nullable
@@ -50,10 +53,14 @@ final class NodeStates {
         return periods;
     }
 
-    /** Adds a node that had its session with a former leader; it gets 6 periods to return (rule 6.2.2). */
-    void unknown(String nodeId, Instant now) {
+    /**
+     * Adds a node that had its session with a former leader (rule 6.2.2). All nodes of the cluster return at once, each with a
+     * TLS handshake, so their number adds to the time.
+     */
+    void unknown(String nodeId, int clusterSize, Instant now) {
         nodes.put(nodeId, new Entry());
-        timers.arm(nodeId, now.plus(periods.pick().multipliedBy(timing.graceUnknown())));
+        timers.arm(nodeId, now.plus(periods.pick().multipliedBy(timing.graceUnknown()))
+                .plusSeconds(clusterSize / RETURNS_PER_SECOND));
     }
 
     /** Counts an attempt to register. Returns the refusal when there were too many recently. */

@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when waiting changes are passed on. Few changes go out at once. After a large batch the next one is delayed,
- * so that a burst travels in a few large messages and a single change in a small, quick one.
+ * so that a burst travels in a few large messages. The delay is proportional to the batch: each wave of a rolling update waits
+ * for several batches of moderate size.
  */
 public final class Pace {
 
@@ -33,6 +34,6 @@ public final class Pace {
     }
 
     void went(int size, Instant now) {
-        notBefore = size > LARGE_BATCH ? now.plus(quiet) : now;
+        notBefore = size > LARGE_BATCH ? now.plus(quiet.multipliedBy(Math.min(size, atOnce)).dividedBy(atOnce)) : now;
     }
 }

@@ -63,6 +63,18 @@ class NodeStatusTest extends DispatcherScene {
         assertThat(node("back").getStatus().getState()).isEqualTo(NodeStatus.State.READY);
     }
 
+    @Test // rule 6.1
+    void eachHundredNodesAddASecondToReturnToANewLeader() {
+        for (int i = 0; i < 300; i++) {
+            Objects.create(store, Objects.node("n" + i, NodeStatus.State.READY));
+        }
+        begin();
+        simulation.advance(Duration.ofSeconds(33).minusMillis(1));
+        assertThat(node("n0").getStatus().getState()).isEqualTo(NodeStatus.State.UNKNOWN);
+        simulation.advance(Duration.ofMillis(1));
+        assertThat(node("n0").getStatus().getState()).isEqualTo(NodeStatus.State.DOWN);
+    }
+
     @Test
     void tasksOfANodeThatIsDownForADayAreOrphaned() {
         Objects.create(
