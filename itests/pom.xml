@@ -159,7 +159,7 @@
           <environmentVariables>
             <!-- Test nodes end before the optimizing compiler pays off, which takes half of the processor time of a start. -->
             <!-- They ask no name server, so that an image such as nginx never leads them to a real registry. -->
-            <OSMIA_NODE_OPTS>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=4 -XX:-AOTReplayTraining -Xms160m -XX:MetaspaceSize=128m -Djdk.net.hosts.file=/etc/hosts ${test.unload}</OSMIA_NODE_OPTS>
+            <OSMIA_NODE_OPTS>-XX:TieredStopAtLevel=1 -Xms160m -XX:MetaspaceSize=128m -Djdk.net.hosts.file=/etc/hosts ${test.unload}</OSMIA_NODE_OPTS>
           </environmentVariables>
         </configuration>
       </plugin>
