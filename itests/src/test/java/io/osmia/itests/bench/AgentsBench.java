@@ -23,18 +23,16 @@ final class AgentsBench {
     static void run(Path dir) throws Exception {
         try (Cluster cluster = Cluster.in(dir)) {
             Node manager = cluster.found("m1");
-            String address = cluster.apiAddress(manager);
-            String token = cluster.tokens().getWorker();
-            try (SimulatedAgents warm = new SimulatedAgents(address, token)) {
+            try (SimulatedAgents warm = SimulatedAgents.of(cluster)) {
                 warm.join(50);
             }
             Figures.print("manager's memory before, resident", Figures.residentMegabytes(manager.process()), "MB");
             for (int former = 1; former < ROUNDS; former++) {
-                try (SimulatedAgents others = new SimulatedAgents(address, token)) {
+                try (SimulatedAgents others = SimulatedAgents.of(cluster)) {
                     joined(manager, others);
                 }
             }
-            try (SimulatedAgents agents = new SimulatedAgents(address, token)) {
+            try (SimulatedAgents agents = SimulatedAgents.of(cluster)) {
                 joined(manager, agents);
                 idle(manager);
                 agents.requireAlive();
@@ -44,7 +42,7 @@ final class AgentsBench {
 
     private static void joined(Node manager, SimulatedAgents agents) throws Exception {
         long begin = System.nanoTime();
-        double managers = Figures.processorSeconds(manager.process().toHandle());
+        double managers = Figures.processorSeconds(manager);
         double own = Figures.processorSeconds(ProcessHandle.current());
         agents.join(AGENTS);
         while (agents
@@ -53,15 +51,15 @@ final class AgentsBench {
         }
         Figures.print(AGENTS + " agents joined and READY", Figures.millisSince(begin) / 1e3, "s");
         Figures.print(
-                "  processor of the manager", Figures.processorSeconds(manager.process().toHandle()) - managers, "s");
+                "  processor of the manager", Figures.processorSeconds(manager) - managers, "s");
         Figures.print("  processor of the agents", Figures.processorSeconds(ProcessHandle.current()) - own, "s");
     }
 
     private static void idle(Node manager) throws IOException {
         for (int window = 0; window < WINDOWS; window++) {
-            double before = Figures.processorSeconds(manager.process().toHandle());
+            double before = Figures.processorSeconds(manager);
             LockSupport.parkNanos(WINDOW.toNanos());
-            double used = Figures.processorSeconds(manager.process().toHandle()) - before;
+            double used = Figures.processorSeconds(manager) - before;
             Figures.print(
                     "manager with them idle, " + window * WINDOW.toSeconds() + " s after joining, processor",
                     100 * used / WINDOW.toSeconds(),

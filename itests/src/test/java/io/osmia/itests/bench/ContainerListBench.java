@@ -41,8 +41,7 @@ public final class ContainerListBench {
         try (Cluster cluster = Cluster.in(dir)) {
             Node manager = cluster.found("m1");
             DockerHost docker = DockerHost.of(manager);
-            try (SimulatedAgents agents =
-                    new SimulatedAgents(cluster.apiAddress(manager), cluster.tokens().getWorker())) {
+            try (SimulatedAgents agents = SimulatedAgents.of(cluster)) {
                 agents.join(NODES);
                 long begin = System.nanoTime();
                 List<StreamObserver<ContainerReport>> calls = agents.<ContainerReport, ContainerOrders>call(

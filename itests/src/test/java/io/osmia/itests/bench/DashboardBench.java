@@ -35,7 +35,6 @@ public final class DashboardBench {
     private static final int NODES = Integer.getInteger("osmia.bench.nodes", 1_000);
     private static final int TASKS = 100 * NODES;
     private static final int SERVICES = 100;
-    private static final int JOINING = 20;
     private static final int PAGES = 20;
     private static final Duration WINDOW = Duration.ofSeconds(30);
 
@@ -72,11 +71,8 @@ public final class DashboardBench {
         try (Cluster cluster = Cluster.in(dir)) {
             Node manager = cluster.add("m1", "--availability", "drain").environment("OSMIA_HEAP", "3g").start();
             manager.cli("cluster", "update", "--heartbeat-period", "30s");
-            try (SimulatedAgents agents =
-                    new SimulatedAgents(cluster.apiAddress(manager), cluster.tokens().getWorker())) {
-                for (int left = NODES; left > 0; left -= JOINING) {
-                    agents.join(Math.min(left, JOINING));
-                }
+            try (SimulatedAgents agents = SimulatedAgents.of(cluster)) {
+                agents.join(NODES);
                 DashboardBench bench = new DashboardBench(manager);
                 bench.fill();
                 if (List.of(arguments).contains("keep")) {
@@ -188,11 +184,11 @@ public final class DashboardBench {
 
     private double load() throws IOException {
         long begin = System.nanoTime();
-        double before = Figures.processorSeconds(manager.process().toHandle());
+        double before = Figures.processorSeconds(manager);
         for (int second = 0; second < WINDOW.toSeconds(); second++) {
             scale(TASKS / SERVICES + second % 2 * 5);
             LockSupport.parkNanos(1_000_000_000);
         }
-        return 100_000 * (Figures.processorSeconds(manager.process().toHandle()) - before) / Figures.millisSince(begin);
+        return 100_000 * (Figures.processorSeconds(manager) - before) / Figures.millisSince(begin);
     }
 }

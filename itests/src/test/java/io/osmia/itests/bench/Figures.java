@@ -1,5 +1,6 @@
 package io.osmia.itests.bench;
 
+import io.osmia.itests.harness.Node;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,6 +37,20 @@ final class Figures {
         System.out.printf(Locale.ROOT, "%-52s        %9.2f %s%n", what, value, unit);
     }
 
+    /** Work whose cost is measured. */
+    interface Work {
+        void run() throws Exception;
+    }
+
+    /** Does the work, and prints the elapsed time and the node's processor time for each of its pieces. */
+    static void cost(String what, Node node, int pieces, Work work) throws Exception {
+        double before = processorSeconds(node);
+        long begin = System.nanoTime();
+        work.run();
+        print(what, millisSince(begin) / pieces, "ms");
+        print(what + ", processor", 1e3 * (processorSeconds(node) - before) / pieces, "ms");
+    }
+
     static double millisSince(long begin) {
         return (System.nanoTime() - begin) / 1e6;
     }
@@ -47,6 +62,10 @@ final class Figures {
             }
         }
         throw new IllegalStateException("no VmRSS");
+    }
+
+    static double processorSeconds(Node node) throws IOException {
+        return processorSeconds(node.process().toHandle());
     }
 
     /** Processor time of the process, in seconds. */

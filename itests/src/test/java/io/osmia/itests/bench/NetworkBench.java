@@ -333,7 +333,7 @@ public final class NetworkBench {
         String stat = Files.readString(Path.of("/proc", node.process().pid() + "", "stat"));
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
         return (Long.parseLong(fields[13]) + Long.parseLong(fields[14])) / 100.0
-                + Figures.processorSeconds(node.process().toHandle());
+                + Figures.processorSeconds(node);
     }
 
     /** Starts a service with one task, which only sleeps. */

@@ -51,12 +51,12 @@ public final class ProcessBench {
         List<Double> all = new ArrayList<>();
         for (int round = 0; round < ROUNDS; round++) {
             double before = Figures.residentMegabytes(node.process());
-            double nodeBefore = Figures.processorSeconds(node.process().toHandle());
+            double nodeBefore = Figures.processorSeconds(node);
             double machineBefore = machineSeconds();
             long begin = System.nanoTime();
             String many = start("many-" + round, STARTED);
             seconds.add(Figures.millisSince(begin) / 1000);
-            own.add((Figures.processorSeconds(node.process().toHandle()) - nodeBefore));
+            own.add((Figures.processorSeconds(node) - nodeBefore));
             all.add(machineSeconds() - machineBefore);
             kilobytes.add((Figures.residentMegabytes(node.process()) - before) * 1024 / STARTED);
             remove(many);

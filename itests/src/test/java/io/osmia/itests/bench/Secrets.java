@@ -15,11 +15,12 @@ final class Secrets {
 
     private Secrets() {}
 
-    static void create(ControlGrpc.ControlBlockingStub control) {
-        control.createSecret(CreateSecretRequest.newBuilder()
+    /** Returns the id. */
+    static String create(ControlGrpc.ControlBlockingStub control) {
+        return control.createSecret(CreateSecretRequest.newBuilder()
                 .setSpec(SecretSpec.newBuilder()
                         .setAnnotations(Annotations.newBuilder().setName("secret-" + NEXT.incrementAndGet()))
                         .setData(PAYLOAD))
-                .build());
+                .build()).getSecret().getId();
     }
 }

@@ -37,8 +37,8 @@ public final class StatisticsBench {
     /** Measures the second of two spans; the first one is for the compiler. */
     private static double percentOfACore(Node node) throws Exception {
         Thread.sleep(SPAN);
-        double before = Figures.processorSeconds(node.process().toHandle());
+        double before = Figures.processorSeconds(node);
         Thread.sleep(SPAN);
-        return 100 * (Figures.processorSeconds(node.process().toHandle()) - before) / (double) SPAN.toSeconds();
+        return 100 * (Figures.processorSeconds(node) - before) / (double) SPAN.toSeconds();
     }
 }

@@ -34,6 +34,12 @@ public final class Jcmd {
         return new Loaded(Long.parseLong(total[2]), Long.parseLong(total[3]));
     }
 
+    /** Bytes of the objects that are still in use. */
+    public static long liveBytes(Process node) throws IOException, InterruptedException {
+        String total = run(node, "GC.class_histogram").lines().toList().getLast();
+        return Long.parseLong(total.split("\\s+")[2]);
+    }
+
     /** A thread dump with the locks of each thread. */
     static String threads(Process node) throws IOException, InterruptedException {
         return run(node, "Thread.print", "-l");

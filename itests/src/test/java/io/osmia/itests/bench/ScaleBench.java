@@ -1,0 +1,110 @@
+package io.osmia.itests.bench;
+
+import io.osmia.itests.harness.Cluster;
+import io.osmia.itests.harness.Jcmd;
+import io.osmia.itests.harness.Node;
+import io.osmia.wire.swarmkit.ListNodesRequest;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import org.awaitility.Awaitility;
+
+/**
+ * Large clusters of simulated workers. The part {@code sizes} grows one manager's cluster in steps, and prints the cost of each
+ * step per worker and task, so that costs that grow with the cluster show. The part {@code leader} kills the leader of three.
+ */
+public final class ScaleBench {
+
+    private static final List<String> PARTS = List.of("sizes", "leader");
+    private static final int WORKERS = Integer.getInteger("osmia.bench.agents", 10_000);
+    private static final String HEAP = System.getProperty("osmia.bench.heap", "2g");
+    private static final int TASKS_PER_WORKER = 30;
+    private static final int REPLICAS = 1_000;
+    private static final Duration IDLE = Duration.ofSeconds(20);
+
+    private ScaleBench() {}
+
+    public static void main(String[] arguments) throws Exception {
+        Path base = Files.createDirectories(Path.of("target", "bench").toAbsolutePath());
+        Figures.machine();
+        for (String part : arguments.length == 0 ? PARTS : List.of(arguments)) {
+            try (Cluster cluster = Cluster.in(Files.createTempDirectory(base, ""))) {
+                Node first = cluster.add("m1").environment("OSMIA_HEAP", HEAP).start();
+                switch (part) {
+                    case "sizes" -> sizes(cluster, first);
+                    case "leader" -> leader(cluster);
+                    default -> throw new IllegalArgumentException("no part " + part + "; there are " + PARTS);
+                }
+            }
+        }
+    }
+
+    private static void sizes(Cluster cluster, Node manager) throws Exception {
+        try (SimulatedAgents agents = SimulatedAgents.of(cluster)) {
+            int before = 0;
+            for (int workers : List.of(WORKERS / 10, WORKERS / 2, WORKERS)) {
+                System.out.println(workers + " workers, " + workers * TASKS_PER_WORKER + " tasks");
+                grow(manager, agents, workers - before);
+                before = workers;
+                Figures.cost("  replace 1,000 tasks", manager, 1, () -> replace(manager));
+                Figures.cost("  list the nodes", manager, 1, () -> nodes(manager));
+                double used = Figures.processorSeconds(manager);
+                LockSupport.parkNanos(IDLE.toNanos());
+                used = Figures.processorSeconds(manager) - used;
+                Figures.print("  idle", 100 * used / IDLE.toSeconds(), "% of a core");
+                Figures.print("  resident", Figures.residentMegabytes(manager.process()), "MB");
+                Figures.print("  heap in use", Jcmd.liveBytes(manager.process()) / 1048576.0, "MB");
+                agents.requireAlive();
+            }
+        }
+    }
+
+    private static void grow(Node manager, SimulatedAgents agents, int workers) throws Exception {
+        Figures.cost("  join a worker", manager, workers, () -> agents.join(workers));
+        int services = workers * TASKS_PER_WORKER / REPLICAS;
+        Figures.cost("  run 1,000 more tasks", manager, services, () -> {
+            for (int i = 0; i < services; i++) {
+                Replicas.running(manager, "service-" + workers + "-" + i, REPLICAS);
+            }
+        });
+    }
+
+    private static void replace(Node manager) {
+        Replicas service = Replicas.running(manager, "replaced", REPLICAS);
+        service.replace(REPLICAS / 10);
+        service.remove();
+    }
+
+    private static void leader(Cluster cluster) throws Exception {
+        for (String name : List.of("m2", "m3")) {
+            Node manager = cluster.newcomer(name, cluster.tokens().getManager()).environment("OSMIA_HEAP", HEAP);
+            manager.launch();
+            cluster.awaitManager(manager);
+        }
+        int workers = WORKERS / 2;
+        try (SimulatedAgents agents = SimulatedAgents.of(cluster)) {
+            agents.join(workers);
+            Replicas.running(cluster.leader(), "everywhere", workers);
+            agents.requireAlive();
+            long begin = System.nanoTime();
+            cluster.leader().kill();
+            Awaitility.await().atMost(Duration.ofMinutes(10)).until(() -> agents.sessions() >= 2L * workers);
+            Figures.print(workers + " workers have a new session", Figures.millisSince(begin) / 1e3, "s");
+            Figures.print("workers that are READY", agents.ready(nodes(cluster.leader())), "");
+            long down = 0;
+            for (Node manager : cluster.managers()) {
+                down += manager.logText().lines().filter(line -> line.matches(".*node simulated-.* is DOWN.*")).count();
+            }
+            Figures.print("workers that were declared DOWN", down, "");
+        }
+    }
+
+    private static List<io.osmia.wire.swarmkit.Node> nodes(Node manager) {
+        return manager.control()
+                .withMaxInboundMessageSize(Integer.MAX_VALUE)
+                .listNodes(ListNodesRequest.getDefaultInstance())
+                .getNodesList();
+    }
+}

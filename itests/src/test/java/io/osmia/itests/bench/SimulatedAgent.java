@@ -1,0 +1,171 @@
+package io.osmia.itests.bench;
+
+import io.grpc.ManagedChannel;
+import io.grpc.stub.StreamObserver;
+import io.osmia.roles.Channels;
+import io.osmia.roles.Credentials;
+import io.osmia.transport.Backoff;
+import io.osmia.wire.Times;
+import io.osmia.wire.swarmkit.AssignmentChange;
+import io.osmia.wire.swarmkit.AssignmentsMessage;
+import io.osmia.wire.swarmkit.AssignmentsRequest;
+import io.osmia.wire.swarmkit.DispatcherGrpc;
+import io.osmia.wire.swarmkit.HeartbeatRequest;
+import io.osmia.wire.swarmkit.NodeDescription;
+import io.osmia.wire.swarmkit.SessionMessage;
+import io.osmia.wire.swarmkit.SessionRequest;
+import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
+import io.osmia.wire.swarmkit.UpdateTaskStatusRequest;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * An agent that behaves like a real one towards the managers: a connection with mutual TLS, a session, assignments and
+ * heartbeats, and a new connection to any manager after a failure. It reports each assigned task as running, and runs nothing.
+ */
+final class SimulatedAgent implements AutoCloseable {
+
+    private static final Random RANDOM = new Random();
+    /** The delays of a real agent. */
+    private static final Backoff BACKOFF =
+            new Backoff(Duration.ofMillis(-100), Duration.ofMillis(200), Duration.ofSeconds(8), RANDOM);
+
+    private final Channels channels;
+    private final NodeDescription description;
+    private final Consumer<Throwable> lost;
+    private final CompletableFuture<Void> registered = new CompletableFuture<>();
+
+    // guarded by this
+    private List<String> managers;
+    private Session session;
+    private int sessions;
+    private int failures;
+    private boolean closed;
+
+    /** @param lost is told of the failure of each session */
+    SimulatedAgent(Channels channels, String manager, NodeDescription description, Consumer<Throwable> lost) {
+        this.channels = channels;
+        this.managers = List.of(manager);
+        this.description = description;
+        this.lost = lost;
+        this.session = new Session(manager);
+    }
+
+    /** Opens the first session; the result completes with the first message of a manager. */
+    synchronized CompletableFuture<Void> start() {
+        session.open();
+        return registered;
+    }
+
+    synchronized ManagedChannel channel() {
+        return session.channel;
+    }
+
+    /** Number of sessions that a manager has accepted. */
+    synchronized int sessions() {
+        return sessions;
+    }
+
+    private synchronized void accepted(SessionMessage message) {
+        sessions++;
+        failures = 0;
+        managers = message.getManagersList().stream().map(manager -> manager.getPeer().getAddr()).toList();
+        registered.complete(null);
+    }
+
+    private synchronized void failed(Session failed, Throwable cause) {
+        if (!failed.channel.isShutdown()) {
+            failed.channel.shutdownNow();
+            lost.accept(cause);
+            later(BACKOFF.after(++failures), this::reconnect);
+        }
+    }
+
+    private synchronized void reconnect() {
+        if (!closed) {
+            session = new Session(managers.get(RANDOM.nextInt(managers.size())));
+            session.open();
+        }
+    }
+
+    private static void later(Duration delay, Runnable action) {
+        CompletableFuture.delayedExecutor(delay.toNanos(), TimeUnit.NANOSECONDS, Runnable::run).execute(action);
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        session.channel.shutdownNow();
+    }
+
+    private final class Session {
+
+        private final ManagedChannel channel;
+        private final DispatcherGrpc.DispatcherStub dispatcher;
+        private volatile String id = "";
+
+        Session(String manager) {
+            channel = channels.open(manager, Credentials.MANAGER_NAME);
+            dispatcher = DispatcherGrpc.newStub(channel);
+        }
+
+        void open() {
+            dispatcher.session(SessionRequest.newBuilder().setDescription(description).build(), answers(message -> {
+                if (id.isEmpty()) {
+                    accepted(message);
+                    id = message.getSessionId();
+                    dispatcher.assignments(
+                            AssignmentsRequest.newBuilder().setSessionId(id).build(), answers(this::report));
+                    beat();
+                }
+            }));
+        }
+
+        private void report(AssignmentsMessage assignments) {
+            UpdateTaskStatusRequest.Builder request = UpdateTaskStatusRequest.newBuilder().setSessionId(id);
+            for (AssignmentChange change : assignments.getChangesList()) {
+                Task task = change.getAssignment().getTask();
+                int wanted = Math.min(task.getDesiredStateValue(), TaskState.SHUTDOWN_VALUE);
+                if (change.getAction() == AssignmentChange.AssignmentAction.UPDATE
+                        && task.getStatus().getStateValue() < wanted) {
+                    request.addUpdatesBuilder().setTaskId(task.getId()).getStatusBuilder()
+                            .setStateValue(wanted)
+                            .setTimestamp(Times.of(Instant.now()));
+                }
+            }
+            if (request.getUpdatesCount() > 0) {
+                dispatcher.updateTaskStatus(request.build(), answers(answer -> {}));
+            }
+        }
+
+        /** The answer has the time until the next heartbeat (rule 6.5.1). */
+        private void beat() {
+            dispatcher.heartbeat(
+                    HeartbeatRequest.newBuilder().setSessionId(id).build(),
+                    answers(answer -> later(Times.of(answer.getPeriod()), this::beat)));
+        }
+
+        private <T> StreamObserver<T> answers(Consumer<T> next) {
+            return new StreamObserver<>() {
+                @Override
+                public void onNext(T message) {
+                    next.accept(message);
+                }
+
+                @Override
+                public void onError(Throwable cause) {
+                    failed(Session.this, cause);
+                }
+
+                @Override
+                public void onCompleted() {}
+            };
+        }
+    }
+}
