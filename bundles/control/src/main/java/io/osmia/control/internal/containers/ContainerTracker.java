@@ -41,7 +41,8 @@ final class ContainerTracker implements Reactor, AutoCloseable {
 
     private static final Status NOT_LEADING = Status.UNAVAILABLE.withDescription("this manager does not lead any more");
 
-    private static final Duration REFRESH_LIMIT = Duration.ofSeconds(2);
+    /** The node has just answered a request, so only a busy engine takes seconds. A stale list would fail the next command. */
+    private static final Duration REFRESH_LIMIT = Duration.ofSeconds(10);
 
     private final StoreAccess access;
     private final StoreLoop loop;
