@@ -36,8 +36,9 @@ class AutoscalingIT {
                     "sh", "-c", "while [ -e " + work + " ]; do :; done; exec sleep 100000").out().strip();
 
             awaitReplicas(manager, id, 2);
-            assertThat(manager.cli("service", "top", "web").out())
-                    .containsPattern("web\\.2 +\\S+ +[0-9.]+ % +[0-9.]+ [KM]iB");
+            Awaitility.await("the new task has statistics").atMost(Node.SOON)
+                    .untilAsserted(() -> assertThat(manager.cli("service", "top", "web").out())
+                            .containsPattern("web\\.2 +\\S+ +[0-9.]+ % +[0-9.]+ [KM]iB"));
             assertThat(metrics(worker)).containsPattern("osmia_task_cpu_seconds_total\\{service=\"web\",slot=\"1\"");
 
             Files.delete(work);

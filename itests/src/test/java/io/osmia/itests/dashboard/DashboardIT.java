@@ -66,7 +66,8 @@ class DashboardIT {
                 Files.writeString(dir.resolve("password"), "sesame").toString());
         osmia("config", "create", "settings", "--file",
                 Files.writeString(dir.resolve("settings"), "colour = blue").toString());
-        osmia("cluster", "update", "--label-add", "osmia.strategy.shadow=binpack");
+        // With the long period no node becomes DOWN, which would change the plans.
+        osmia("cluster", "update", "--label-add", "osmia.strategy.shadow=binpack", "--heartbeat-period", "40s");
         web = create("web", "echo hello from $HOSTNAME; exec sleep 100000", "--replicas", "3", "--label",
                 "com.docker.stack.namespace=shop", "--update-parallelism", "0");
         create("vault", "true", "--replicas", "0", "--secret", "password", "--config", "settings");
@@ -279,6 +280,7 @@ class DashboardIT {
 
         leader.kill();
 
+        cluster.leader(); // the page may still name the dead one
         browser.await("2 of 3").awaitGone("no leader");
         picture("leader-killed");
         browser.go("/services/" + web).click("Scale").type("Replicas", "0").await("3 tasks stopped");

@@ -124,9 +124,11 @@ class DashboardUsabilityIT {
         browser.go("/services/" + create(spec)).await("Slots 600", "many.1\t");
         assertThat(rows()).isLessThan(100);
 
-        browser.script("scrollTo(0, document.body.scrollHeight)");
+        browser.await("the last slot is shown", () -> {
+            browser.script("scrollTo(0, document.body.scrollHeight)"); // the list may still grow
+            return browser.text().contains("many.600");
+        }).awaitGone("many.1\t");
 
-        browser.await("many.600").awaitGone("many.1\t");
         assertThat(rows()).isLessThan(100);
     }
 

@@ -107,7 +107,8 @@ abstract class ContainerRouteCases {
 
         host.cluster().whileStopped(PODMAN, () -> assertThat(run.get()).contains("node n2 went away"));
 
-        HostCluster.await("the node answers", () -> docker.attempt("docker inspect attached").code() == 0);
+        HostCluster.await("the node reports its containers",
+                () -> docker.sh("docker ps -a --filter name=attached --format {{.State}}").equals("running"));
         assertThat(docker.sh("docker exec attached echo alive")).isEqualTo("alive");
         docker.sh("docker kill attached; docker wait attached; docker rm attached");
     }

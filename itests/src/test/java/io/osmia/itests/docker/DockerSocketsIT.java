@@ -189,6 +189,8 @@ class DockerSocketsIT {
         }
 
         await("the viewer reads", () -> run(inside("reader"), "docker service ls").code() == 0);
+        await("the worker's other socket answers",
+                () -> run(inside("agent"), "docker ps --format {{.Networks}}").out().contains("back"));
         assertThat(ok(inside("admin"), "docker node ls --format {{.Hostname}}")).isEqualTo("n1\nn2");
         assertEngineRoutes("agent");
         assertThat(List.of(container("admin"), container("agent"), container("reader"))).isEqualTo(before);

@@ -98,7 +98,8 @@ abstract class PlacementCases {
         String large = "-l account --memory-reservation " + most;
         assertThat(nodeOf(large + " --name first")).isEqualTo("n1");
         assertThat(docker.failure("docker create " + large + SLEEP)).contains("insufficient resources on 2 nodes");
-        assertThat(docker.sh("docker info")).contains("Reserved Memory: " + (memory / 3 * 2 >> 20) + " MiB");
+        HostCluster.await("the reservation is shown", // 'docker info' leaves out figures that take seconds
+                () -> docker.sh("docker info").contains("Reserved Memory: " + (memory / 3 * 2 >> 20) + " MiB"));
         assertThat(docker.sh("docker node ps n1")).doesNotContain("first");
 
         host.engine(OneHost.DOCKER).sh("docker rm first");

@@ -67,7 +67,8 @@ abstract class RecoveryCases {
 
         awaitList("n1/early running", "n2/late running");
         assertThat(starts()).isEqualTo(starts);
-        assertThat(docker.sh("docker info")).contains("Reserved Memory: 77 MiB");
+        HostCluster.await("the reservation is restored",
+                () -> docker.sh("docker info").contains("Reserved Memory: 77 MiB"));
         assertThat(docker.failure("docker create --name late " + OneHost.IMAGE + " true")).contains("already in use");
         docker.sh("docker kill early late; docker wait early late; docker rm early late");
     }

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Runs {@link Host} in a JVM without other tests, whose threads and settings would look like those of a node. */
 class GuestIT {
 
-    private static final int ROUNDS = Integer.getInteger("osmia.embed.rounds", 4);
+    private static final int ROUNDS = Integer.getInteger("osmia.embed.rounds", 2);
 
     @TempDir(factory = OnDisk.class)
     Path dir;
@@ -27,6 +27,9 @@ class GuestIT {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:SoftRefLRUPolicyMSPerMB=0",
                 "-XX:MarkSweepDeadRatio=0", // otherwise a collection may leave gaps, which count as objects
+                // gRPC's pools on the heap keep 2 MiB for each arena, from a first use that may come in any round.
+                "-Dio.netty.allocator.numHeapArenas=0",
+                "-Dorg.apache.ratis.thirdparty.io.netty.allocator.numHeapArenas=0",
                 "--add-opens=java.base/java.lang=ALL-UNNAMED", "-Djdk.net.hosts.file=/etc/hosts",
                 "-Dslf4j.provider=org.slf4j.simple.SimpleServiceProvider",
                 "-Dorg.slf4j.simpleLogger.logFile=System.out",

@@ -1,9 +1,13 @@
 package io.osmia.itests.harness;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
@@ -19,9 +23,22 @@ public final class Ports {
 
     private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet();
 
+    /** A process locks one byte for each of its ports: an unbound port would look free to the other processes of the tests. */
+    private static final FileChannel CLAIMS = claims();
+
     private Ports() {}
 
-    /** A port that is free and was not returned before in this process. */
+    private static FileChannel claims() {
+        try {
+            return FileChannel.open(
+                    Path.of(System.getProperty("java.io.tmpdir"), "osmia-ports-" + System.getProperty("user.name")),
+                    StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** A port that is free and was not returned before in any running process of the tests. */
     public static int free() {
         for (int i = 0; i < 1_000; i++) {
             int port = ThreadLocalRandom.current().nextInt(LOWEST, HIGHEST);
@@ -35,7 +52,7 @@ public final class Ports {
     private static boolean isFree(int port) {
         try (ServerSocket socket = new ServerSocket()) {
             socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-            return true;
+            return CLAIMS.tryLock(port, 1, false) != null;
         } catch (IOException e) {
             return false;
         }
