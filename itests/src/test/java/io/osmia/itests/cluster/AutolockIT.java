@@ -35,7 +35,7 @@ class AutolockIT {
     @Test
     @DisplayName("autolock from the start, rotated, off, on, with restarts in between")
     void aLockedManagerNeedsTheKeyThatItLastSaw() throws Exception {
-        try (Cluster cluster = Cluster.in(dir)) {
+        try (Cluster cluster = Cluster.inJvm(dir)) {
             Node first = cluster.found("m1", "--autolock");
             cluster.joinManager("m2");
             Node third = cluster.joinManager("m3");
@@ -43,8 +43,8 @@ class AutolockIT {
             String key = AskingAgain.cli(first, "cluster", "unlock-key", "-q").out().strip();
             assertThat(key).matches("SWMKEY-1-[0-9A-Za-z+/]{43}");
             awaitLocked(third, true);
-            third.kill();
-            assertLocked(third);
+            third.terminate();
+            assertLocked(third.inJvm(false));
             third.environment(UNLOCK, "SWMKEY-1-AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8");
             assertLocked(third);
             third.environment(UNLOCK, key).launch();
@@ -98,7 +98,7 @@ class AutolockIT {
 
     @Test
     void aSecretStandsInNoFileUnlessSealingIsOff() throws Exception {
-        try (Node sealed = new Node(dir.resolve("sealed")).start()) {
+        try (Node sealed = new Node(dir.resolve("sealed")).inJvm(true).start()) {
             keep(sealed);
             assertThat(Bytes.filesWith(sealed.stateDir(), MARKER)).isEmpty();
         }

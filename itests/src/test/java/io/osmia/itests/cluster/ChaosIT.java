@@ -41,7 +41,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 2, unit = TimeUnit.HOURS)
 class ChaosIT {
 
-    private static final int ROUNDS = Integer.getInteger("osmia.chaos.rounds", 6);
+    /** The kinds of disturbance; the first rounds have one of each. */
+    private static final int KINDS = 4;
+
+    private static final int ROUNDS = Integer.getInteger("osmia.chaos.rounds", KINDS);
     private static final Duration FREEZE = Duration.ofSeconds(Integer.getInteger("osmia.chaos.freeze", 3));
     private static final Duration CUT = Duration.ofSeconds(Integer.getInteger("osmia.chaos.cut", 3));
     private static final int CLIENTS = 8;
@@ -61,8 +64,9 @@ class ChaosIT {
         History history = new History();
         try (Cluster cluster = Cluster.behindProxies(dir)) {
             List<Node> managers = threeManagers(cluster);
-            cluster.joinWorker("w1");
-            cluster.joinWorker("w2");
+            for (String worker : List.of("w1", "w2")) {
+                cluster.newcomer(worker, cluster.tokens().getWorker()).inJvm(true).start(cluster::awaitReady);
+            }
             AskingAgain.create(() -> Services.create(managers.getFirst(), "keeps", 6, "sleep", "100000"));
             Set<String> tasks = ids(cluster.awaitRunning(6, Node.SOON));
             Map<String, HostProcesses.Identity> processes = cluster.processes();
@@ -109,7 +113,7 @@ class ChaosIT {
 
     private static void disturb(Cluster cluster, Node victim, Random random, int round) throws Exception {
         String kind =
-                switch (random.nextInt(4)) {
+                switch (round < KINDS ? round : random.nextInt(KINDS)) {
                     case 0 -> kill(cluster, victim);
                     case 1 -> freeze(cluster, victim);
                     case 2 -> cut(cluster, victim, Fate.CLOSE);

@@ -40,8 +40,8 @@ class ClientIT {
     @Test
     void typedCallsWorkByNameAndTakeEffectOnceWhenTheLeaderIsKilled(@TempDir(factory = OnDisk.class) Path dir)
             throws Exception {
-        try (Cluster cluster = Cluster.in(dir)) {
-            Node first = cluster.found("node-1");
+        try (Cluster cluster = Cluster.inJvm(dir)) {
+            Node first = cluster.foundAsProcess("node-1");
             cluster.joinManager("node-2");
             cluster.joinManager("node-3");
             cluster.awaitAllReady();
@@ -54,7 +54,7 @@ class ClientIT {
                 refersToASecretByName(client);
                 runsAServiceAndReadsItsOutput(client);
                 saysWhyAServiceFails(client);
-                countsWhileItsManagerIsKilled(client, cluster.leader());
+                countsWhileItsManagerIsKilled(client, cluster.leadBy(first));
                 client.close();
                 assertThatThrownBy(client.nodes()::list).hasMessageContaining("the client is closed");
             }

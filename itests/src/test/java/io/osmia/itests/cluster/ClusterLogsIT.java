@@ -36,7 +36,7 @@ class ClusterLogsIT {
             cluster.awaitRunning(2, Node.SOON);
 
             Awaitility.await("lines of both nodes").atMost(Node.SOON).untilAsserted(() -> {
-                Distribution.Result result = Distribution.osmia(command(cluster, manager));
+                Distribution.Result result = manager.cli(command(cluster, manager));
                 assertThat(result.out()).containsPattern("talk\\.\\d@node-1❯ begins\n");
                 assertThat(result.out()).containsPattern("talk\\.\\d@node-2❯ begins\n");
                 assertThat(result.err()).isEmpty();

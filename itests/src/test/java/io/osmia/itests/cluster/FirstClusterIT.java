@@ -37,8 +37,8 @@ class FirstClusterIT {
     @Test
     @DisplayName("four nodes, six replicas, drain, promote, demote")
     void theWalkLineByLine() throws Exception {
-        try (Cluster cluster = Cluster.in(dir)) {
-            Node first = cluster.found("node-1");
+        try (Cluster cluster = Cluster.inJvm(dir)) {
+            Node first = cluster.foundAsProcess("node-1");
             assertThat(AskingAgain.cli(first, "cluster", "inspect").out())
                     .containsPattern("Worker\\s*: SWMTKN-1-")
                     .containsPattern("Manager\\s*: SWMTKN-1-");
@@ -84,7 +84,7 @@ class FirstClusterIT {
         Matcher command = JOIN_COMMAND.matcher(printed);
         assertThat(command.find()).as(printed).isTrue();
         Node node = cluster.add(name, "--join-addr", command.group(1), "--join-token", command.group(2));
-        node.launch();
+        node.inJvm(!name.equals("node-2")).launch(); // one process shows that the launcher takes the command
         return node;
     }
 

@@ -75,7 +75,7 @@ class GuardsIT {
     }
 
     private static Distribution.Result as(Path certificates, String... words) throws Exception {
-        return Distribution.osmia(Stream.concat(
+        return node.cli(Stream.concat(
                 Stream.of("--host", node.remoteAddress(), "--certificates", certificates.toString()), Stream.of(words))
                 .toArray(String[]::new));
     }

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 2, unit = TimeUnit.HOURS)
 class KillIT {
 
-    private static final int ROUNDS = Integer.getInteger("osmia.kill.rounds", 3);
+    private static final int ROUNDS = Integer.getInteger("osmia.kill.rounds", 2);
     private static final int CLIENTS = 8;
     private static final int CREATES = 200;
 

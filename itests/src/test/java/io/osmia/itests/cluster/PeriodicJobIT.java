@@ -34,12 +34,10 @@ class PeriodicJobIT {
 
     @Test
     void eachDueTimeStartsOneRunOverTheDeathOfTheLeader() throws Exception {
-        try (Cluster cluster = Cluster.in(dir)) {
-            cluster.found("m1");
-            cluster.joinManager("m2");
+        try (Cluster cluster = Cluster.inJvm(dir)) {
+            Node leader = cluster.foundAsProcess("m1");
+            Node other = cluster.joinManager("m2");
             cluster.joinManager("m3");
-            Node leader = cluster.leader();
-            Node other = cluster.managers().stream().filter(node -> node != leader).findFirst().orElseThrow();
             Distribution.Result refused =
                     other.cli("service", "create", "--name", "never", "--schedule", "0 0 30 2 *", "osmia/host", "true");
             assertThat(refused.err()).contains("osmia.schedule='0 0 30 2 *': no year has this date");
@@ -49,7 +47,7 @@ class PeriodicJobIT {
             awaitSuccesses(other, id, 2);
             assertThat(other.cli("service", "ls").out()).contains("Next Run");
 
-            leader.kill();
+            cluster.leadBy(leader).kill();
             awaitSuccesses(other, id, successes() + 3);
             assertThat(other.cli("service", "update", "tick", "--schedule-suspended", "--wait").code()).isZero();
             Awaitility.await("the last run has ended").atMost(Node.SOON).ignoreExceptions()

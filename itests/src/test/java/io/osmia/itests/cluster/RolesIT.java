@@ -108,9 +108,9 @@ class RolesIT {
     @Test
     @DisplayName("promoted and demoted again and again; -Dosmia.roles.rounds=20 for the full run")
     void changesOfRoleLeaveNothingBehind() throws Exception {
-        try (Cluster cluster = Cluster.in(dir)) {
+        try (Cluster cluster = Cluster.inJvm(dir)) {
             cluster.found("m1");
-            Node node = cluster.joinWorker("w1");
+            Node node = cluster.newcomer("w1", cluster.tokens().getWorker()).inJvm(false).start(cluster::awaitReady);
             Services.create(cluster.node("m1"), "stays", 2, "sleep", "100000");
             cluster.awaitRunning(2, Node.SOON);
             Map<String, HostProcesses.Identity> processes = cluster.processes();
@@ -180,13 +180,15 @@ class RolesIT {
 
     @Test
     void oneSurvivorGoesOnAlone() throws Exception {
-        try (Cluster cluster = Cluster.in(dir)) {
-            three(cluster);
-            Node survivor = cluster.node("m2");
+        try (Cluster cluster = Cluster.inJvm(dir)) {
+            cluster.found("m1");
+            Node survivor =
+                    cluster.newcomer("m2", cluster.tokens().getManager()).inJvm(false).start(cluster::awaitManager);
+            cluster.joinManager("m3");
             AskingAgain.create(() -> Services.create(survivor, "survives", 0, "true"));
-            for (Node node : cluster.nodes()) {
-                node.kill();
-            }
+            survivor.kill();
+            cluster.node("m1").terminate();
+            cluster.node("m3").terminate();
             Distribution.Result told = Distribution.osmia(
                     "cluster", "recover", "--dry-run", "--state-dir", survivor.stateDir().toString());
             assertThat(told.code()).as(told.err()).isZero();

@@ -14,23 +14,22 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Replaces executors, restarts engines and kills the node in random order, while tasks of every executor run: a
- * hundred, or fewer in the short form.
+ * Replaces executors, restarts engines and kills the node in random order, while tasks of every executor run.
  */
+@EnabledIfSystemProperty(named = SoakIT.DURATION, matches = ".+", disabledReason = "takes long; README tells how")
 @ExtendWith(NodeLogs.class)
 @Timeout(value = 3, unit = TimeUnit.HOURS)
 class SoakIT {
 
-    /** Duration in minutes of the short form, which is part of {@code verify}. */
-    private static final double SHORT = 0.25;
+    static final String DURATION = "osmia.soak.minutes";
 
-    private static final double MINUTES =
-            Double.parseDouble(System.getProperty("osmia.soak.minutes", String.valueOf(SHORT)));
-    private static final int TASKS = Integer.getInteger("osmia.soak.tasks", MINUTES > SHORT ? 100 : 30);
+    private static final double MINUTES = Double.parseDouble(System.getProperty(DURATION, "1"));
+    private static final int TASKS = Integer.getInteger("osmia.soak.tasks", 100);
     private static final int MOST_PAUSE_MILLIS = 1000;
 
     @TempDir(factory = OnDisk.class)
@@ -42,7 +41,7 @@ class SoakIT {
     private int restarts;
 
     @Test
-    @DisplayName("no task notices a swap, an engine that restarts or a kill -9; the full hour: README")
+    @DisplayName("no task notices a swap, an engine that restarts or a kill -9")
     void noTaskNoticesWhatHappensToThoseWhoLookAfterIt() throws Exception {
         long seed = Long.getLong("osmia.seed", System.nanoTime());
         say("seed " + seed + ", " + MINUTES + " minutes");

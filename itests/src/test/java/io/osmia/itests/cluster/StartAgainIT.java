@@ -22,7 +22,7 @@ class StartAgainIT {
 
     @Test
     void whoHasJoinedStartsByTheSameWordsWithoutTheToken() throws Exception {
-        try (Cluster cluster = Cluster.in(dir)) {
+        try (Cluster cluster = Cluster.inJvm(dir)) {
             Node founder = cluster.found("founder");
             Node worker = cluster.joinWorker("worker");
             Node manager = cluster.joinManager("manager");
@@ -30,7 +30,7 @@ class StartAgainIT {
             for (Node node : List.of(worker, manager, founder)) {
                 assertThat(node.terminate()).as(node.logText()).isZero();
                 LogTail log = new LogTail(node.log());
-                node.withoutEnvironment("OSMIA_JOIN_TOKEN").launch();
+                node.withoutEnvironment("OSMIA_JOIN_TOKEN").inJvm(false).launch();
                 Awaitility.await("a session of " + node.stateDir())
                         .atMost(Node.SOON)
                         .failFast(node.stateDir() + " ended, see " + node.log(), () -> !node.isAlive())

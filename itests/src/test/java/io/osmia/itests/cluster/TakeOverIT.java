@@ -49,7 +49,7 @@ class TakeOverIT {
 
     @Test
     void aRemovedServiceLeavesNoProcessAndNoTask() throws Exception {
-        try (Node node = new Node(dir.resolve("node"))) {
+        try (Node node = new Node(dir.resolve("node")).inJvm(true)) {
             node.start();
             String id = Services.create(node, "gone", 3, "sh", "-c", "sleep 100000 & wait").getId();
             node.awaitRunning(3, Node.SOON);

@@ -48,8 +48,8 @@ class UnfinishedHandshakesIT {
     @DisplayName("they keep nobody out; -Dosmia.unfinished=10000 for the full number")
     void theyKeepNobodyOut() throws Exception {
         List<Socket> open = new ArrayList<>();
-        try (Cluster cluster = Cluster.in(dir)) {
-            Node attacked = cluster.found("m1");
+        try (Cluster cluster = Cluster.inJvm(dir)) {
+            Node attacked = cluster.foundAsProcess("m1");
             Node other = cluster.joinManager("m2");
             Awaitility.await().atMost(Node.SOON).until(() -> list(attacked).code() == 0);
             long before = descriptors(attacked);
@@ -67,7 +67,7 @@ class UnfinishedHandshakesIT {
                     .atMost(Duration.ofSeconds(Handshakes.SECONDS / 2))
                     .until(() -> descriptors(attacked), now -> now - before < 2 * 256 + POOL);
 
-            other.kill();
+            other.terminate();
             other.launch();
             cluster.awaitManager(other);
             AskingAgain.create(() -> Services.create(attacked, "written", 0, "true"));

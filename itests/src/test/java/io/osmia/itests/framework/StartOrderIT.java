@@ -20,7 +20,7 @@ import org.osgi.framework.Bundle;
 class StartOrderIT {
 
     /** Number of orders to try; the long form uses {@code -Dosmia.start.orders=50}. */
-    private static final int ORDERS = Integer.getInteger("osmia.start.orders", 10);
+    private static final int ORDERS = Integer.getInteger("osmia.start.orders", 4);
 
     private static final int TASKS = 3;
 

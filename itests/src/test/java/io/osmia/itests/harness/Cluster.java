@@ -77,6 +77,11 @@ public final class Cluster implements AutoCloseable {
         return add(name, flags).start();
     }
 
+    /** The same as a process, also if the other nodes are in the test's JVM: for the one node that a test kills or measures. */
+    public Node foundAsProcess(String name, String... flags) throws IOException {
+        return add(name, flags).inJvm(false).start();
+    }
+
     /** Starts a node that joins. Waits until the leader reports it as READY and, for a manager, as reachable. */
     public Node joinManager(String name, String... flags) throws IOException {
         Node node = newcomer(name, tokens().getManager(), flags);
@@ -238,6 +243,14 @@ public final class Cluster implements AutoCloseable {
                 .pollInterval(POLL)
                 .until(this::knownLeader, Optional::isPresent)
                 .orElseThrow();
+    }
+
+    /** Hands the leadership to this manager unless it has it, and returns the manager. */
+    public Node leadBy(Node manager) {
+        if (leader() != manager) {
+            AskingAgain.cli(manager, "cluster", "leader", manager.id().orElseThrow());
+        }
+        return manager;
     }
 
     private Optional<Node> knownLeader() {

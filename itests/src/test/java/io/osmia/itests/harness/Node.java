@@ -249,7 +249,7 @@ public final class Node implements AutoCloseable {
     private void awaitReady() {
         Awaitility.await("node in " + stateDir + " is ready; its log is " + log())
                 .atMost(START_BOUND)
-                .pollInterval(Duration.ofMillis(20))
+                .pollInterval(Duration.ofMillis(100))
                 .until(() -> {
                     if (!isAlive()) {
                         throw new AssertionError("node ended with " + awaitEnd(SOON) + ":\n" + logText());

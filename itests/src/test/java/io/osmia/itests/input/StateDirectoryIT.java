@@ -90,7 +90,7 @@ class StateDirectoryIT {
     @Test
     void certificateAndRaftStateOfTwoClustersDoNotGoTogether() throws Exception {
         Path other = dir.resolve("other");
-        try (Node node = new Node(other)) {
+        try (Node node = new Node(other).inJvm(true)) {
             node.start();
         }
         Path state = copy("swapped");

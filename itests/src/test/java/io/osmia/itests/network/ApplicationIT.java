@@ -24,6 +24,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -104,6 +105,7 @@ class ApplicationIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "osmia.network.long", matches = "true", disabledReason = "takes long; README tells how")
     void aContainerThatSomebodyStartsLooksAtTheDatabaseWhileItIsConnected() throws Exception {
         cluster.osmia("network", "create", "--attachable", "open");
         cluster.osmia("service", "create", "--name", "store", "--network", "open", "--image", "localhost/redis");

@@ -37,7 +37,8 @@ abstract class ChangeCases {
                 Perl.start(hosts.node(3), KEEPS_SOCKET, "127.0.0.1:5140")));
         try {
             String first =
-                    cluster.task("syslog", 2, Perl.ECHO, "--network", "logs", "--publish", "5140:53/udp").getId();
+                    cluster.task("syslog", 2, Perl.ECHO, "--network", "logs", "--publish", "5140:53/udp",
+                            "--stop-signal", "SIGKILL").getId();
             clients.add(Perl.start(inside(cluster.task("logger", 3, "sleep", "--network", "logs")), KEEPS_SOCKET,
                     "syslog:53"));
             for (Process client : clients) {

@@ -39,7 +39,8 @@ abstract class NameCases {
         Task shop = cluster.running("shop").getFirst();
         String name = "shop." + shop.getSlot() + "." + shop.getId();
         assertThat(Perl.resolve(asker, name)).containsExactly(address(shop));
-        assertThat(Perl.ask(asker, "shop-" + shop.getSlot() + ":80")).startsWith("shop-" + shop.getSlot() + " ");
+        String host = "shop-" + shop.getSlot();
+        await("the task answers by its host name", () -> Perl.ask(asker, host + ":80").startsWith(host + " "));
         assertThat(Perl.run(asker, "print scalar gethostbyaddr(inet_aton($ARGV[0]), AF_INET)", address(shop)))
                 .isEqualTo(name + ".front");
         assertThat(Perl.run(asker, "open my $f, '/etc/resolv.conf'; print grep /nameserver/, <$f>"))
@@ -57,6 +58,7 @@ abstract class NameCases {
                 "--health-cmd", "test $(getent hosts tasks.quorum | wc -l) = 2", "--health-interval", "300ms",
                 "--health-retries", "1000");
         cluster.awaitRunning("quorum", 2);
+        cluster.osmia("service", "rm", "quorum"); // its checks would slow down the other cases
     }
 
     @Test

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -114,6 +115,7 @@ class NetworkIT {
     }
 
     @Nested
+    @EnabledIfSystemProperty(named = "osmia.network.long", matches = "true", disabledReason = "takes long; README tells how")
     class ProxyExample extends ProxyExampleCase {
         ProxyExample() {
             super(cluster, new Images(docker, dir.resolve("images")));

@@ -90,9 +90,10 @@ abstract class PortCases {
         cluster.osmia("network", "create", "edge");
         Task task = cluster.task("proxy", 3, Perl.GREETER, "--network", "edge", "--publish",
                 "published=80,target=80,mode=host",
-                "--publish", "target=81,mode=host");
+                "--publish", "target=81,mode=host", "--stop-signal", "SIGKILL");
         String chosen = "10.0.5.3:" + task.getStatus().getPortStatus().getPorts(1).getPublishedPort();
         await("the task answers", () -> hosts.ask(hosts.client(), chosen).equals(task.getId() + " 10.0.0.2"));
+        await("its other process listens", () -> !hosts.ask(hosts.client(), "10.0.5.3:80").isEmpty());
         assertThat(Perl.reachable(hosts.node(hosts.client()), "10.0.5.1:80", "10.0.5.3:80"))
                 .containsExactly("10.0.5.3:80");
         cluster.whileStopped(3, () -> assertThat(hosts.ask(hosts.client(), chosen)).isNotEmpty());

@@ -198,7 +198,7 @@ class ImportIT {
                 "service shop_web unchanged", "0 changes made.");
 
         cluster.osmia("network", "create", "six");
-        assertThat(cluster.manager().installedCli("cluster", "import", "--dry-run", withSnapshot.toString()).out())
+        assertThat(cluster.manager().cli("cluster", "import", "--dry-run", withSnapshot.toString()).out())
                 .containsPattern("six +differs .* imported services use it")
                 .containsPattern("needs-six +create");
     }
@@ -227,7 +227,7 @@ class ImportIT {
     }
 
     private static List<String> results(Path copy, String... flags) throws Exception {
-        Distribution.Result result = cluster.manager().installedCli(Stream
+        Distribution.Result result = cluster.manager().cli(Stream
                 .concat(Stream.of("cluster", "import", copy.toString(), "--format", "json"), Stream.of(flags))
                 .toArray(String[]::new));
         assertThat(result.code()).as(result.out() + result.err()).isZero();

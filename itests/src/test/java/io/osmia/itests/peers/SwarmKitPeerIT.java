@@ -6,6 +6,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
 import io.osmia.client.connect.Connections;
 import io.osmia.client.connect.ManagerAddress;
+import io.osmia.itests.harness.CommandInJvm;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.RawCalls;
@@ -117,7 +118,8 @@ class SwarmKitPeerIT {
 
     @Test
     void anErrorOfItsIsOneLineOfOurs() throws Exception {
-        Distribution.Result result = run("service", "inspect", "nobody");
+        Distribution.Result result =
+                Distribution.osmia("--socket", dockerd.controlSocket().toString(), "service", "inspect", "nobody");
         assertThat(result.code()).isEqualTo(1);
         assertThat(result.err().lines()).singleElement().asString().startsWith("osmia: ").contains("nobody");
     }
@@ -244,8 +246,6 @@ class SwarmKitPeerIT {
     }
 
     private static Distribution.Result run(String... words) throws Exception {
-        List<String> all = new ArrayList<>(List.of("--socket", dockerd.controlSocket().toString()));
-        all.addAll(List.of(words));
-        return Distribution.osmia(all.toArray(String[]::new));
+        return CommandInJvm.run("", dockerd.controlSocket(), words);
     }
 }
