@@ -35,6 +35,7 @@ import io.osmia.wire.osmia.TerminalSize;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
 import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -192,7 +193,7 @@ class ExecServingTest {
         }
         ran.call.onCompleted();
         assertThat(ran.code()).isZero();
-        assertThat(ran.out.toByteArray()).isEqualTo(sent.toByteArray());
+        assertThat(ran.out.toByteArray()).hasSize(sent.size()).isEqualTo(sent.toByteArray());
     }
 
     @Test
@@ -207,9 +208,11 @@ class ExecServingTest {
 
     @Test
     void aProgramThatLeavesSomethingRunningEnds() throws Exception {
-        Ran ran = new Ran("t1", "sh", "-c", "sleep 30 & echo done");
+        Ran ran = new Ran("t1", "sh", "-c", "sleep 120 & echo $! >&2; echo done");
         assertThat(ran.code()).isZero();
         assertThat(ran.out).hasToString("done\n");
+        // Ends the blocked reads of its pipes: after a signal they would restart on the descriptors of a later test.
+        ProcessHandle.of(Long.parseLong(ran.err.toString(StandardCharsets.UTF_8).strip())).orElseThrow().destroy();
     }
 
     @Test
