@@ -101,6 +101,9 @@ public sealed interface By {
 
     record Membership(NodeSpec.Membership membership) implements By {}
 
+    /** Nodes that have asked for a certificate, but have not described themselves in a session yet. */
+    record Joining() implements By {}
+
     /** Resources of this extension. */
     record Kind(String kind) implements By {}
 

@@ -33,7 +33,8 @@ final class IndexKeys {
             many(IndexName.NAME, IndexKeys::hostname),
             many(IndexName.CUSTOM, node -> custom(node.getSpec().getAnnotations())),
             one(IndexName.ROLE, Node::getRoleValue),
-            one(IndexName.MEMBERSHIP, node -> node.getSpec().getMembershipValue()));
+            one(IndexName.MEMBERSHIP, node -> node.getSpec().getMembershipValue()),
+            many(IndexName.JOINING, node -> node.hasDescription() ? Index.NONE : new Object[] {true}));
 
     static final List<Index<Service>> SERVICE = named(
             service -> service.getSpec().getAnnotations(),

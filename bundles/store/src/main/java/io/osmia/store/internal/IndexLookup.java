@@ -49,6 +49,7 @@ public sealed interface IndexLookup {
             case By.Role role -> new Exact(IndexName.ROLE, role.role().getNumber());
             case By.Membership membership ->
                 new Exact(IndexName.MEMBERSHIP, membership.membership().getNumber());
+            case By.Joining() -> new Exact(IndexName.JOINING, true);
             case By.Kind(String kind) -> new Exact(IndexName.KIND, kind);
             case By.VolumeGroup(String group) -> new Exact(IndexName.GROUP, group);
             case By.VolumeDriver(String driver) -> new Exact(IndexName.DRIVER, driver);

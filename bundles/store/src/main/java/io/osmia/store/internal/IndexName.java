@@ -16,6 +16,7 @@ enum IndexName {
     RUNTIME,
     ROLE,
     MEMBERSHIP,
+    JOINING,
     GROUP,
     DRIVER,
     KIND

@@ -100,8 +100,8 @@ final class Enrollment {
             Tx tx, Cluster cluster, NodeRole role, IssueNodeCertificateRequest request) {
         // The node may repeat a request whose response was lost. A second node object for it would never connect, and
         // would block every root rotation.
-        Optional<Node> again = tx.find(Table.NODES, By.ALL).stream()
-                .filter(node -> !node.hasDescription() && node.getRole() == role)
+        Optional<Node> again = tx.find(Table.NODES, new By.Joining()).stream()
+                .filter(node -> node.getRole() == role)
                 .filter(node -> node.getCertificate().getCsr().equals(request.getCsr()))
                 .findFirst();
         if (again.isPresent()) {
