@@ -22,8 +22,8 @@ public final class CompilerBench {
     private static final int AGENTS = 100;
     private static final int TASKS = 300;
     private static final int SECRETS = 100;
-    private static final String JAVA_DEFAULTS = "-XX:CompileThresholdScaling=1 -XX:Tier4InvocationThreshold=5000"
-            + " -XX:Tier4MinInvocationThreshold=600 -XX:Tier4CompileThreshold=15000";
+    private static final String JAVA_DEFAULTS =
+            "-XX:Tier3InvocationThreshold=200 -XX:Tier3MinInvocationThreshold=100 -XX:Tier3CompileThreshold=2000";
 
     private CompilerBench() {}
 
