@@ -23,6 +23,8 @@ public final class ScaleBench {
     private static final int TASKS_PER_WORKER = 30;
     private static final int REPLICAS = 1_000;
     private static final Duration IDLE = Duration.ofSeconds(20);
+    /** Longer than the time for which a new leader declares no node DOWN after a return. */
+    private static final Duration AFTER_RETURN = Duration.ofSeconds(40);
 
     private ScaleBench() {}
 
@@ -90,8 +92,9 @@ public final class ScaleBench {
             agents.requireAlive();
             long begin = System.nanoTime();
             cluster.leader().kill();
-            Awaitility.await().atMost(Duration.ofMinutes(10)).until(() -> agents.sessions() >= 2L * workers);
+            Awaitility.await().atMost(Duration.ofMinutes(10)).until(() -> agents.returned() == workers);
             Figures.print(workers + " workers have a new session", Figures.millisSince(begin) / 1e3, "s");
+            LockSupport.parkNanos(AFTER_RETURN.toNanos());
             Figures.print("workers that are READY", agents.ready(nodes(cluster.leader())), "");
             long down = 0;
             for (Node manager : cluster.managers()) {

@@ -146,9 +146,9 @@ final class SimulatedAgents implements AutoCloseable {
                 .count();
     }
 
-    /** Number of sessions that the agents have had. */
-    long sessions() {
-        return agents.stream().mapToLong(SimulatedAgent::sessions).sum();
+    /** Number of agents that have got a second session. */
+    long returned() {
+        return agents.stream().filter(agent -> agent.sessions() > 1).count();
     }
 
     /** Fails if an agent has lost a session. */

@@ -22,8 +22,8 @@ final class NodeStates {
     private static final Status NOT_REGISTERED = Status.NOT_FOUND.withDescription("node not registered");
     private static final Status INVALID = Status.INVALID_ARGUMENT.withDescription("session invalid");
 
-    /** Number of nodes that even a slow leader registers in a second. */
-    private static final int RETURNS_PER_SECOND = 100;
+    /** From this number of nodes on, their return to a new leader can delay heartbeats. */
+    private static final int LARGE_CLUSTER = 100;
 
     private static final class Entry {
         /** Null for a node that had its session with a former leader and has not returned yet. */
@@ -32,12 +32,16 @@ final class NodeStates {
 
         Instant registered = Instant.EPOCH;
         int attempts;
+        /** Whether its next registration is part of a large cluster's return to a new leader. */
+        boolean inWave;
     }
 
     private final Timing timing;
     private final Map<String, Entry> nodes = new HashMap<>();
     private final HeartbeatTimers timers = new HeartbeatTimers();
     private PeriodChooser periods;
+    /** No node is DOWN before this time. */
+    private Instant waveEnd = Instant.MIN;
 
     NodeStates(Timing timing, PeriodChooser periods) {
         this.timing = timing;
@@ -54,13 +58,15 @@ final class NodeStates {
     }
 
     /**
-     * Adds a node that had its session with a former leader (rule 6.2.2). All nodes of the cluster return at once, each with a
-     * TLS handshake, so their number adds to the time.
+     * Adds a node that had its session with a former leader (rule 6.2.2). All nodes begin their TLS handshakes at once, so their
+     * number adds to the time until the first ones return.
      */
     void unknown(String nodeId, int clusterSize, Instant now) {
-        nodes.put(nodeId, new Entry());
+        Entry entry = new Entry();
+        entry.inWave = clusterSize >= LARGE_CLUSTER;
+        nodes.put(nodeId, entry);
         timers.arm(nodeId, now.plus(periods.pick().multipliedBy(timing.graceUnknown()))
-                .plusSeconds(clusterSize / RETURNS_PER_SECOND));
+                .plusSeconds(clusterSize / LARGE_CLUSTER));
     }
 
     /** Counts an attempt to register. Returns the refusal when there were too many recently. */
@@ -78,9 +84,17 @@ final class NodeStates {
         return Optional.empty();
     }
 
-    /** Gives the node a session, which replaces an older one. */
+    /**
+     * Gives the node a session, which replaces an older one. The handshakes of a wave delay the other nodes' returns and
+     * heartbeats, so silence counts only after its end. Each node prolongs the wave only once.
+     */
     void register(String nodeId, String sessionId, Instant now) {
-        nodes.computeIfAbsent(nodeId, id -> new Entry()).sessionId = sessionId;
+        Entry entry = nodes.computeIfAbsent(nodeId, id -> new Entry());
+        entry.sessionId = sessionId;
+        if (entry.inWave) {
+            entry.inWave = false;
+            waveEnd = now.plus(periods.period().multipliedBy(timing.graceUnknown()));
+        }
         rearm(nodeId, periods.pick(), now);
     }
 
@@ -114,6 +128,9 @@ final class NodeStates {
 
     /** Removes the nodes that have missed too many heartbeats (rule 6.5.2). */
     List<Silent> expire(Instant now) {
+        if (now.isBefore(waveEnd)) {
+            return List.of();
+        }
         List<Silent> silent = new ArrayList<>();
         for (String nodeId : timers.expired(now)) {
             Entry entry = nodes.remove(nodeId);
@@ -133,6 +150,7 @@ final class NodeStates {
 
     @Nullable
     Instant next() {
-        return timers.next();
+        Instant due = timers.next();
+        return due != null && due.isBefore(waveEnd) ? waveEnd : due;
     }
 }

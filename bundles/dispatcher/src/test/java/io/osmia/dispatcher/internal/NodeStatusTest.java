@@ -64,15 +64,26 @@ class NodeStatusTest extends DispatcherScene {
     }
 
     @Test // rule 6.1
-    void eachHundredNodesAddASecondToReturnToANewLeader() {
-        for (int i = 0; i < 300; i++) {
+    void noNodeIsDownWhileALargeClusterReturnsToANewLeader() {
+        for (int i = 0; i < 100; i++) {
             Objects.create(store, Objects.node("n" + i, NodeStatus.State.READY));
         }
         begin();
-        simulation.advance(Duration.ofSeconds(33).minusMillis(1));
-        assertThat(node("n0").getStatus().getState()).isEqualTo(NodeStatus.State.UNKNOWN);
+        simulation.advance(PERIOD.multipliedBy(6).plusMillis(999));
+        Duration almost = PERIOD.multipliedBy(6).minusMillis(1);
+        for (String returning : new String[] {"n0", "n1", "n2"}) {
+            register(returning);
+            simulation.advance(almost);
+        }
+        assertThat(node("n0").getStatus().getState()).isEqualTo(NodeStatus.State.READY);
+        assertThat(node("n3").getStatus().getState()).isEqualTo(NodeStatus.State.UNKNOWN);
+
+        register("n1"); // not its return, so the wave ends
         simulation.advance(Duration.ofMillis(1));
+
         assertThat(node("n0").getStatus().getState()).isEqualTo(NodeStatus.State.DOWN);
+        assertThat(node("n1").getStatus().getState()).isEqualTo(NodeStatus.State.READY);
+        assertThat(node("n3").getStatus().getState()).isEqualTo(NodeStatus.State.DOWN);
     }
 
     @Test
