@@ -25,6 +25,9 @@ final class NodeStates {
     /** From this number of nodes on, their return to a new leader can delay heartbeats. */
     private static final int LARGE_CLUSTER = 100;
 
+    /** The time to return to a new leader grows by a second for each this many nodes. */
+    private static final int NODES_PER_SECOND = 100;
+
     private static final class Entry {
         /** Null for a node that had its session with a former leader and has not returned yet. */
         @Nullable
@@ -66,7 +69,7 @@ final class NodeStates {
         entry.inWave = clusterSize >= LARGE_CLUSTER;
         nodes.put(nodeId, entry);
         timers.arm(nodeId, now.plus(periods.pick().multipliedBy(timing.graceUnknown()))
-                .plusSeconds(clusterSize / LARGE_CLUSTER));
+                .plusSeconds(clusterSize / NODES_PER_SECOND));
     }
 
     /** Counts an attempt to register. Returns the refusal when there were too many recently. */
