@@ -9,10 +9,7 @@ import io.netty.handler.ssl.SupportedCipherSuiteFilter;
 import io.osmia.roles.Credentials;
 import io.osmia.transport.OptionalAlpn;
 import io.osmia.transport.TlsRules;
-import java.security.GeneralSecurityException;
-import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
 
 /** The JDK's TLS for a listener (rule 7.8). Renewed certificates take effect through the mutable managers of {@link Credentials}. */
 final class Tls {
@@ -40,15 +37,9 @@ final class Tls {
      * server context runs a self-test of a quarter of a second.
      */
     SslContext context() {
-        try {
-            SSLContext jdk = SSLContext.getInstance("TLS");
-            jdk.init(new KeyManager[] {credentials.keyManager()},
-                    new TrustManager[] {credentials.renewalTrustManager()}, null);
-            return OptionalAlpn
-                    .of(new JdkSslContext(jdk, false, TlsRules.SUITES, SupportedCipherSuiteFilter.INSTANCE, HTTP2,
-                            clientAuth, TlsRules.PROTOCOLS.toArray(String[]::new), false));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("TLS of the gRPC servers cannot be set up", e);
-        }
+        SSLContext jdk = TlsRules.context(credentials.keyManager(), credentials.renewalTrustManager());
+        return OptionalAlpn
+                .of(new JdkSslContext(jdk, false, TlsRules.SUITES, SupportedCipherSuiteFilter.INSTANCE, HTTP2,
+                        clientAuth, TlsRules.PROTOCOLS.toArray(String[]::new), false));
     }
 }

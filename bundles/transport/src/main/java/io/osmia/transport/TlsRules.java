@@ -1,6 +1,10 @@
 package io.osmia.transport;
 
+import java.security.GeneralSecurityException;
 import java.util.List;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 
 /** The TLS versions and cipher suites of a cluster, for clients and servers (rule 7.8.1), by their JDK names. */
 public final class TlsRules {
@@ -19,4 +23,15 @@ public final class TlsRules {
             "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256");
 
     private TlsRules() {}
+
+    /** A new context of the JDK, which knows no session of another connection. */
+    public static SSLContext context(KeyManager keys, TrustManager trust) {
+        try {
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(new KeyManager[] {keys}, new TrustManager[] {trust}, null);
+            return context;
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("TLS cannot be set up: " + e.getMessage(), e);
+        }
+    }
 }

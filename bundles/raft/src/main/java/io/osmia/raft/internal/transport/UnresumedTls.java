@@ -2,13 +2,10 @@ package io.osmia.raft.internal.transport;
 
 import io.osmia.roles.Credentials;
 import io.osmia.transport.TlsRules;
-import java.security.GeneralSecurityException;
 import java.util.List;
-import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSessionContext;
-import javax.net.ssl.TrustManager;
 import org.apache.ratis.thirdparty.io.netty.buffer.ByteBufAllocator;
 import org.apache.ratis.thirdparty.io.netty.handler.codec.http2.Http2SecurityUtil;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.ApplicationProtocolConfig;
@@ -55,14 +52,9 @@ final class UnresumedTls extends SslContext {
 
     /** Not by SslContextBuilder, whose first server context runs a self-test of a quarter of a second. */
     private SslContext fresh() {
-        try {
-            SSLContext jdk = SSLContext.getInstance("TLS");
-            jdk.init(new KeyManager[] {credentials.keyManager()}, new TrustManager[] {gate}, null);
-            return new JdkSslContext(jdk, client, Http2SecurityUtil.CIPHERS, SupportedCipherSuiteFilter.INSTANCE, HTTP2,
-                    client ? ClientAuth.NONE : ClientAuth.REQUIRE, TlsRules.PROTOCOLS.toArray(String[]::new), false);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("raft: no TLS: " + e.getMessage(), e);
-        }
+        SSLContext jdk = TlsRules.context(credentials.keyManager(), gate);
+        return new JdkSslContext(jdk, client, Http2SecurityUtil.CIPHERS, SupportedCipherSuiteFilter.INSTANCE, HTTP2,
+                client ? ClientAuth.NONE : ClientAuth.REQUIRE, TlsRules.PROTOCOLS.toArray(String[]::new), false);
     }
 
     @Override
