@@ -19,6 +19,9 @@ final class Gcm {
     static final int TAG_BYTES = 16;
     static final int OVERHEAD = NONCE_BYTES + TAG_BYTES;
 
+    /** The JDK uses the processor's instructions for GCM only after thousands of calls, which few large entries never make. */
+    private static final int PIECE_BYTES = 2048;
+
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private Gcm() {}
@@ -30,7 +33,12 @@ final class Gcm {
         System.arraycopy(nonce, 0, out, at, NONCE_BYTES);
         try {
             Cipher cipher = cipher(Cipher.ENCRYPT_MODE, key, nonce, bound);
-            cipher.doFinal(clear, 0, length, out, at + NONCE_BYTES);
+            int read = 0;
+            int written = at + NONCE_BYTES;
+            for (; length - read > PIECE_BYTES; read += PIECE_BYTES) {
+                written += cipher.update(clear, read, PIECE_BYTES, out, written);
+            }
+            cipher.doFinal(clear, read, length - read, out, written);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("a JDK without AES-GCM, or an invalid key", e);
         }
