@@ -81,6 +81,7 @@ public final class Launcher {
     private static int runUntilEnd(EmbeddedNode node, PrintStream err) {
         stopOnSignal(node);
         CarrierWatchdog.watch(LOOK, Logger.getLogger(Launcher.class.getName())::warning);
+        HeapTrimmer.start();
         try {
             NodeState end = node.awaitEnd();
             ExitMessage.say(end, err);

@@ -56,6 +56,7 @@ public final class CompilerBench {
         String until = "until minute " + 10 * window;
         Figures.print(until + ", launcher's settings", Figures.processorSeconds(launcher) - launcherBefore, "s");
         Figures.print(until + ", Java's defaults", Figures.processorSeconds(defaults) - defaultsBefore, "s");
+        Figures.print("  resident, launcher's settings", Figures.residentMegabytes(launcher.process()), "MB");
     }
 
     private static void load(Node manager) {
