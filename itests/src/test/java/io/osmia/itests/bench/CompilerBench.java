@@ -64,7 +64,7 @@ public final class CompilerBench {
             String id = Secrets.create(manager.control());
             manager.control().removeSecret(RemoveSecretRequest.newBuilder().setSecretId(id).build());
         }
-        Replicas service = Replicas.running(manager, "load", TASKS);
+        Replicas service = Replicas.running(manager::control, "load", TASKS);
         service.replace(TASKS / 5);
         service.remove();
     }

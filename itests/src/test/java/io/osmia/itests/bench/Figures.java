@@ -56,12 +56,21 @@ final class Figures {
     }
 
     static double residentMegabytes(Process process) throws IOException {
+        return megabytes(process, "VmRSS:");
+    }
+
+    /** Resident memory without mapped files, such as the class cache. */
+    static double privateMegabytes(Process process) throws IOException {
+        return megabytes(process, "RssAnon:");
+    }
+
+    private static double megabytes(Process process, String field) throws IOException {
         for (String line : Files.readAllLines(Path.of("/proc", process.pid() + "", "status"))) {
-            if (line.startsWith("VmRSS:")) {
+            if (line.startsWith(field)) {
                 return Double.parseDouble(line.replaceAll("[^0-9]", "")) / 1024;
             }
         }
-        throw new IllegalStateException("no VmRSS");
+        throw new IllegalStateException("no " + field);
     }
 
     static double processorSeconds(Node node) throws IOException {
@@ -70,8 +79,18 @@ final class Figures {
 
     /** Processor time of the process, in seconds. */
     static double processorSeconds(ProcessHandle process) throws IOException {
+        return seconds(process, 11);
+    }
+
+    /** Processor time of this process's children that have ended, in seconds. */
+    static double childrenSeconds() throws IOException {
+        return seconds(ProcessHandle.current(), 13);
+    }
+
+    /** The sum of a user time in /proc/PID/stat and the system time after it; fields count from the state. */
+    private static double seconds(ProcessHandle process, int field) throws IOException {
         String stat = Files.readString(Path.of("/proc", process.pid() + "", "stat"));
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
-        return (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) / CLOCK_TICKS;
+        return (Long.parseLong(fields[field]) + Long.parseLong(fields[field + 1])) / CLOCK_TICKS;
     }
 }

@@ -1,6 +1,7 @@
 package io.osmia.itests.bench;
 
 import io.grpc.StatusRuntimeException;
+import io.osmia.itests.harness.Cluster;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.Services;
@@ -10,6 +11,7 @@ import io.osmia.wire.swarmkit.RemoveServiceRequest;
 import io.osmia.wire.swarmkit.TaskState;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
@@ -17,7 +19,8 @@ import org.awaitility.Awaitility;
 
 /**
  * Benchmarks of a node, measured from another process, on a real disk: cold start with an existing state directory,
- * idle memory, one command, and the time until a service with one replica is RUNNING. Prints medians.
+ * idle memory, one command, and the time until a service with one replica is RUNNING; then the cost of a restart
+ * for each role. Prints medians.
  */
 public final class NodeBench {
 
@@ -39,6 +42,26 @@ public final class NodeBench {
             commands(node);
             creates(node);
         }
+        try (Cluster cluster = Cluster.in(dir.resolve("cluster"))) {
+            restarts("manager", cluster.found("m"));
+            restarts("worker", cluster.joinWorker("w"));
+        }
+    }
+
+    private static void restarts(String role, Node node) throws Exception {
+        List<Double> seconds = new ArrayList<>();
+        List<Double> megabytes = new ArrayList<>();
+        for (int i = 0; i < STARTS; i++) {
+            node.terminate();
+            int logged = node.logText().length();
+            node.launch();
+            Awaitility.await().atMost(Node.START_BOUND).pollInterval(Duration.ofMillis(20))
+                    .until(() -> node.logText().indexOf("node: ready", logged) >= 0);
+            seconds.add(Figures.processorSeconds(node));
+            megabytes.add(Figures.privateMegabytes(node.process()));
+        }
+        Figures.print(role + "'s restart until ready, processor", seconds, "s");
+        Figures.print("  private memory", megabytes, "MB");
     }
 
     private static void coldStarts(Node node) throws Exception {
@@ -77,6 +100,7 @@ public final class NodeBench {
 
     private static void commands(Node node) throws Exception {
         List<Double> millis = new ArrayList<>();
+        double before = Figures.childrenSeconds();
         for (int i = 0; i < COMMANDS; i++) {
             long begin = System.nanoTime();
             Distribution.Result result = node.installedCli("service", "ls");
@@ -86,6 +110,7 @@ public final class NodeBench {
             }
         }
         Figures.print("command 'service ls'", millis, "ms");
+        Figures.print("  its processor time, mean", 1e3 * (Figures.childrenSeconds() - before) / COMMANDS, "ms");
     }
 
     private static void creates(Node node) {
@@ -97,8 +122,8 @@ public final class NodeBench {
                     .setFilters(ListTasksRequest.Filters.newBuilder().addServiceIds(id))
                     .build();
             Awaitility.await()
-                    .pollInterval(java.time.Duration.ofMillis(2))
-                    .pollDelay(java.time.Duration.ZERO)
+                    .pollInterval(Duration.ofMillis(2))
+                    .pollDelay(Duration.ZERO)
                     .until(() -> node.control().listTasks(request).getTasksList().stream()
                             .anyMatch(task -> task.getStatus().getState() == TaskState.RUNNING));
             millis.add((System.nanoTime() - begin) / 1e6);

@@ -1,10 +1,11 @@
 package io.osmia.itests.bench;
 
-import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.Services;
+import io.osmia.wire.swarmkit.ControlGrpc;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
 import io.osmia.wire.swarmkit.GetServiceRequest;
 import io.osmia.wire.swarmkit.ListServiceStatusesRequest;
+import io.osmia.wire.swarmkit.ListTasksRequest;
 import io.osmia.wire.swarmkit.RemoveServiceRequest;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
@@ -12,25 +13,26 @@ import io.osmia.wire.swarmkit.UpdateServiceRequest;
 import io.osmia.wire.swarmkit.UpdateStatus;
 import java.time.Duration;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import org.awaitility.Awaitility;
 
 /** A replicated service on simulated agents. Creation and replacement wait for their end. */
-record Replicas(Node manager, String id) {
+record Replicas(Supplier<ControlGrpc.ControlBlockingStub> control, String id) {
 
     private static final Duration BOUND = Duration.ofMinutes(10);
     private static final Duration POLL = Duration.ofMillis(50);
 
-    static Replicas running(Node manager, String name, int count) {
+    static Replicas running(Supplier<ControlGrpc.ControlBlockingStub> control, String name, int count) {
         ServiceSpec.Builder spec = Services.spec(name, count, "sleep", "100000");
         spec.getTaskBuilder().getContainerBuilder().setImage("busybox:latest");
         spec.getTaskBuilder().getPlacementBuilder().addConstraints("node.role==worker");
-        String id = manager.control()
+        String id = control.get()
                 .createService(CreateServiceRequest.newBuilder().setSpec(spec).build())
                 .getService()
                 .getId();
-        ListServiceStatusesRequest status = ListServiceStatusesRequest.newBuilder().addServices(id).build();
-        await(() -> manager.control().listServiceStatuses(status).getStatuses(0).getRunningTasks() == count);
-        return new Replicas(manager, id);
+        Replicas replicas = new Replicas(control, id);
+        await(() -> replicas.runningTasks() == count);
+        return replicas;
     }
 
     void replace(int parallelism) {
@@ -38,7 +40,7 @@ record Replicas(Node manager, String id) {
         ServiceSpec.Builder spec = before.getSpec().toBuilder();
         spec.getTaskBuilder().setForceUpdate(spec.getTask().getForceUpdate() + 1);
         spec.getUpdateBuilder().setParallelism(parallelism).getMonitorBuilder().setNanos(1);
-        manager.control().updateService(UpdateServiceRequest.newBuilder()
+        control.get().updateService(UpdateServiceRequest.newBuilder()
                 .setServiceId(id)
                 .setServiceVersion(before.getMeta().getVersion())
                 .setSpec(spec)
@@ -47,11 +49,25 @@ record Replicas(Node manager, String id) {
     }
 
     void remove() {
-        manager.control().removeService(RemoveServiceRequest.newBuilder().setServiceId(id).build());
+        control.get().removeService(RemoveServiceRequest.newBuilder().setServiceId(id).build());
+    }
+
+    /** Counting comes first, because repeated lists of all tasks would slow their removal. */
+    void awaitGone() {
+        await(() -> runningTasks() == 0);
+        ListTasksRequest.Builder tasks = ListTasksRequest.newBuilder();
+        tasks.getFiltersBuilder().addServiceIds(id);
+        await(() -> control.get().listTasks(tasks.build()).getTasksCount() == 0);
+    }
+
+    private long runningTasks() {
+        return control.get().listServiceStatuses(ListServiceStatusesRequest.newBuilder().addServices(id).build())
+                .getStatuses(0)
+                .getRunningTasks();
     }
 
     private Service service() {
-        return manager.control().getService(GetServiceRequest.newBuilder().setServiceId(id).build()).getService();
+        return control.get().getService(GetServiceRequest.newBuilder().setServiceId(id).build()).getService();
     }
 
     private static void await(Callable<Boolean> condition) {

@@ -68,13 +68,13 @@ public final class ScaleBench {
         int services = workers * TASKS_PER_WORKER / REPLICAS;
         Figures.cost("  run 1,000 more tasks", manager, services, () -> {
             for (int i = 0; i < services; i++) {
-                Replicas.running(manager, "service-" + workers + "-" + i, REPLICAS);
+                Replicas.running(manager::control, "service-" + workers + "-" + i, REPLICAS);
             }
         });
     }
 
     private static void replace(Node manager) {
-        Replicas service = Replicas.running(manager, "replaced", REPLICAS);
+        Replicas service = Replicas.running(manager::control, "replaced", REPLICAS);
         service.replace(REPLICAS / 10);
         service.remove();
     }
@@ -88,7 +88,7 @@ public final class ScaleBench {
         int workers = WORKERS / 2;
         try (SimulatedAgents agents = SimulatedAgents.of(cluster)) {
             agents.join(workers);
-            Replicas.running(cluster.leader(), "everywhere", workers);
+            Replicas.running(cluster.leader()::control, "everywhere", workers);
             agents.requireAlive();
             long begin = System.nanoTime();
             cluster.leader().kill();

@@ -53,7 +53,7 @@ final class SimulatedAgents implements AutoCloseable {
     private final Set<String> ours = ConcurrentHashMap.newKeySet();
     private final AtomicInteger names = new AtomicInteger();
 
-    private SimulatedAgents(String manager, String token) {
+    SimulatedAgents(String manager, String token) {
         this.manager = manager;
         this.token = token;
     }

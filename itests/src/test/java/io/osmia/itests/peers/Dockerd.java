@@ -79,6 +79,10 @@ public final class Dockerd implements AutoCloseable {
         }
     }
 
+    public static Dockerd withoutCluster(Path dir) throws Exception {
+        return run(dir, command(dir, NO_NETWORK));
+    }
+
     /** Starts a daemon without a cluster in this network, with the default settings except for these flags. */
     static Dockerd in(Namespace network, Path dir, String... flags) throws Exception {
         return run(Files.createDirectories(dir), network.command(command(dir, List.of(flags)).toArray(String[]::new)));
@@ -165,7 +169,7 @@ public final class Dockerd implements AutoCloseable {
     }
 
     /** Does the same as {@code docker swarm join}; returns the daemon's response. */
-    String join(String manager, String token) throws IOException {
+    public String join(String manager, String token) throws IOException {
         String body = "{\"ListenAddr\":\"127.0.0.1:" + Ports.free() + "\",\"AdvertiseAddr\":\"127.0.0.1\","
                 + "\"RemoteAddrs\":[\"" + manager + "\"],\"JoinToken\":\"" + token + "\"}";
         return post("/swarm/join", "application/json", body.getBytes(StandardCharsets.US_ASCII));
@@ -210,8 +214,12 @@ public final class Dockerd implements AutoCloseable {
     }
 
     /** The socket of SwarmKit's Control API, which only accepts TLS. */
-    Path controlSocket() {
+    public Path controlSocket() {
         return dir.resolve("x/swarm/control.sock");
+    }
+
+    public Process process() {
+        return process;
     }
 
     private String lastLine() {
