@@ -172,6 +172,8 @@
     <test.unload>-XX:SoftRefLRUPolicyMSPerMB=0</test.unload>
     <!-- Tests end before the optimizing compiler pays off. The two sizes spare the full collections of a growing JVM. -->
     <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</test.jvm>
+    <!-- The same for the processes of nodes, in which that compiler takes half of the processor time of a start. -->
+    <test.node>-XX:TieredStopAtLevel=1 -Xms160m -XX:MetaspaceSize=128m</test.node>
     <test.parameters>
       junit.jupiter.execution.timeout.default=10m
       junit.jupiter.execution.timeout.threaddump.enabled=true

@@ -143,7 +143,7 @@
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- For nodes in the JVM of the tests; the reasons stand at OSMIA_NODE_OPTS. -->
+          <!-- For nodes in the JVM of the tests; the reason stands at OSMIA_NODE_OPTS. -->
           <argLine>${test.jvm} -Djdk.net.hosts.file=/etc/hosts</argLine>
           <forkCount>${test.forks}</forkCount>
           <!-- The same order on every machine, in which both processes have work until the end. -->
@@ -157,9 +157,8 @@
             <osmia.repository>${settings.localRepository}</osmia.repository>
           </systemPropertyVariables>
           <environmentVariables>
-            <!-- Test nodes end before the optimizing compiler pays off, which takes half of the processor time of a start. -->
-            <!-- They ask no name server, so that an image such as nginx never leads them to a real registry. -->
-            <OSMIA_NODE_OPTS>-XX:TieredStopAtLevel=1 -Xms160m -XX:MetaspaceSize=128m -Djdk.net.hosts.file=/etc/hosts ${test.unload}</OSMIA_NODE_OPTS>
+            <!-- Test nodes ask no name server, so that an image such as nginx never leads them to a real registry. -->
+            <OSMIA_NODE_OPTS>${test.node} -Djdk.net.hosts.file=/etc/hosts ${test.unload}</OSMIA_NODE_OPTS>
           </environmentVariables>
         </configuration>
       </plugin>
