@@ -14,7 +14,7 @@ final class HeapTrimmer {
     private static final long GROWTH = 24L << 20;
 
     /** With more live objects, the pause comes near Raft's election timeout; such a heap is left to Java. */
-    private static final long MOST_LIVE = 64L << 20;
+    private static final long MOST_LIVE = 128L << 20;
 
     private final Runtime runtime = Runtime.getRuntime();
 

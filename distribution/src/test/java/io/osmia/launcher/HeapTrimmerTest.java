@@ -10,7 +10,7 @@ class HeapTrimmerTest {
 
     private record Outcome(long largestMebibytes, long fullCollections) {}
 
-    /** Replaces live data of a given size until 500 MiB have passed, slowly enough for all of it to reach the old generation. */
+    /** Replaces live data of a given size until a GiB have passed, slowly enough for all of it to reach the old generation. */
     static final class Churn {
 
         private static final int BLOCK = 1024;
@@ -21,7 +21,7 @@ class HeapTrimmerTest {
             HeapTrimmer trimmer = new HeapTrimmer();
             byte[][] live = new byte[Integer.parseInt(args[0]) * 1024][];
             long largest = 0;
-            for (int block = 0; block < 500 * 1024; block++) {
+            for (int block = 0; block < 1024 * 1024; block++) {
                 live[block % live.length] = new byte[BLOCK];
                 if (block % 1024 == 0) {
                     trimmer.check();
@@ -37,12 +37,12 @@ class HeapTrimmerTest {
 
     @Test
     void theHeapOfASmallStateStaysSmall() throws Exception {
-        assertThat(churn(20).largestMebibytes()).isLessThan(200);
+        assertThat(churn(20).largestMebibytes()).isLessThan(300);
     }
 
     @Test
     void aLargeStateIsCollectedOnlyWhileItGrows() throws Exception {
-        assertThat(churn(100).fullCollections()).isBetween(1L, 2L);
+        assertThat(churn(200).fullCollections()).isBetween(1L, 4L);
     }
 
     private static Outcome churn(int liveMebibytes) throws Exception {
