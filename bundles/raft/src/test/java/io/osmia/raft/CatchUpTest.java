@@ -7,6 +7,7 @@ import io.osmia.store.Subscription;
 import io.osmia.store.Subscription.Resync;
 import io.osmia.store.Table;
 import io.osmia.wire.swarmkit.NodeDescription;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
@@ -99,5 +100,30 @@ class CatchUpTest {
         cluster.stop(back.name);
         Node again = cluster.restart(back.name);
         TestCluster.soon().until(() -> again.raft.view().count(Table.NODES) == 601);
+    }
+
+    @Test
+    void aFollowerWhoseLogIsShorterThanTheLeaderRemembersCatchesUp() throws Exception {
+        cluster.form("n1", "n2", "n3");
+        Node follower = cluster.follower();
+        String address = follower.raft.raftAddress();
+        Path state = directory.resolve(follower.name);
+        Path older = directory.resolve("older");
+        cluster.stop(follower.name);
+        assertThat(new ProcessBuilder("cp", "-a", state.toString(), older.toString()).start().waitFor()).isZero();
+        cluster.reopen(follower.name, address);
+        cluster.create("a");
+        cluster.awaitEverywhere("a");
+        cluster.stop(follower.name);
+        Files.move(state, directory.resolve("newer"));
+        Files.move(older, state);
+        // Each write fails for the absent follower, so that the leader pauses between its attempts.
+        for (int i = 0; i < 100; i++) {
+            cluster.create("b" + i);
+        }
+
+        cluster.reopen(follower.name, address);
+
+        cluster.awaitEverywhere("b99");
     }
 }

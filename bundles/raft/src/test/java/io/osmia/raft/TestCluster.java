@@ -93,11 +93,15 @@ final class TestCluster implements AutoCloseable {
     }
 
     RaftConfig config(String name, Start start) throws Exception {
+        return config(name, start, "127.0.0.1:0");
+    }
+
+    private RaftConfig config(String name, Start start, String raftAddress) throws Exception {
         return new RaftConfig(
                 directory.resolve(name),
                 new RaftIdentity(CLUSTER, raftId(name), name),
                 start,
-                new Addresses(api(name), "127.0.0.1:0", ""),
+                new Addresses(api(name), raftAddress, ""),
                 () -> Instant.EPOCH,
                 limits,
                 ca.manager(name),
@@ -115,6 +119,11 @@ final class TestCluster implements AutoCloseable {
 
     Node open(String name, Start start) throws Exception {
         return open(config(name, start));
+    }
+
+    /** Restarts a member at its former raft address, so that the leader keeps its sender for it. */
+    void reopen(String name, String raftAddress) throws Exception {
+        open(config(name, Start.RECOVER, raftAddress));
     }
 
     Node open(RaftConfig config) {

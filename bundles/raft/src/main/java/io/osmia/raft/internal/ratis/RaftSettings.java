@@ -86,6 +86,9 @@ final class RaftSettings {
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(p, millis(2 * TIMEOUT_MAX));
         // Pause before entries are sent to followers; 1 ms by default.
         RaftServerConfigKeys.Log.Appender.setWaitTimeMin(p, TimeDuration.ZERO);
+        // Pauses after failed appends, each with its number of attempts; up to 5 s by default. After a pause that is longer than the
+        // heartbeat interval Ratis sends only a heartbeat, which never finds the end of a log that is shorter than it remembers.
+        RaftServerConfigKeys.Log.Appender.setRetryPolicy(p, "1ms,10, 100ms,1000000000");
         RaftServerConfigKeys.Log.Appender.setInstallSnapshotEnabled(p, true);
         RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(p, SizeInBytes.valueOf(1L << 20));
         // More than the number of chunks of a snapshot. At this limit Ratis waits for answers, and would wait for ever
