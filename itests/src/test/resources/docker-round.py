@@ -19,6 +19,16 @@ def running(service):
     return sorted(task["ID"] for task in service.tasks({"desired-state": "running"}) if task["Status"]["State"] == "running")
 
 
+def labelled(node, labels):
+    """False if the node's own report has changed its version since it was read."""
+    node.reload()
+    try:
+        return node.update({**node.attrs["Spec"], "Labels": labels})
+    except docker.errors.APIError as error:
+        assert "update out of sequence" in error.explanation, error
+        return False
+
+
 def refused(status, call):
     try:
         call()
@@ -32,10 +42,9 @@ assert client.ping()
 assert client.swarm.attrs["JoinTokens"]["Worker"].startswith("SWMTKN-1-")
 
 node = client.nodes.get(client.info()["Swarm"]["NodeID"])
-assert node.update({**node.attrs["Spec"], "Labels": {"python": "yes"}})
+wait("the label is set", lambda: labelled(node, {"python": "yes"}))
 assert client.nodes.list(filters={"node.label": "python=yes"}) == [node]
-node.reload()
-assert node.update({**node.attrs["Spec"], "Labels": {}})
+wait("the label is removed", lambda: labelled(node, {}))
 
 network = client.networks.create("py_net", driver="overlay", labels={"python": "yes"})
 secret = client.secrets.create(name="py_secret", data=b"sesame\n")

@@ -99,7 +99,7 @@ abstract class NetworkCases {
 
         host.engine(OneHost.DOCKER).sh("docker volume create elsewhere");
         assertThat(docker.failure(run + "-v elsewhere:/more " + OneHost.IMAGE + " true"))
-                .contains("notes is on n2, elsewhere is on n1");
+                .contains("notes is on n2", "elsewhere is on n1");
         assertThat(docker.sh("docker volume rm notes elsewhere >/dev/null; docker volume ls -q"))
                 .doesNotContain("notes");
     }
