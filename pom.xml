@@ -80,6 +80,7 @@
     <module>bundles/sdk/junit</module>
     <module>bundles/testing/simulation</module>
     <module>distribution</module>
+    <module>itests/consumer</module>
     <module>itests</module>
   </modules>
 

@@ -14,6 +14,8 @@
   <description>Tests that need more than one bundle: the rules of the architecture, real frameworks, real processes.</description>
 
   <properties>
+    <!-- Tests only: there is no jar. -->
+    <jar.phase>none</jar.phase>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.source.skip>true</maven.source.skip>
@@ -77,6 +79,8 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-containment</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-templates</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-wire</artifactId><scope>test</scope></dependency>
+    <!-- Downloads the libraries of the projects that MavenProject builds offline. -->
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-consumer</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope></dependency>
     <!-- Needed by tests that run the command line in their own JVM. -->
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><scope>test</scope></dependency>
     <!-- For running Felix inside the tests, with Pax Exam. -->
@@ -153,7 +157,7 @@
             <slf4j.provider>org.slf4j.jul.JULServiceProvider</slf4j.provider>
             <slf4j.internal.verbosity>WARN</slf4j.internal.verbosity>
             <osmia.home>${project.basedir}/../distribution/target/osmia</osmia.home>
-            <!-- The local Maven repository, from which VendorProject gets what is not Osmia's. -->
+            <!-- The local Maven repository, from which MavenProject gets what is not Osmia's. -->
             <osmia.repository>${settings.localRepository}</osmia.repository>
           </systemPropertyVariables>
           <environmentVariables>

@@ -10,7 +10,8 @@ import java.util.stream.Stream;
 
 /**
  * Builds a Maven project outside this build, with Osmia's artifacts from the distribution's folder {@code maven/}. The build is
- * offline, so the project can only use the plugins and libraries, in the same versions, that this build has downloaded.
+ * offline, so the project can only use the plugins of this build, in the same versions, and the libraries that
+ * {@code itests/consumer} names.
  */
 final class MavenProject {
 

@@ -51,7 +51,7 @@ record DynamicClient(ServiceDescriptor control, ManagedChannel channel) implemen
             throws IOException, InterruptedException, DescriptorValidationException {
         Path set = scratch.resolve("protocol");
         List<String> command = List.of(
-                protoc(scratch).toString(),
+                protoc().toString(),
                 "-I" + Distribution.HOME.resolve("proto"),
                 "-I" + wellKnown(scratch.resolve("include")),
                 "--include_imports",
@@ -67,15 +67,12 @@ record DynamicClient(ServiceDescriptor control, ManagedChannel channel) implemen
         return known.getLast();
     }
 
-    /** A copy of the build's protoc, which is not executable in the Maven repository. */
-    private static Path protoc(Path scratch) throws IOException {
-        String usual = Path.of(System.getProperty("user.home"), ".m2/repository").toString();
-        Path versions = Path.of(System.getProperty("osmia.repository", usual), "com/google/protobuf/protoc");
-        try (Stream<Path> files = Files.walk(versions)) {
-            Path protoc = files.filter(file -> file.toString().endsWith(".exe")).findFirst().orElseThrow();
-            Path copy = Files.copy(protoc, scratch.resolve("protoc"));
-            assertThat(copy.toFile().setExecutable(true)).isTrue();
-            return copy;
+    /** The protoc with which this build has compiled the protocol. */
+    private static Path protoc() throws IOException {
+        try (Stream<Path> files = Files.walk(Path.of("../bundles/wire/target/protobuf-maven-plugin"))) {
+            return files.filter(file -> file.getFileName().toString().matches("protoc-\\p{XDigit}+\\.exe"))
+                    .findFirst()
+                    .orElseThrow();
         }
     }
 
