@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -128,6 +129,14 @@ class ShellIT {
                 .containsPattern("viewer@test +ssh +.*service rm +PERMISSION_DENIED")
                 .containsPattern("operator@test +ssh +Control.UpdateNode .* OK");
         assertThat(node.logText()).containsPattern("let in as viewer, by the key .*viewer@test");
+    }
+
+    @Test
+    void aCommandWithATerminalShowsEscapeSequencesAsText() throws Exception {
+        List<String> terminal = Stream.concat(identity("operator").stream(), Stream.of("-tt")).toList();
+
+        assertThat(Distribution.run(Map.of("TERM", "xterm"), command(terminal, "echo 'a\u001b[2J' | grep a")).out())
+                .contains("a\\x1b[2J");
     }
 
     @Test

@@ -56,6 +56,11 @@ public final class Consoles {
         }
     }
 
+    /** The stream for the output of {@link #run}, if it reaches a terminal of this width. */
+    public static OutputStream screen(OutputStream out, int columns) {
+        return new ScreenOutput(out, () -> columns);
+    }
+
     /**
      * Runs an interactive session until the user leaves. Returns the exit code of the last command.
      *

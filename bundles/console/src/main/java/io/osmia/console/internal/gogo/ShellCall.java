@@ -97,7 +97,7 @@ final class ShellCall implements StreamObserver<ShellInput> {
                     ConsoleUser.LOCAL,
                     start.getLine(),
                     feed,
-                    columns > 0 ? new ScreenOutput(out, () -> columns) : out,
+                    columns > 0 ? Consoles.screen(out, columns) : out,
                     err);
         }
     }

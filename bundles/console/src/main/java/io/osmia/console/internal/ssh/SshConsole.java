@@ -68,9 +68,11 @@ final class SshConsole implements Command {
     private void run(Environment environment) {
         int code = ExitCode.REFUSED;
         try {
-            boolean atTerminal = line.isEmpty() && environment.getEnv().containsKey(Environment.ENV_TERM);
-            code = atTerminal ? runAtTerminal(environment)
-                    : consoles.run(user, line, input(), output(), Objects.requireNonNull(err));
+            boolean atTerminal = environment.getEnv().containsKey(Environment.ENV_TERM);
+            code = atTerminal && line.isEmpty() ? runAtTerminal(environment)
+                    : consoles.run(user, line, input(),
+                            atTerminal ? Consoles.screen(output(), columns(environment.getEnv())) : output(),
+                            Objects.requireNonNull(err));
         } catch (IOException e) {
             LOG.debug("ssh: the client has disconnected: {}", e.toString());
         } catch (RuntimeException e) {

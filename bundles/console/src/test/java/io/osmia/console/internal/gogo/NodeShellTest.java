@@ -54,6 +54,14 @@ class NodeShellTest {
     }
 
     @Test
+    void aFilterPassesNoEscapeSequenceToATerminal() throws IOException {
+        String line = "echo 'a\u001b[2J' | ";
+        assertThat(consoles.shown(OPERATOR, line + "grep a")).contains("a\\x1b[2J");
+        assertThat(consoles.shown(OPERATOR, line + "head 1")).contains("a\\x1b[2J");
+        assertThat(consoles.run(OPERATOR, line + "grep a").out()).isEqualTo("a\u001b[2J\n");
+    }
+
+    @Test
     void whatIsNoTableIsNotTakenForOne() throws IOException {
         assertThat(consoles.run(VIEWER, "version | get name").err()).contains("the command before it printed none");
         assertThat(consoles.run(VIEWER, "service ls | get nothing").err()).contains("no column 'nothing'", "Name");

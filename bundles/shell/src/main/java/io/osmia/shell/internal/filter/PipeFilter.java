@@ -3,7 +3,9 @@ package io.osmia.shell.internal.filter;
 import io.osmia.shell.ExitCode;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
+import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.shell.internal.text.TextTable;
+import io.osmia.text.VisibleText;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -33,7 +35,7 @@ abstract class PipeFilter implements Callable<Integer> {
     }
 
     final void say(String line) {
-        session.out().println(line);
+        session.out().println(AtTerminal.is(session.out()) ? VisibleText.coloured(line) : line);
     }
 
     final void say(List<String> header, List<List<String>> rows) {
