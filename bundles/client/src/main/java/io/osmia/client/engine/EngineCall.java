@@ -72,7 +72,7 @@ public final class EngineCall implements AutoCloseable {
     private boolean write(EngineInput message) {
         try {
             return call.write(message);
-        } catch (StatusException e) {
+        } catch (StatusException | IllegalStateException e) { // the latter after close(), as by the reader of a refusal
             return false;
         } catch (InterruptedException e) {
             throw interrupted();

@@ -3,11 +3,13 @@ package io.osmia.wire.engine;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.osmia.wire.HostAccessLabels;
+import io.osmia.wire.osmia.EnginePair;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Finds the access to its machine that the body of {@code POST /containers/create} asks for. */
+/** Finds the access to its machine that a new container or a build asks for. */
 public final class HostAccessRequest {
 
     /** The size that engines give {@code /dev/shm} by default. */
@@ -17,6 +19,15 @@ public final class HostAccessRequest {
     private static final String GPUS = "/dev/nvidia*";
 
     private static final Set<String> OWN_NAMESPACE = Set.of("", "private", "shareable", "none");
+
+    /** Docker's parameters of a build that give no access. Podman has many more, such as devices and volumes. */
+    private static final Set<String> PLAIN_BUILD =
+            Set.of("buildargs", "buildid", "cachefrom", "cgroupparent", "cpuperiod",
+                    "cpuquota", "cpusetcpus", "cpusetmems", "cpushares", "dockerfile", "extrahosts", "forcerm",
+                    "labels", "memory",
+                    "memswap", "nocache", "outputs", "platform", "pull", "q", "remote", "rm", "session", "squash", "t",
+                    "target",
+                    "ulimits", "version");
 
     private HostAccessRequest() {}
 
@@ -35,6 +46,30 @@ public final class HostAccessRequest {
                         .filter(bytes -> bytes > DEFAULT_SHM_BYTES).max().orElse(0),
                 configs.stream().anyMatch(config -> isOfMachine(config, "PidMode")),
                 configs.stream().anyMatch(config -> isOfMachine(config, "IpcMode")));
+    }
+
+    /** The access of the steps of a build with these parameters. Podman reads their names in any letter case. */
+    public static HostAccessLabels ofBuild(List<EnginePair> query) {
+        boolean privileged = false;
+        long shm = 0;
+        for (EnginePair parameter : query) {
+            String name = parameter.getName().toLowerCase(Locale.ROOT);
+            String value = parameter.getValue();
+            switch (name) {
+                case "shmsize" -> shm = Math.max(shm, shmBytes(value));
+                case "networkmode" -> privileged |= value.startsWith("ns:") || value.startsWith("/");
+                case "isolation" -> privileged |= !value.isEmpty() && !value.equals("default");
+                default -> privileged |= !value.isEmpty() && !PLAIN_BUILD.contains(name);
+            }
+        }
+        return new HostAccessLabels(List.of(), privileged, shm > DEFAULT_SHM_BYTES ? shm : 0, false, false);
+    }
+
+    private static long shmBytes(String value) {
+        if (!value.matches("\\d{0,18}")) {
+            throw new IllegalArgumentException("the parameter shmsize takes a number of bytes, not '" + value + "'");
+        }
+        return value.isEmpty() ? 0 : Long.parseLong(value);
     }
 
     /** Access that has no permission of its own counts as privileged. */

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Changes the engine's answers: removes hidden containers and the values that a viewer may not read, adds the networks of the
@@ -25,6 +26,10 @@ final class AnswerFilters {
         /** False if the document is left out. */
         boolean apply(JsonElement document) throws IOException;
     }
+
+    /** A step that sets variables or begins with the arguments of its build, and its text after the first name. */
+    private static final Pattern BUILD_VARIABLES =
+            Pattern.compile("((?:\\bENV|\\bARG|\\|\\d+) [^= ]*+[= ]).*", Pattern.DOTALL);
 
     private AnswerFilters() {}
 
@@ -44,6 +49,8 @@ final class AnswerFilters {
                 node.networks().amend(node, container);
                 return rights != Rights.VIEW || hideEnvironment(container);
             };
+            case "GET /images/{image}/json" -> rights == Rights.VIEW ? AnswerFilters::hideEnvironment : null;
+            case "GET /images/{image}/history" -> rights == Rights.VIEW ? AnswerFilters::hideBuildVariables : null;
             case "GET /networks/{}" -> network -> hideMembers(network, scope);
             case "POST /containers/{}/wait" -> node.build().startsWith("podman") && awaitsRemoval(admitted.request())
                     ? exitCodeFromEvents(node.engine(), admitted.request().getPath().split("/", -1)[2])
@@ -87,10 +94,21 @@ final class AnswerFilters {
         return true;
     }
 
-    /** A container cannot have secrets of the cluster, so its passwords are in its environment. */
-    private static boolean hideEnvironment(JsonElement container) {
-        if (GoJson.member(GoJson.member(container, "Config"), "Env") instanceof JsonArray variables) {
-            variables.asList().replaceAll(variable -> new JsonPrimitive(variable.getAsString().split("=", 2)[0] + "="));
+    /** A container cannot have secrets of the cluster, so its passwords are in its environment, and in a commit of it. */
+    private static boolean hideEnvironment(JsonElement inspection) {
+        for (String config : List.of("Config", "ContainerConfig")) {
+            if (GoJson.member(GoJson.member(inspection, config), "Env") instanceof JsonArray variables) {
+                variables.asList()
+                        .replaceAll(variable -> new JsonPrimitive(variable.getAsString().split("=", 2)[0] + "="));
+            }
+        }
+        return true;
+    }
+
+    private static boolean hideBuildVariables(JsonElement history) {
+        if (history instanceof JsonArray steps) {
+            steps.forEach(step -> step.getAsJsonObject().addProperty("CreatedBy",
+                    BUILD_VARIABLES.matcher(GoJson.text(step, "CreatedBy")).replaceFirst("$1")));
         }
         return true;
     }

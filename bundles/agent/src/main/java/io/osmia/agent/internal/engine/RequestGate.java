@@ -98,7 +98,10 @@ final class RequestGate {
             case "POST /containers/{}/update" -> update();
             case "POST /commit" -> commit();
             case "POST /networks/{}/connect", "POST /networks/{}/disconnect" -> subject(GoJson.text(body, "Container"));
-            case "POST /build" -> requireVisible(parameters("networkmode").flatMap(RequestGate::joined).toList());
+            case "POST /build" -> {
+                allow(HostAccessRequest.ofBuild(request.getQueryList()));
+                requireVisible(parameters("networkmode").flatMap(RequestGate::joined).toList());
+            }
             default -> {
             }
         }

@@ -78,6 +78,15 @@ class RequestGateTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"shmsize, 1073741824, shm-size", "ShmSize, 1073741824, shm-size",
+        "networkmode, ns:/run/netns/a, privileged",
+        "devices, [\"/dev/fuse\"], privileged", "isolation, chroot, privileged"})
+    void aBuildNeedsThePermissionsToo(String name, String value, String permission) {
+        isRefused(request("POST /build").addQuery(pair("shmsize", "0")).addQuery(pair(name, value)),
+                "PERMISSION_DENIED", "(" + permission + ")");
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {
         "{\"HostConfig\":{},\"hostConfig\":{\"Privileged\":true}}",
         "{\"HostConfig\":{\"Privileged\":false,\"privileged\":true}}",
@@ -173,11 +182,17 @@ class RequestGateTest {
         isRefused(request(line), "PERMISSION_DENIED", "belongs to a task");
     }
 
-    @Test
-    void aViewerGetsNoValuesOfVariables() throws IOException {
-        assertThat(cluster.ask(request("GET /containers/own/json"))).contains("PASSWORD=x");
-        try (EngineCall call = EngineCall.open(cluster.viewer, request("GET /containers/own/json"))) {
-            assertThat(call.text()).contains("\"PASSWORD=\"");
+    @ParameterizedTest
+    @ValueSource(strings = {"/containers/own/json", "/images/a/json", "/images/a/history"})
+    void aViewerGetsNoValuesOfVariables(String path) throws IOException {
+        cluster.engine.on("/images/a/json",
+                "{\"Config\":{\"Env\":[\"PASSWORD=x\"]},\"ContainerConfig\":{\"Env\":[\"PASSWORD=x\"]}}");
+        cluster.engine.on("/images/a/history", "[{\"CreatedBy\":\"/bin/sh -c #(nop)  ENV PASSWORD=x\"},"
+                + "{\"CreatedBy\":\"RUN |1 PASSWORD=x /bin/sh -c make\"}]");
+
+        assertThat(cluster.ask(request("GET " + path))).contains("PASSWORD=x");
+        try (EngineCall call = EngineCall.open(cluster.viewer, request("GET " + path))) {
+            assertThat(call.text()).contains("PASSWORD=\"").doesNotContain("PASSWORD=x");
         }
     }
 
