@@ -16,7 +16,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,6 +35,11 @@ final class AuditFile implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(AuditFile.class);
 
+    /** Further records are lost while so many wait for the disk. */
+    private static final int MOST_WAITING = 10_000;
+
+    private final BlockingQueue<AuditRecord> waiting = new LinkedBlockingQueue<>(MOST_WAITING);
+    private final AtomicBoolean writerStarted = new AtomicBoolean();
     private final Path file;
     private final Path former;
     private final long limit;
@@ -45,6 +55,22 @@ final class AuditFile implements AutoCloseable {
         this.file = file;
         this.former = file.resolveSibling(file.getFileName() + ".1");
         this.limit = limit;
+    }
+
+    /** Has the record written by another thread; {@link #read} finds it at once. */
+    void addLater(AuditRecord record) {
+        if (waiting.offer(record) && writerStarted.compareAndSet(false, true)) {
+            Thread.ofVirtual().name("osmia-audit").start(this::addWaiting);
+        }
+    }
+
+    private synchronized void addWaiting() {
+        writerStarted.set(false);
+        List<AuditRecord> records = new ArrayList<>();
+        if (waiting.drainTo(records) == MOST_WAITING) {
+            LOG.warn("audit records may be lost, because they arrive faster than {} is written", file);
+        }
+        records.forEach(this::add);
     }
 
     synchronized void add(AuditRecord record) {
@@ -103,6 +129,7 @@ final class AuditFile implements AutoCloseable {
     void read(Consumer<AuditRecord> reader) throws IOException {
         InputStream both;
         synchronized (this) {
+            addWaiting();
             both = new SequenceInputStream(content(former), content(file));
         }
         try (BufferedReader lines = new BufferedReader(new InputStreamReader(both, StandardCharsets.UTF_8))) {
@@ -139,6 +166,7 @@ final class AuditFile implements AutoCloseable {
 
     @Override
     public synchronized void close() {
+        addWaiting();
         closed = true;
         release();
     }

@@ -1,5 +1,6 @@
 package io.osmia.listener;
 
+import static java.util.Objects.requireNonNull;
 import com.google.protobuf.util.Timestamps;
 import io.osmia.roles.AuditTrail;
 import io.osmia.roles.Clock;
@@ -12,41 +13,53 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /**
- * The audit records of this manager. Refusals have files of their own: anybody can cause them, and must not be able to push
- * the changes out. Thread-safe.
+ * The audit records of this manager. Each {@link Rank} has a file for changes and one for refusals, so that nobody pushes out
+ * the records of a caller with more rights, and no refusal a change. Thread-safe.
  */
 final class AuditLog implements AuditTrail, AutoCloseable {
 
-    private static final long CHANGE_BYTES = 16 << 20;
-    private static final long REFUSAL_BYTES = 4 << 20;
+    private static final long ADMINISTRATION_BYTES = 16 << 20;
+    private static final long OTHER_BYTES = 4 << 20;
 
     /** Callers choose some of the texts, so they are cut to this length. */
     private static final int LONGEST_TEXT = 200;
 
     static final Comparator<AuditRecord> BY_TIME = Comparator.comparing(AuditRecord::getTime, Timestamps.comparator());
 
-    private final AuditFile changes;
-    private final AuditFile refusals;
+    private final Map<Rank, AuditFile> changes = new EnumMap<>(Rank.class);
+    private final Map<Rank, AuditFile> refusals = new EnumMap<>(Rank.class);
     private final String nodeId;
     private final Clock clock;
 
     AuditLog(Path stateDir, String nodeId, Clock clock) {
-        this.changes = new AuditFile(stateDir.resolve("audit/changes.jsonl"), CHANGE_BYTES);
-        this.refusals = new AuditFile(stateDir.resolve("audit/refusals.jsonl"), REFUSAL_BYTES);
+        for (Rank rank : Rank.values()) {
+            changes.put(rank, new AuditFile(stateDir.resolve(rank.file("changes")),
+                    rank == Rank.MANAGER || rank == Rank.OPERATOR ? ADMINISTRATION_BYTES : OTHER_BYTES));
+            refusals.put(rank, new AuditFile(stateDir.resolve(rank.file("refusals")), OTHER_BYTES));
+        }
         this.nodeId = nodeId;
         this.clock = clock;
     }
 
-    void change(AuditRecord record) {
-        changes.add(complete(record));
+    /** Returns when the record is in its file. */
+    void change(Rank rank, AuditRecord record) {
+        requireNonNull(changes.get(rank)).add(complete(record));
+    }
+
+    /** Does not wait for the disk, so an event loop may call it. */
+    void refusal(Rank rank, AuditRecord record) {
+        requireNonNull(refusals.get(rank)).addLater(complete(record));
     }
 
     @Override
     public void refusal(AuditRecord record) {
-        refusals.add(complete(record));
+        refusal(Rank.of(record.getRole()), record);
     }
 
     private AuditRecord complete(AuditRecord record) {
@@ -64,10 +77,10 @@ final class AuditLog implements AuditTrail, AutoCloseable {
         return text.length() > LONGEST_TEXT ? text.substring(0, LONGEST_TEXT) : text;
     }
 
-    /** The latest changes and the latest refusals that the request asks for, at most so many of each. */
+    /** The latest records that the request asks for, at most so many of each file. */
     List<AuditRecord> latest(ListAuditRecordsRequest wanted, int most) throws IOException {
         List<AuditRecord> found = new ArrayList<>();
-        for (AuditFile file : List.of(changes, refusals)) {
+        for (AuditFile file : wanted.getChangesOnly() ? changes.values() : all()) {
             Deque<AuditRecord> last = new ArrayDeque<>();
             file.read(record -> {
                 if (matches(record, wanted) && last.add(record) && last.size() > most) {
@@ -79,6 +92,10 @@ final class AuditLog implements AuditTrail, AutoCloseable {
         return found;
     }
 
+    private List<AuditFile> all() {
+        return Stream.concat(changes.values().stream(), refusals.values().stream()).toList();
+    }
+
     private static boolean matches(AuditRecord record, ListAuditRecordsRequest wanted) {
         String object = wanted.getObject();
         return !Times.of(record.getTime()).isBefore(Times.of(wanted.getSince()))
@@ -88,7 +105,6 @@ final class AuditLog implements AuditTrail, AutoCloseable {
 
     @Override
     public void close() {
-        changes.close();
-        refusals.close();
+        all().forEach(AuditFile::close);
     }
 }

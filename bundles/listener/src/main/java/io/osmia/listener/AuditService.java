@@ -9,6 +9,8 @@ import io.osmia.wire.osmia.AuditGrpc;
 import io.osmia.wire.osmia.AuditRecord;
 import io.osmia.wire.osmia.ListAuditRecordsRequest;
 import io.osmia.wire.osmia.ListAuditRecordsResponse;
+import io.osmia.wire.osmia.RefuseRequest;
+import io.osmia.wire.osmia.RefuseResponse;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,6 +59,14 @@ final class AuditService extends AuditGrpc.AuditImplBase {
         observer.onNext(
                 answer.addAllRecords(records.subList(Math.max(0, records.size() - most), records.size())).build());
         observer.onCompleted();
+    }
+
+    /** {@link Auditing} writes the record. */
+    @Override
+    public void refuse(RefuseRequest request, StreamObserver<RefuseResponse> observer) {
+        observer.onError((request.getName().isEmpty()
+                ? Status.INVALID_ARGUMENT.withDescription("the name of the refused request is missing")
+                : Status.PERMISSION_DENIED.withDescription("the refusal is recorded")).asException());
     }
 
     private List<AuditRecord> own(ListAuditRecordsRequest request, int most) {

@@ -12,14 +12,13 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.osmia.roles.Credentials;
 import io.osmia.transport.Caller;
+import io.osmia.wire.MethodEffects;
 import io.osmia.wire.osmia.AuditRecord;
 import io.osmia.wire.osmia.PluginOrder;
 import java.io.ByteArrayInputStream;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes an audit record of each change, exec and refusal (rule 7.9.8). The manager that the caller is connected to
@@ -27,18 +26,23 @@ import java.util.regex.Pattern;
  */
 final class Auditing implements ServerInterceptor {
 
-    /** Methods are audited unless they are excluded here, so that a new one is audited from the start. */
-    private static final Pattern NO_CHANGE = Pattern.compile(
-            "(Dispatcher|LogBroker|NodeNetworks|Raft|Health|ServerReflection)\\..*|(Statistics|Containers)\\.Report"
-                    + "|.*\\.(Get(?!UnlockKey).*|List.*|Read.*|Watch.*|SubscribeLogs|Attend|Answer|NodeCertificateStatus)");
-
     private final AuditLog log;
     private final Services services;
-    private final Map<String, Boolean> changes = new ConcurrentHashMap<>();
+    private final Authorization authorization;
 
-    Auditing(AuditLog log, Services services) {
+    Auditing(AuditLog log, Services services, Authorization authorization) {
         this.log = log;
         this.services = services;
+        this.authorization = authorization;
+    }
+
+    /** The methods of services that other bundles add are audited, since their effect is unknown. */
+    private static boolean isAudited(MethodDescriptor<?, ?> method) {
+        return switch (MethodEffects.of(method)) {
+            case CHANGE, DISCLOSURE -> true;
+            case READ, SESSION -> false;
+            case UNDECLARED, UNRECOGNIZED -> !Authorization.isForeign(method);
+        };
     }
 
     @Override
@@ -49,7 +53,7 @@ final class Auditing implements ServerInterceptor {
                 && ForwardedHeaders.redirects(headers).isPresent()) {
             return next.startCall(call, headers);
         }
-        Audited<Q, A> audited = new Audited<>(call, peer);
+        Audited<Q, A> audited = new Audited<>(call);
         return new SimpleForwardingServerCallListener<>(next.startCall(audited, headers)) {
             @Override
             public void onMessage(Q message) {
@@ -68,8 +72,10 @@ final class Auditing implements ServerInterceptor {
 
     private final class Audited<Q, A> extends SimpleForwardingServerCall<Q, A> {
 
-        private final Caller peer;
         private final AuditRecord caller;
+
+        /** Taken at the start of a change, which may revoke its own caller. Null for other calls, which rarely need it. */
+        private final @Nullable Rank rankAtStart;
 
         // guarded by this
         private final AuditRecord.Builder record = AuditRecord.newBuilder();
@@ -77,13 +83,11 @@ final class Auditing implements ServerInterceptor {
         private boolean received;
         private boolean ended;
 
-        Audited(ServerCall<Q, A> call, Caller peer) {
+        Audited(ServerCall<Q, A> call) {
             super(call);
-            this.peer = peer;
             this.caller = Objects.requireNonNull(call.getAttributes().get(Callers.AUDITED));
-            MethodDescriptor<Q, A> method = call.getMethodDescriptor();
-            this.change = changes.computeIfAbsent(
-                    method.getFullMethodName(), name -> !NO_CHANGE.matcher(KnownService.shortName(method)).matches());
+            this.change = isAudited(call.getMethodDescriptor());
+            this.rankAtStart = change ? authorization.rank(call.getAttributes()) : null;
         }
 
         synchronized void received(Q message) {
@@ -95,7 +99,7 @@ final class Auditing implements ServerInterceptor {
             request.ifPresent(parsed -> AuditedObject.describe(parsed, services.store(), record));
             change = !(request.orElse(null) instanceof PluginOrder order && order.hasList());
             if (change && getMethodDescriptor().getType() != MethodDescriptor.MethodType.UNARY) {
-                write("STARTED", isViewer());
+                write("STARTED", rankAtStart == Rank.VIEWER);
             }
         }
 
@@ -123,18 +127,16 @@ final class Auditing implements ServerInterceptor {
             super.close(status, trailers);
         }
 
+        /** A call that ends before its request has changed nothing, and may end on the event loop. */
         synchronized void ended(Status.Code code) {
             boolean refused = code == Status.Code.PERMISSION_DENIED
-                    || code == Status.Code.RESOURCE_EXHAUSTED
-                    || (change && code != Status.Code.OK && (isViewer() || peer.role().isEmpty()));
+                    || (code == Status.Code.RESOURCE_EXHAUSTED && !change) // a change may have lost only its answer
+                    || (change && code != Status.Code.OK
+                            && (!received || rankAtStart == Rank.VIEWER || rankAtStart == Rank.NOBODY));
             if (!ended && (change || refused)) {
                 write(code.name(), refused);
             }
             ended = true;
-        }
-
-        private boolean isViewer() {
-            return peer.role().equals(Credentials.VIEWER_NAME);
         }
 
         private void write(String result, boolean refused) {
@@ -143,10 +145,11 @@ final class Auditing implements ServerInterceptor {
                     .setMethod(KnownService.shortName(getMethodDescriptor()))
                     .setResult(result)
                     .build();
+            Rank rank = rankAtStart == null ? authorization.rank(getAttributes()) : rankAtStart;
             if (refused) {
-                log.refusal(whole);
+                log.refusal(rank, whole);
             } else {
-                log.change(whole);
+                log.change(rank, whole);
             }
         }
     }

@@ -94,6 +94,16 @@ final class Authorization implements ServerInterceptor {
                 .map(Status.PERMISSION_DENIED::withDescription);
     }
 
+    /** The rights that the caller of a call has at this moment. */
+    Rank rank(Attributes call) {
+        Party peer = peer(call);
+        Caller caller = peer.caller();
+        boolean valid = caller.local() || (fault(peer, List.of(caller.role())).isEmpty()
+                && formerRoot(caller, call.get(Callers.CHAIN)).isEmpty()
+                && Optional.ofNullable(call.get(TaskViewers.CLAIM)).flatMap(this::taskFault).isEmpty());
+        return valid ? Rank.of(caller.role()) : Rank.NOBODY;
+    }
+
     /** A node has the rights of a viewer while a task with the viewer's socket is assigned to it. */
     private Optional<String> taskFault(TaskViewers.Claim claim) {
         return fault(party(claim.node(), null), List.of(Credentials.MANAGER_NAME, Credentials.WORKER_NAME))
@@ -183,8 +193,12 @@ final class Authorization implements ServerInterceptor {
                 : fault(caller, roles).map(fault -> wrapped("unauthorized peer role", fault));
     }
 
+    static boolean isForeign(MethodDescriptor<?, ?> method) {
+        return FOREIGN.contains(String.valueOf(method.getServiceName()));
+    }
+
     private static MethodRoles rule(MethodDescriptor<?, ?> method) {
-        return FOREIGN.contains(String.valueOf(method.getServiceName()))
+        return isForeign(method)
                 ? new MethodRoles(MANAGERS, false, ClientAccess.Role.VIEWER)
                 : MethodRoles.of(method.getFullMethodName()).orElse(NOBODY);
     }

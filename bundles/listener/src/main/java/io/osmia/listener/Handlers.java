@@ -57,7 +57,7 @@ final class Handlers extends HandlerRegistry {
             return own.orElse(null);
         }
         MethodDescriptor<?, ?> method = absent.getMethodDescriptor();
-        return switch (known.route().apply(String.valueOf(method.getBareMethodName()))) {
+        return switch (known.route().apply(method)) {
             case HERE -> own.orElse(absent);
             case READ -> services.knowsCluster() ? own.map(this::read).orElse(absent) : absent;
             case LEADER -> {

@@ -51,13 +51,13 @@ import java.util.function.Supplier;
  * @param name full name
  * @param descriptor loads the generated classes, so it is only evaluated when a call arrives
  * @param absent error for a method without an implementation
- * @param route which manager answers a method, by its short name
+ * @param route which manager answers a method
  */
 record KnownService(
         String name,
         Supplier<ServiceDescriptor> descriptor,
         Function<MethodDescriptor<?, ?>, Status> absent,
-        Function<String, Route> route) {
+        Function<MethodDescriptor<?, ?>, Route> route) {
 
     static final List<KnownService> ALL = List.of(
             new KnownService(

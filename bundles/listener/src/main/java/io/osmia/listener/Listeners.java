@@ -70,12 +70,13 @@ final class Listeners {
         this.services = services;
         this.callers = new Callers(credentials, clock, () -> advertised);
         this.audit = new AuditLog(settings.stateDir(), credentials.nodeId(), clock);
+        Authorization authorization = new Authorization(services, credentials.clusterId(), clock, openCalls);
         this.interceptors = List.of(
                 unaryCalls,
                 new TaskViewers(),
-                new Auditing(audit, services),
+                new Auditing(audit, services, authorization),
                 new AnswerFilter(NonNullable::fill),
-                new Authorization(services, credentials.clusterId(), clock, openCalls),
+                authorization,
                 new Quotas());
         this.leaders = new LeaderFinder(services, credentials.nodeId(), LONGEST_WAIT, System::nanoTime);
         this.health = new HealthServices.Standard(services);

@@ -1,5 +1,8 @@
 package io.osmia.listener;
 
+import io.grpc.MethodDescriptor;
+import io.osmia.wire.MethodEffects;
+
 /** The manager that answers a call (rule 8.8.1). */
 enum Route {
     /** The manager that receives the call, whoever leads. */
@@ -10,12 +13,7 @@ enum Route {
     LEADER;
 
     /** The route of a method of the Control service. */
-    static Route ofControl(String method) {
-        return isRead(method) ? READ : LEADER;
-    }
-
-    /** Whether repeating the call is harmless. */
-    static boolean isRead(String method) {
-        return method.startsWith("Get") || method.startsWith("List") || method.equals("NodeCertificateStatus");
+    static Route ofControl(MethodDescriptor<?, ?> method) {
+        return MethodEffects.changesNothing(method) ? READ : LEADER;
     }
 }

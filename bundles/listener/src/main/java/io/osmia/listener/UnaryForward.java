@@ -7,6 +7,7 @@ import io.grpc.Status;
 import io.osmia.roles.Membership.Member;
 import io.osmia.roles.ReadBarrier;
 import io.osmia.transport.Caller;
+import io.osmia.wire.MethodEffects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ExecutionException;
@@ -53,7 +54,7 @@ final class UnaryForward extends ServerCall.Listener<byte[]> {
     private void pass(byte[] whole) {
         LeaderFinder.Patience patience = forwarding.leaders().patience();
         Optional<LeaderFinder.Unreachable> unreachable = Optional.empty();
-        boolean again = Route.isRead(String.valueOf(method.getBareMethodName()));
+        boolean again = MethodEffects.changesNothing(method);
         while (true) {
             switch (forwarding.target(method, headers, unreachable, patience)) {
                 case LeaderFinder.Here here -> {

@@ -44,6 +44,7 @@ class InProcessCallersTest extends TwoManagers {
         assertThat(caller.get().nodeId()).isEqualTo("ssh:J%C3%B6rg+M");
         assertThat(caller.get().role()).isEqualTo(Credentials.OPERATOR_NAME);
 
+        follower.now = follower.now.plusSeconds(1);
         control(follower.as(new ApiUser.Administrator("root", "ssh", "192.0.2.3:1"))).createSecret(secret("c"));
         assertThat(caller.get().role()).isEqualTo(Credentials.MANAGER_NAME);
 

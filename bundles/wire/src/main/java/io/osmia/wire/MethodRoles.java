@@ -2,7 +2,6 @@ package io.osmia.wire;
 
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
-import com.google.protobuf.Descriptors.ServiceDescriptor;
 import io.osmia.wire.osmia.AccessProto;
 import io.osmia.wire.osmia.AttachmentsProto;
 import io.osmia.wire.osmia.AuditProto;
@@ -36,11 +35,12 @@ import io.osmia.wire.swarmkit.LogbrokerProto;
 import io.osmia.wire.swarmkit.RaftProto;
 import io.osmia.wire.swarmkit.ResourceProto;
 import io.osmia.wire.swarmkit.WatchProto;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The roles that may call a method, read from its options in the {@code .proto} files. These options are the only table of rights.
@@ -104,11 +104,17 @@ public record MethodRoles(List<String> roles, boolean insecure, ClientAccess.Rol
 
     /** The methods that an operator may call. */
     public static List<MethodDescriptor> clientMethods() {
+        return descriptors().filter(method -> declaredBy(method).lowestClient() != ClientAccess.Role.NONE).toList();
+    }
+
+    static Stream<MethodDescriptor> descriptors() {
         return FILES.stream()
                 .flatMap(file -> file.getServices().stream())
-                .flatMap(service -> service.getMethods().stream())
-                .filter(method -> declaredBy(method).lowestClient() != ClientAccess.Role.NONE)
-                .toList();
+                .flatMap(service -> service.getMethods().stream());
+    }
+
+    static String fullName(MethodDescriptor method) {
+        return method.getService().getFullName() + "/" + method.getName();
     }
 
     /** @param role the role in the caller's certificate; empty for a caller without a certificate */
@@ -122,17 +128,8 @@ public record MethodRoles(List<String> roles, boolean insecure, ClientAccess.Rol
     }
 
     private static Map<String, MethodRoles> table() {
-        Map<String, MethodRoles> table = new HashMap<>();
-        for (FileDescriptor file : FILES) {
-            for (ServiceDescriptor service : file.getServices()) {
-                for (MethodDescriptor method : service.getMethods()) {
-                    if (method.getOptions().hasExtension(PluginProto.tlsAuthorization)) {
-                        table.put(service.getFullName() + "/" + method.getName(), declaredBy(method));
-                    }
-                }
-            }
-        }
-        return Map.copyOf(table);
+        return descriptors().filter(method -> method.getOptions().hasExtension(PluginProto.tlsAuthorization))
+                .collect(Collectors.toUnmodifiableMap(MethodRoles::fullName, MethodRoles::declaredBy));
     }
 
     private static MethodRoles declaredBy(MethodDescriptor method) {

@@ -2,11 +2,16 @@ package io.osmia.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.wire.WireTable.Row;
+import io.osmia.wire.osmia.ClientAccess;
+import io.osmia.wire.osmia.MethodEffect;
 import io.osmia.wire.osmia.PluginsGrpc;
 import io.osmia.wire.swarmkit.CAGrpc;
 import io.osmia.wire.swarmkit.ControlGrpc;
 import io.osmia.wire.swarmkit.DispatcherGrpc;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Which roles may call each gRPC method. */
@@ -65,5 +70,29 @@ class MethodRolesTest {
     @Test
     void aMethodWithoutRolesHasNone() {
         assertThat(MethodRoles.of("grpc.health.v1.Health/Check")).isEmpty();
+    }
+
+    /** Counts in the files, so that a file which the table lacks is found too. */
+    @Test
+    void everyMethodDeclaresItsEffect() throws IOException {
+        long declared = 0;
+        try (Stream<Path> files = Files.walk(Path.of("src/main/proto"))) {
+            for (Path file : files.filter(Files::isRegularFile).filter(file -> !file.endsWith("csi/v1.proto"))
+                    .toList()) {
+                declared += Files.readAllLines(file).stream().filter(line -> line.strip().startsWith("rpc ")).count();
+            }
+        }
+        assertThat(MethodRoles.methods()).hasSize((int) declared)
+                .filteredOn(name -> MethodEffects.of(name) == MethodEffect.Kind.UNDECLARED)
+                .as("methods without the option osmia.v1.effect").isEmpty();
+    }
+
+    /** Both exceptions refuse a viewer's change after they have read the request. */
+    @Test
+    void theMethodsOfViewersOnlyRead() {
+        assertThat(MethodRoles.methods())
+                .filteredOn(name -> MethodRoles.of(name).orElseThrow().lowestClient() == ClientAccess.Role.VIEWER
+                        && MethodEffects.of(name) != MethodEffect.Kind.READ)
+                .containsExactlyInAnyOrder("osmia.v1.NodePlugins/Order", "osmia.v1.Audit/Refuse");
     }
 }

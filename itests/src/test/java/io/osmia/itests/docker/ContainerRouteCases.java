@@ -8,6 +8,7 @@ import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.network.HostCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,6 +64,8 @@ abstract class ContainerRouteCases {
     @Test
     void aNodeGivesOnlyTheAccessThatItAllows() throws Exception {
         assertThat(docker.failure("docker create --privileged " + IMAGE + " true")).contains("privileged");
+        assertThat(docker.failure("echo FROM " + IMAGE + " | DOCKER_BUILDKIT=0 docker build --shm-size 1g -"))
+                .contains("shm-size");
         assertThat(docker.sh("docker create --name with-ipc --ipc host " + IMAGE + " true >&2;"
                 + " docker inspect -f {{.Node.Name}} with-ipc; docker rm with-ipc >&2")).isEqualTo("n" + PODMAN);
     }
@@ -90,6 +93,14 @@ abstract class ContainerRouteCases {
         assertThat(docker.sh(vera + "inspect viewed")).contains("\"PASSWORD=\"");
         assertThat(docker.failure(vera + "cp viewed:/bin -")).containsIgnoringCase("permission");
         assertThat(docker.failure(vera + "start viewed")).containsIgnoringCase("permission");
+        assertThat(
+                docker.sh("docker commit viewed viewed:1 >&2; " + vera + "image inspect viewed:1; docker rmi viewed:1"))
+                .contains("\"PASSWORD=\"").doesNotContain("PASSWORD=x");
+        for (String command : List.of("pull " + IMAGE, "load -i /bin/busybox", "import /bin/busybox")) {
+            assertThat(docker.failure(vera + command)).contains("PermissionDenied");
+        }
+        docker.sh(vera + "info; vera wait viewed");
+        assertThat(host.cluster().osmia("audit", "--changes", "--name", "vera")).doesNotContain("vera");
         assertThat(host.cluster().osmia("audit"))
                 .containsPattern("Engines.Send +POST /containers/" + id.substring(0, 12) + "/start +OK")
                 .containsPattern("vera .*Engines.Send .*PERMISSION_DENIED");

@@ -177,6 +177,9 @@ class DockerSocketsIT {
         assertThat(run(socket, "docker service rm admin").err()).contains("read-only");
         assertThat(ok(socket, "docker ps -q")).isEmpty();
         assertThat(run(socket, "docker container inspect " + container("agent")).err()).contains("No such container");
+        assertThat(cluster.osmia("audit", "--name", task("reader").getId()))
+                .containsPattern("task +Audit.Refuse +DELETE /v[\\d.]+/services/admin +PERMISSION_DENIED")
+                .containsPattern("task +Audit.Refuse +GET /v[\\d.]+/containers/");
         assertOwnContainer("reader");
     }
 

@@ -3,6 +3,7 @@ package io.osmia.control.internal;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServiceDescriptor;
+import io.osmia.wire.MethodEffects;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -22,8 +23,7 @@ final class ControlMethods {
     }
 
     private static boolean isRead(ServerMethodDefinition<?, ?> method) {
-        String name = String.valueOf(method.getMethodDescriptor().getBareMethodName());
-        return name.startsWith("Get") || name.startsWith("List");
+        return MethodEffects.changesNothing(method.getMethodDescriptor());
     }
 
     private static ServerServiceDefinition only(

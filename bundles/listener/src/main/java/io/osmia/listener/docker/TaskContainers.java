@@ -3,7 +3,6 @@ package io.osmia.listener.docker;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import io.osmia.listener.http.HttpException;
 import io.osmia.roles.DockerSockets;
 import io.osmia.wire.PredefinedNetworks;
 import io.osmia.wire.engine.TaskNetworksJson;
@@ -12,6 +11,7 @@ import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -75,13 +75,10 @@ final class TaskContainers {
         return reply.isOk() ? Reply.of(withNetworks(reply.json().getAsJsonObject(), tasks())) : reply;
     }
 
-    /** Answers for other containers as if they did not exist. */
-    Reply inspectOwn(String name) throws IOException {
-        Reply reply = inspect(name, "");
-        if (!reply.isOk() || !label(reply.json().getAsJsonObject(), TASK_ID).equals(own.getId())) {
-            throw new HttpException(404, "No such container: " + name);
-        }
-        return reply;
+    /** Empty for the containers of others, and for those that do not exist. */
+    Optional<Reply> inspectOwn(String name) throws IOException {
+        return Optional.of(inspect(name, ""))
+                .filter(reply -> reply.isOk() && label(reply.json().getAsJsonObject(), TASK_ID).equals(own.getId()));
     }
 
     private Map<String, Task> tasks() {

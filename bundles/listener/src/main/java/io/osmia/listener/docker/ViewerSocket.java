@@ -3,6 +3,7 @@ package io.osmia.listener.docker;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.Metadata;
+import io.grpc.StatusRuntimeException;
 import io.grpc.stub.MetadataUtils;
 import io.osmia.listener.http.HttpException;
 import io.osmia.listener.http.HttpFront;
@@ -10,8 +11,11 @@ import io.osmia.listener.http.internal.Entrance;
 import io.osmia.listener.http.internal.Exchange;
 import io.osmia.roles.DockerSockets;
 import io.osmia.wire.DockerSocket;
+import io.osmia.wire.osmia.AuditGrpc;
+import io.osmia.wire.osmia.RefuseRequest;
 import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,6 +27,8 @@ public final class ViewerSocket implements Entrance {
 
     /** Header of a call that a node makes for a task: the id of the task. */
     public static final Metadata.Key<String> TASK = Metadata.Key.of("osmia-task", Metadata.ASCII_STRING_MARSHALLER);
+
+    private static final Duration RECORDING = Duration.ofSeconds(2);
 
     private final HttpFront front;
     private final Task task;
@@ -38,17 +44,33 @@ public final class ViewerSocket implements Entrance {
     public void handle(Exchange exchange) throws IOException, InterruptedException {
         exchange.markFromTask();
         if (!List.of("GET", "HEAD").contains(exchange.method())) {
+            record(exchange);
             throw new HttpException(403, "this socket is read-only, because service "
                     + task.getServiceAnnotations().getName() + " has the label " + DockerSocket.LABEL + "=viewer");
         }
         ApiPath path = ApiPath.of(exchange.path());
         if (path.is("containers", ApiPath.ANY, "json")) {
-            new TaskContainers(new Engine(node, task, path.version()), node, task).inspectOwn(path.part(1))
-                    .send(exchange);
+            Optional<Reply> own =
+                    new TaskContainers(new Engine(node, task, path.version()), node, task).inspectOwn(path.part(1));
+            if (own.isEmpty()) {
+                record(exchange);
+                throw new HttpException(404, "No such container: " + path.part(1));
+            }
+            own.get().send(exchange);
         } else if (exchange.api().isEmpty() && !path.is("_ping")) {
             throw new HttpException(503, "this node has no connection to a manager at the moment; try again");
         } else {
             front.handle(exchange);
+        }
+    }
+
+    /** Only managers keep audit records, so the node reports its refusal to one. */
+    private static void record(Exchange exchange) {
+        try {
+            exchange.api().ifPresent(manager -> AuditGrpc.newBlockingStub(manager).withDeadlineAfter(RECORDING)
+                    .refuse(RefuseRequest.newBuilder().setName(exchange.method() + " " + exchange.path()).build()));
+        } catch (StatusRuntimeException e) {
+            // The call always fails: with PERMISSION_DENIED, unless the manager is away or has an older version.
         }
     }
 

@@ -35,6 +35,9 @@ public final class AuditCommand extends SessionCommand {
     @Option(names = "--object", paramLabel = "NAME|ID", description = "Only records about this object.")
     private String object = "";
 
+    @Option(names = "--changes", description = "Leave out the refusals.")
+    private boolean changes;
+
     @Option(names = "--tail", paramLabel = "N", description = "Number of latest records to show, at most 1000. Default: 100.")
     private int tail = 100;
 
@@ -63,7 +66,8 @@ public final class AuditCommand extends SessionCommand {
             throw Failure.usage("--tail takes a number from 1 to 1000, not " + tail);
         }
         ListAuditRecordsRequest.Builder request =
-                ListAuditRecordsRequest.newBuilder().setLimit(tail).setName(name).setObject(object);
+                ListAuditRecordsRequest.newBuilder().setLimit(tail).setName(name).setObject(object)
+                        .setChangesOnly(changes);
         try {
             if (since != null) {
                 request.setSince(Times.of(PointInTime.parse(since, session.now(), ZoneId.systemDefault())));
