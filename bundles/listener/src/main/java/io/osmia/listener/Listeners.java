@@ -8,6 +8,7 @@ import io.osmia.roles.Clock;
 import io.osmia.roles.Credentials;
 import io.osmia.roles.NodeSettings;
 import io.osmia.roles.Registration;
+import io.osmia.store.Table;
 import io.osmia.text.HostPort;
 import io.osmia.transport.Handshakes;
 import io.osmia.transport.NativeCrypto;
@@ -77,7 +78,7 @@ final class Listeners {
                 new Auditing(audit, services, authorization),
                 new AnswerFilter(NonNullable::fill),
                 authorization,
-                new Quotas());
+                new Quotas(() -> services.store().map(store -> store.view().count(Table.NODES)).orElse(0)));
         this.leaders = new LeaderFinder(services, credentials.nodeId(), LONGEST_WAIT, System::nanoTime);
         this.health = new HealthServices.Standard(services);
         this.socket = new LocalSocket(settings.listenControlApi());

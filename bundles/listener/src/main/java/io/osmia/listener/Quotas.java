@@ -9,11 +9,13 @@ import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import io.osmia.roles.Credentials;
 import io.osmia.transport.Caller;
+import io.osmia.wire.osmia.EnginesGrpc;
 import io.osmia.wire.swarmkit.DispatcherGrpc;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 final class Quotas implements ServerInterceptor {
 
     static final int CLIENT_CALLS = 256;
+
+    /** Commands such as {@code docker events} and {@code pull} have a call for each node, so these calls are counted apart. */
+    private static final int CALLS_PER_ENGINE = 4;
 
     /** A worker has a call for each exec and log subscription, and many machines may join from one address. */
     private static final int NODE_CALLS = 4_096;
@@ -53,6 +58,13 @@ final class Quotas implements ServerInterceptor {
         }
     }
 
+    private final IntSupplier nodes;
+
+    /** @param nodes the size of the cluster */
+    Quotas(IntSupplier nodes) {
+        this.nodes = nodes;
+    }
+
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
@@ -62,8 +74,11 @@ final class Quotas implements ServerInterceptor {
                 || DispatcherGrpc.SERVICE_NAME.equals(call.getMethodDescriptor().getServiceName())) {
             return next.startCall(call, headers);
         }
-        String name = name(caller);
-        int most = caller.isClient() ? CLIENT_CALLS : NODE_CALLS;
+        boolean toEngines =
+                caller.isClient() && EnginesGrpc.SERVICE_NAME.equals(call.getMethodDescriptor().getServiceName());
+        String name = name(caller) + (toEngines ? ", in its requests to engines," : "");
+        int most = toEngines ? CLIENT_CALLS + CALLS_PER_ENGINE * nodes.getAsInt()
+                : caller.isClient() ? CLIENT_CALLS : NODE_CALLS;
         Account account = open(name, most);
         if (account == null) {
             call.close(

@@ -75,7 +75,7 @@ final class BlacklistingStore implements Store, View {
 
     @Override
     public int count(Table<?> table) {
-        return table == Table.CLUSTERS ? 1 : 0;
+        return table == Table.CLUSTERS ? 1 : table == Table.NODES ? nodes.size() : 0;
     }
 
     @Override

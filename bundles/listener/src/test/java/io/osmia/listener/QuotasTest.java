@@ -6,13 +6,19 @@ import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.osmia.roles.Credentials;
+import io.osmia.wire.osmia.EngineInput;
+import io.osmia.wire.osmia.EngineOutput;
+import io.osmia.wire.osmia.EnginesGrpc;
 import io.osmia.wire.swarmkit.Config;
 import io.osmia.wire.swarmkit.ConfigSpec;
 import io.osmia.wire.swarmkit.ControlGrpc;
 import io.osmia.wire.swarmkit.GetConfigRequest;
 import io.osmia.wire.swarmkit.GetConfigResponse;
+import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.WatchMessage;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -71,6 +77,40 @@ class QuotasTest extends TwoManagers {
 
         first.cancel();
         assertThat(watches.cancelled.tryAcquire(60, TimeUnit.SECONDS)).isTrue();
+        HeldWatches.open(anna);
+        watches.next();
+    }
+
+    @Test
+    void aCallToTheEngineOfEachNodeLocksNobodyOut() throws Exception {
+        BlacklistingStore store = new BlacklistingStore();
+        IntStream.range(0, 300).forEach(i -> store.with(Node.newBuilder().setId("n" + i).build()));
+        leader.services.addStore(store);
+        leader.offer(watches);
+        Semaphore open = new Semaphore(0);
+        leader.offer(new EnginesGrpc.EnginesImplBase() {
+            @Override
+            public StreamObserver<EngineInput> read(StreamObserver<EngineOutput> answers) {
+                open.release();
+                return new StreamObserver<>() {
+                    @Override
+                    public void onNext(EngineInput input) {}
+
+                    @Override
+                    public void onError(Throwable cause) {}
+
+                    @Override
+                    public void onCompleted() {}
+                };
+            }
+        });
+        Channel anna = leader.withCertificate("anna", Credentials.VIEWER_NAME, ListenerFixture.CLUSTER);
+
+        IntStream.range(0, 256 + 4 * 300).forEach(_ -> new ReceivedCall<>(anna, EnginesGrpc.getReadMethod()));
+
+        assertThat(open.tryAcquire(256 + 4 * 300, 30, TimeUnit.SECONDS)).isTrue();
+        assertThat(new ReceivedCall<>(anna, EnginesGrpc.getReadMethod()).read().status().getDescription())
+                .startsWith("anna, in its requests to engines, has 1456 calls");
         HeldWatches.open(anna);
         watches.next();
     }
