@@ -2,10 +2,18 @@ package io.osmia.itests.docker;
 
 import static io.osmia.itests.docker.OneHost.DOCKER;
 import static io.osmia.itests.docker.OneHost.PODMAN;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.engines.PrivateEngine;
 import io.osmia.itests.cluster.PluginJars;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.network.HostCluster;
+import io.osmia.wire.ContainerTasks;
+import io.osmia.wire.swarmkit.ListTasksRequest;
+import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -71,6 +79,43 @@ abstract class RecoveryCases {
                 () -> docker.sh("docker info").contains("Reserved Memory: 77 MiB"));
         assertThat(docker.failure("docker create --name late " + OneHost.IMAGE + " true")).contains("already in use");
         docker.sh("docker kill early late; docker wait early late; docker rm early late");
+    }
+
+    private List<Task> containerTasks() {
+        return cluster.manager().control().listTasks(ListTasksRequest.newBuilder()
+                .setFilters(ListTasksRequest.Filters.newBuilder().addRuntimes(ContainerTasks.KIND)).build())
+                .getTasksList();
+    }
+
+    private boolean isNameTaken(String name) {
+        return containerTasks().stream().anyMatch(task -> task.getAnnotations().getName().equals(name));
+    }
+
+    /** Sends a request to create a container, and waits until it has the name. */
+    private InputStream beginCreation(String name) throws IOException {
+        InputStream answer = docker.open("POST", "/containers/create?name=" + name,
+                ("{\"Image\":\"" + OneHost.IMAGE + "\",\"Cmd\":[\"true\"],\"Env\":[\"constraint:node==n1\"]}")
+                        .getBytes(UTF_8));
+        HostCluster.await("the name is taken", () -> isNameTaken(name));
+        return answer;
+    }
+
+    @Test
+    void aCreationThatHangsCanBeRemovedOrGivenUp() throws Exception {
+        PrivateEngine engine = host.engines().getFirst();
+        engine.hold();
+        try (InputStream removed = beginCreation("hanging")) {
+            docker.sh("docker rm hanging");
+            assertThat(new String(removed.readAllBytes(), UTF_8)).contains("removed during its creation");
+
+            beginCreation("hanging").close();
+            HostCluster.await("the name is free", () -> !isNameTaken("hanging"));
+        } finally {
+            engine.release();
+        }
+        HostCluster.await("the node has removed both", () -> containerTasks().stream()
+                .noneMatch(task -> task.getDesiredState() == TaskState.REMOVE));
+        assertThat(host.engine(DOCKER).sh("docker ps -a")).doesNotContain("hanging");
     }
 
     @Test

@@ -70,7 +70,9 @@ public final class ContainerService extends ContainersGrpc.ContainersImplBase {
 
     @Override
     public void getContainer(GetContainerRequest request, StreamObserver<Container> answer) {
-        Answers.unary(request.getReference(), new ContainerViews(store.view(), tracker)::find, answer);
+        ContainerViews views = new ContainerViews(store.view(), tracker);
+        Answers.unary(request.getReference(), request.getUnfinished() ? views::findEvenUnfinished : views::find,
+                answer);
     }
 
     @Override

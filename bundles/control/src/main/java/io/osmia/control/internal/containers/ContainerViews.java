@@ -71,6 +71,16 @@ record ContainerViews(View view, ContainerTracker tracker) {
                 && (task.getStatus().getState() == TaskState.RUNNING || !ContainerTasks.containerId(task).isEmpty());
     }
 
+    /** A container whose creation hangs is not listed, but has its name. */
+    Container findEvenUnfinished(String reference) {
+        String name = reference.replaceFirst("^/", "");
+        return Stream
+                .concat(view.find(Table.TASKS, By.name(name)).stream(), Stream.ofNullable(view.get(Table.TASKS, name)))
+                .filter(task -> ContainerTasks.is(task) && ContainerTasks.isCreating(task)
+                        && (ContainerTasks.name(task).equals(name) || task.getId().equals(name)))
+                .findFirst().map(this::of).orElseGet(() -> find(reference));
+    }
+
     Container find(String reference) {
         String name = reference.replaceFirst("^/", "");
         String[] parts = name.split("/", 2);

@@ -1,5 +1,6 @@
 package io.osmia.control.internal.containers;
 
+import io.grpc.Context;
 import io.grpc.Status;
 import io.osmia.control.internal.calls.StoreAccess;
 import io.osmia.control.internal.rules.ConstraintRules;
@@ -116,13 +117,13 @@ record ContainerWrites(StoreAccess access, ContainerTracker tracker, PlacementRu
             CreateContainerResponse.Builder answer = CreateContainerResponse.newBuilder().setOutcome(wait.outcome());
             if (task == null && ContainerTasks.isRefusal(wait.outcome())) {
                 return answer.build();
-            } else if (task == null) {
+            } else if (task == null || !TaskFacts.isWanted(task)) {
                 throw new Refusal(Status.Code.ABORTED, "the container was removed during its creation").exception();
             } else if (!ContainerTasks.containerId(task).isEmpty()) {
                 return answer.setContainer(new ContainerViews(view, tracker).of(task)).build();
             } else if (task.getNodeId().isEmpty() && !task.getStatus().getErr().isEmpty() && withdraw(id)) {
                 throw Refusal.precondition(noNode(view, task)).exception();
-            } else if (!TaskFacts.isWanted(task) || isLate(heard)) {
+            } else if (isLate(heard) || Context.current().isCancelled()) { // nobody would learn the container's id
                 discard(id);
                 throw unreachable(view, task, "created");
             } else if (tracker.containers(view.get(Table.NODES, task.getNodeId())).isPresent()) {

@@ -37,8 +37,14 @@ final class ClusterContainers {
 
     /** @param reference a name, {@code NODE/NAME}, {@code SERVICE.SLOT}, an id, or a prefix of an id */
     Container get(String reference) throws HttpException {
+        return get(reference, false);
+    }
+
+    /** @param unfinished whether a container is found while its engine creates it */
+    Container get(String reference, boolean unfinished) throws HttpException {
         try {
-            return leader.getContainer(GetContainerRequest.newBuilder().setReference(reference).build());
+            return leader.getContainer(
+                    GetContainerRequest.newBuilder().setReference(reference).setUnfinished(unfinished).build());
         } catch (StatusRuntimeException e) {
             throw isTooOld(e) ? new HttpException(404, "No such container: " + reference) : Errors.plain(e);
         }

@@ -46,7 +46,7 @@ final class LifecycleRoutes {
 
     private static void remove(Request request) throws IOException {
         ClusterContainers containers = new ClusterContainers(request);
-        Container container = containers.get(request.argument());
+        Container container = containers.get(request.argument(), true);
         boolean unreachable = container.getEngine().getState().equals(ContainerTasks.UNREACHABLE);
         if (ClusterContainers.isOwn(container)
                 && (!ClusterContainers.isInEngine(container) || (unreachable && request.flag("force")))) {
