@@ -26,9 +26,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -59,7 +61,9 @@ final class ContainerWork {
     private record Answer(int status, String body) {}
 
     private final NodeEngine engine;
-    private final Map<String, Task> orders = new ConcurrentHashMap<>();
+
+    /** For the latest order of each task, a latch that ends its attempts. */
+    private final Map<String, CountDownLatch> orders = new ConcurrentHashMap<>();
     private final Set<CompletableFuture<Boolean>> releases = ConcurrentHashMap.newKeySet();
     private final LoadingCache<String, Lock> turns =
             CacheBuilder.newBuilder().weakValues().build(CacheLoader.from(_ -> new ReentrantLock()));
@@ -69,22 +73,27 @@ final class ContainerWork {
     }
 
     void cancel(String taskId) {
-        orders.remove(taskId);
+        Optional.ofNullable(orders.remove(taskId)).ifPresent(CountDownLatch::countDown);
     }
 
     /**
-     * Carries the order out on a thread of its own. It is repeated after a failure if no client waits for it.
+     * Carries the order out on a thread of its own. It is repeated after a failure if no client waits for it, until the
+     * next order for its task arrives.
      *
      * @param over completes when the call of the order has ended
      * @param report gets the id of the container, if any, and the outcome
      */
     void order(Task task, Future<?> over, BiConsumer<String, EngineOutcome> report) {
-        orders.put(task.getId(), task);
+        if (over.isDone()) {
+            return; // it must not replace the order of the next call
+        }
+        CountDownLatch replaced = new CountDownLatch(1);
+        Optional.ofNullable(orders.put(task.getId(), replaced)).ifPresent(CountDownLatch::countDown);
         boolean persistent = !TaskFacts.isWanted(task)
                 || (ContainerTasks.isCreating(task) ? ContainerTasks.record(task).getMoves() > 0
                         : !ContainerTasks.record(task).getRenaming());
         Thread.ofVirtual().name("container-order").start(() -> {
-            for (Duration pause = FIRST_PAUSE; !over.isDone() && task.equals(orders.get(task.getId())); pause =
+            for (Duration pause = FIRST_PAUSE; !over.isDone() && replaced.getCount() > 0; pause =
                     Comparators.min(pause.multipliedBy(2), LONGEST_PAUSE)) {
                 if (TaskFacts.isWanted(task)) { // a former pause container may still have the same ports
                     List.copyOf(releases).forEach(CompletableFuture::join);
@@ -97,7 +106,7 @@ final class ContainerWork {
                 }
                 LOG.warn("container task {}: {}; next attempt in {} s", task.getId(), outcome.getMessage(),
                         pause.toSeconds());
-                Uninterruptibles.sleepUninterruptibly(pause);
+                var _ = Uninterruptibles.awaitUninterruptibly(replaced, pause);
             }
         });
     }
