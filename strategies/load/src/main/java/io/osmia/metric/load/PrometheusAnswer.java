@@ -10,6 +10,9 @@ import io.osmia.api.scaling.Reading;
 /** Reads the answer to an instant query of Prometheus' HTTP API. */
 final class PrometheusAnswer {
 
+    /** Prometheus 2.48 to 2.53 list their hints about a query among the warnings. */
+    private static final String HINT = "PromQL info: ";
+
     private PrometheusAnswer() {}
 
     static Reading read(int status, String body) {
@@ -29,8 +32,10 @@ final class PrometheusAnswer {
                 default -> Reading.missing("the query returns a range or a text instead of one number");
             };
             // Servers that combine several stores warn when one of them is absent from the result.
-            return reading.isComplete() && answer.has("warnings")
-                    ? new Reading(reading.load(), "Prometheus warns: " + answer.get("warnings"))
+            JsonArray warnings = answer.get("warnings") instanceof JsonArray given ? given : new JsonArray();
+            warnings.asList().removeIf(warning -> warning.getAsString().startsWith(HINT));
+            return reading.isComplete() && !warnings.isEmpty()
+                    ? new Reading(reading.load(), "Prometheus warns: " + warnings)
                     : reading;
         } catch (JsonParseException | IllegalStateException | UnsupportedOperationException
                 | IndexOutOfBoundsException e) {

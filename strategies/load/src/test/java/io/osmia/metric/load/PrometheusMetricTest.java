@@ -63,6 +63,12 @@ class PrometheusMetricTest extends MetricSourceTck {
         assertThat(open().measure(measurable())).isEqualTo(Reading.of(7));
     }
 
+    @Test
+    void aHintAmongTheWarningsLeavesTheReadingComplete() throws Exception {
+        answer = "{'data':{'resultType':'scalar','result':[1,'3']},'warnings':['PromQL info: metric might not be a counter']}";
+        assertThat(open().measure(measurable())).isEqualTo(Reading.of(3));
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '~', quoteCharacter = '^', value = {
         "{'data':{'resultType':'vector','result':[]}} ~ 0 series instead of one",
