@@ -224,7 +224,8 @@ public final class PodmanExecutor
     @Override
     public Usage usage(TaskHandle handle) throws ExecutorException, InterruptedException {
         String name = container(handle);
-        long limit = running(handle, name).memoryLimit();
+        ContainerState state = running(handle, name);
+        long limit = state.memoryLimit();
         Answer answer = host.api().get(
                 PodmanApi.at("containers", "stats")
                         .addQueryParameter("containers", name)
@@ -240,7 +241,7 @@ public final class PodmanExecutor
         return new Usage(
                 Instant.now(),
                 OptionalLong.of(Json.number(now, "CPUNano")),
-                OptionalLong.of(Json.number(now, "MemUsage")),
+                OptionalLong.of(CgroupMemory.withoutCache(state).orElse(Json.number(now, "MemUsage"))),
                 limit > 0 ? OptionalLong.of(limit) : OptionalLong.empty(),
                 OptionalLong.of(Json.number(now, "PIDs")),
                 OptionalLong.of(Json.number(now, "BlockInput")),

@@ -334,6 +334,14 @@ class PodmanExecutorIT {
     }
 
     @Test
+    void theFileCacheDoesNotCountAsMemory() throws Exception {
+        ExecutorTask task = Tasks.of(Tasks.shell("head -c 50000000 /dev/zero >/file && echo written; sleep 1000"));
+        started(task);
+        Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> output(task).contains("written"));
+        assertThat(executor.usage(handle(task)).memoryBytes().orElse(0)).isBetween(1L, 25_000_000L);
+    }
+
+    @Test
     void detachingIsQuickWithCallsUnderWay() throws Exception {
         List<CompletableFuture<?>> calls = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
