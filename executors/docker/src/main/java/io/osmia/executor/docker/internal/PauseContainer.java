@@ -146,7 +146,7 @@ final class PauseContainer {
     /** Whether the engine refuses to start the task's container because the pause container does not run. */
     boolean isMissed(EngineException refusal) {
         String why = String.valueOf(refusal.getMessage());
-        return why.contains("cannot join network of a non running container")
+        return why.matches("(?s).*cannot join network (namespace )?of a non running container.*")
                 || (refusal.notFound() && why.endsWith(": " + name));
     }
 }
