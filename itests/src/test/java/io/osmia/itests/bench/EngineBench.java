@@ -95,7 +95,7 @@ public final class EngineBench {
         await(() -> node.running().size() == count);
         double seconds = Figures.millisSince(begin) / 1000;
         node.control().removeService(RemoveServiceRequest.newBuilder().setServiceId(id).build());
-        await(() -> node.tasks().isEmpty() && engine.get("/v1.40/containers/json?all=1").strip().equals("[]"));
+        await(() -> node.tasks().isEmpty() && engine.get("/containers/json?all=1").strip().equals("[]"));
         return seconds;
     }
 
@@ -104,11 +104,11 @@ public final class EngineBench {
         String container = CONTAINER.formatted(engine.image());
         long begin = System.nanoTime();
         each(count, i -> {
-            engine.post("/v1.40/containers/create?name=" + name + "-" + i, container);
-            engine.post("/v1.40/containers/" + name + "-" + i + "/start", "");
+            engine.post("/containers/create?name=" + name + "-" + i, container);
+            engine.post("/containers/" + name + "-" + i + "/start", "");
         });
         double seconds = Figures.millisSince(begin) / 1000;
-        each(count, i -> engine.delete("/v1.40/containers/" + name + "-" + i + "?force=1&v=1"));
+        each(count, i -> engine.delete("/containers/" + name + "-" + i + "?force=1&v=1"));
         return seconds;
     }
 

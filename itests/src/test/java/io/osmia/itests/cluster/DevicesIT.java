@@ -42,7 +42,7 @@ class DevicesIT {
                     "probe=/dev/zero:/dev/probe");
             cluster.joinWorker("w", "--executor", "podman");
             cluster.awaitAllReady();
-            docker.post("/v1.40/images/" + docker.image() + "/tag?repo=localhost/osmia-test&tag=1", "");
+            docker.post("/images/" + docker.image() + "/tag?repo=localhost/osmia-test&tag=1", "");
 
             completes("path", "--mode global-job --device /dev/zero:/dev/probe:r --shm-size 3m",
                     READS + " && df -k /dev/shm | grep -q ' 3072 '");

@@ -142,7 +142,7 @@ class ImagesIT {
     private void aLocalImageRunsWithAWarning() throws Exception {
         String image = registry.address() + "/local";
         for (PrivateEngine engine : engines) {
-            engine.post("/v1.40/images/" + engine.image() + "/tag?repo=" + image + "&tag=latest", "");
+            engine.post("/images/" + engine.image() + "/tag?repo=" + image + "&tag=latest", "");
         }
         Distribution.Result created = run("", "service create --name local --image " + image + SLEEPS);
         assertThat(created.code()).isZero();
@@ -168,7 +168,7 @@ class ImagesIT {
             Map<String, Containers.Running> live = Containers.live(engine);
             live.keySet().retainAll(tasks);
             assertThat(live).hasSize(1);
-            assertThat(engine.get("/v1.40/containers/" + live.values().iterator().next().id() + "/json"))
+            assertThat(engine.get("/containers/" + live.values().iterator().next().id() + "/json"))
                     .contains("\"VERSION=" + version + "\"");
         }
     }

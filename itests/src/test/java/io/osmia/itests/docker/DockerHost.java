@@ -24,6 +24,9 @@ public record DockerHost(Path socket) {
     /** Debian's command, unless the property names another one. */
     static final String COMMAND = System.getProperty("osmia.docker.command", "/usr/bin/docker");
 
+    /** A folder with plugins for that command, such as buildx; empty for those of this machine. */
+    private static final String PLUGINS = System.getProperty("osmia.docker.plugins", "");
+
     public record Answer(int status, String body) {
         public JsonElement json() {
             return JsonParser.parseString(body);
@@ -37,8 +40,12 @@ public record DockerHost(Path socket) {
     /** Runs a shell script that stops at its first failure, and in which {@code docker} talks to this socket. */
     public Distribution.Result attempt(String script) throws IOException, InterruptedException {
         Wanted.that(Files.isExecutable(Path.of(COMMAND)), "install the Debian package docker.io");
+        Path client = socket.resolveSibling("client");
+        if (!PLUGINS.isEmpty() && Files.notExists(client.resolve("cli-plugins"))) {
+            Files.createSymbolicLink(Files.createDirectories(client).resolve("cli-plugins"), Path.of(PLUGINS));
+        }
         return Distribution.run(
-                Map.of("DOCKER_HOST", "unix://" + socket, "DOCKER_CONFIG", socket.resolveSibling("client").toString()),
+                Map.of("DOCKER_HOST", "unix://" + socket, "DOCKER_CONFIG", client.toString()),
                 List.of("sh", "-ec", "docker() { " + COMMAND + " \"$@\"; }\n" + script));
     }
 

@@ -130,7 +130,7 @@ class DockerSocketsIT {
         ok(socket, "docker network create -d overlay wide && docker volume create near");
         assertThat(ok(socket, "docker network ls --format '{{.Name}} {{.Scope}}'").lines())
                 .contains("wide swarm", "none local");
-        assertThat(docker.get("/v1.40/volumes")).contains("near");
+        assertThat(docker.get("/volumes")).contains("near");
         ok(socket, "docker network rm wide && docker volume rm near");
         assertThat(cluster.osmia("audit", "--object", "wide")).contains("admin." + task("admin").getId());
         assertOwnContainer("admin");

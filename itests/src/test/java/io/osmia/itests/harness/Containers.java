@@ -22,7 +22,7 @@ public final class Containers {
     /** The running container of each task. */
     public static Map<String, Running> live(PrivateEngine engine) throws IOException {
         Map<String, Running> live = new TreeMap<>();
-        for (JsonElement one : JsonParser.parseString(engine.get("/v1.40/containers/json")).getAsJsonArray()) {
+        for (JsonElement one : JsonParser.parseString(engine.get("/containers/json")).getAsJsonArray()) {
             JsonObject container = one.getAsJsonObject();
             JsonElement task = container.getAsJsonObject("Labels").get(TASK_ID);
             if (task != null) {
@@ -35,7 +35,7 @@ public final class Containers {
 
     private static Identity process(PrivateEngine engine, String id) throws IOException {
         JsonObject container =
-                JsonParser.parseString(engine.get("/v1.40/containers/" + id + "/json")).getAsJsonObject();
+                JsonParser.parseString(engine.get("/containers/" + id + "/json")).getAsJsonObject();
         long pid = container.getAsJsonObject("State").get("Pid").getAsLong();
         return new Identity(pid, HostProcesses.startOf(pid));
     }

@@ -110,8 +110,8 @@ class ApplicationIT {
         cluster.osmia("network", "create", "--attachable", "open");
         cluster.osmia("service", "create", "--name", "store", "--network", "open", "--image", "localhost/redis");
         cluster.awaitRunning("store", 1);
-        engine.post("/v1.40/containers/create?name=client", "{\"Image\": \"localhost/shop\"}");
-        engine.post("/v1.40/containers/client/start", "");
+        engine.post("/containers/create?name=client", "{\"Image\": \"localhost/shop\"}");
+        engine.post("/containers/client/start", "");
         String interfaces = inClient("ip", "-o", "link");
 
         String address = cluster.osmia("network", "connect", "open", "client");
@@ -128,14 +128,14 @@ class ApplicationIT {
         assertThat(inClient("ip", "-o", "link")).isEqualTo(interfaces);
         assertThat(cluster.osmia("network", "connect", "open", "client", "--ip", address)).isEqualTo(address);
 
-        engine.delete("/v1.40/containers/client?force=true");
+        engine.delete("/containers/client?force=true");
         await("the connection ends with the container",
                 () -> !cluster.osmia("network", "inspect", "open").contains("client"));
     }
 
     /** Runs a program in the client container, which is not a task. */
     private static String inClient(String... words) throws Exception {
-        long pid = JsonParser.parseString(engine.get("/v1.40/containers/client/json")).getAsJsonObject()
+        long pid = JsonParser.parseString(engine.get("/containers/client/json")).getAsJsonObject()
                 .getAsJsonObject("State").get("Pid").getAsLong();
         List<String> command = new ArrayList<>(List.of("nsenter", "--mount", "--net", "--target", Long.toString(pid)));
         command.addAll(List.of(words));

@@ -50,7 +50,7 @@ abstract class ContainerCases {
             await("it reaches the third by name", () -> in(task, "nc", "proxy-n3", "80").equals("proxy-n3"));
             assertThat(in(task, "nslookup", "printer.lan.test", "127.0.0.11")).contains("10.0.9.9");
         }
-        String pause = "/v1.40/containers/json?all=1&filters=%7B%22label%22%3A%5B%22io.osmia.network.task%3D"
+        String pause = "/containers/json?all=1&filters=%7B%22label%22%3A%5B%22io.osmia.network.task%3D"
                 + cluster.running("traefik").stream().filter(task -> cluster.hostOf(task) == 1).findFirst()
                         .orElseThrow().getId()
                 + "%22%5D%7D";
@@ -64,10 +64,10 @@ abstract class ContainerCases {
         cluster.osmia("network", "create", "--attachable", "--subnet", "10.77.0.0/24", "visited");
         container("host", 80, "--network", "visited", "--hostname", "host", "--constraint", "node.hostname==n3");
         cluster.awaitRunning("host", 1);
-        workerDocker.post("/v1.40/containers/create?name=guest",
+        workerDocker.post("/containers/create?name=guest",
                 "{\"Image\": \"" + workerDocker.image() + "\", \"Cmd\": [\"sleep\", \"600\"]}");
-        workerDocker.post("/v1.40/containers/guest/start", "");
-        String pid = JsonParser.parseString(workerDocker.get("/v1.40/containers/guest/json")).getAsJsonObject()
+        workerDocker.post("/containers/guest/start", "");
+        String pid = JsonParser.parseString(workerDocker.get("/containers/guest/json")).getAsJsonObject()
                 .getAsJsonObject("State").get("Pid").getAsString();
         Node worker = cluster.on(2);
 

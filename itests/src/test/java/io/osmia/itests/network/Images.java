@@ -41,16 +41,16 @@ public final class Images {
 
     /** Copies the files into a container and commits it as an image, as {@code docker build} does. */
     public void build(String image, Path root, String... command) throws IOException {
-        String id = JsonParser.parseString(engine.post("/v1.40/containers/create", new Gson().toJson(Map.of(
+        String id = JsonParser.parseString(engine.post("/containers/create", new Gson().toJson(Map.of(
                 "Image", engine.image(),
                 "Cmd", List.of("cp", "-a", "/from/.", "/"),
                 "HostConfig", Map.of("NetworkMode", "none", "Binds", List.of(root + ":/from:ro"))))))
                 .getAsJsonObject().get("Id").getAsString();
-        engine.post("/v1.40/containers/" + id + "/start", "");
-        assertThat(engine.post("/v1.40/containers/" + id + "/wait", "")).contains("\"StatusCode\":0");
+        engine.post("/containers/" + id + "/start", "");
+        assertThat(engine.post("/containers/" + id + "/wait", "")).contains("\"StatusCode\":0");
         // Podman ignores a command in the body.
-        engine.post("/v1.40/commit?container=" + id + "&repo=" + image + "&tag=latest&changes="
+        engine.post("/commit?container=" + id + "&repo=" + image + "&tag=latest&changes="
                 + URLEncoder.encode("CMD " + new Gson().toJson(command), StandardCharsets.UTF_8), "{}");
-        engine.delete("/v1.40/containers/" + id);
+        engine.delete("/containers/" + id);
     }
 }

@@ -19,6 +19,9 @@ public final class PrivateDocker extends PrivateEngine {
      */
     public static final String IMAGE = "localhost/osmia-test:1";
 
+    /** Whether the images are in containerd's store, as in new installations from Docker 29 on. */
+    private static final boolean CONTAINERD = Boolean.getBoolean("osmia.engines.containerd");
+
     private static final Pattern ID = Pattern.compile("\"Id\":\"([0-9a-f]{64})\"");
 
     /** Whether the engine writes its firewall rules. It does so on a test host, as it does for users. */
@@ -78,7 +81,8 @@ public final class PrivateDocker extends PrivateEngine {
     @Override
     public void run() throws Exception {
         forgetContainerd();
-        Files.writeString(dir().resolve("daemon.json"), remapped ? "{\"userns-remap\": \"daemon\"}" : "{}");
+        Files.writeString(dir().resolve("daemon.json"), remapped ? "{\"userns-remap\": \"daemon\"}"
+                : CONTAINERD ? "{\"features\": {\"containerd-snapshotter\": true}}" : "{}");
         List<String> command = inNamespace(
                 "dockerd",
                 "--config-file=" + dir().resolve("daemon.json"),
@@ -86,7 +90,7 @@ public final class PrivateDocker extends PrivateEngine {
                 "--exec-root=" + dir().resolve("x"),
                 "--host=" + host(),
                 "--pidfile=" + dir().resolve("pid"),
-                "--storage-driver=vfs",
+                "--storage-driver=" + (CONTAINERD && !remapped ? "native" : "vfs"),
                 "--live-restore",
                 "--iptables=" + firewall,
                 "--ip6tables=false",

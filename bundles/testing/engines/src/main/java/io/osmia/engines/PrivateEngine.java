@@ -31,7 +31,7 @@ public abstract sealed class PrivateEngine implements AutoCloseable permits Priv
     private static final byte[] NOTHING = new byte[0];
 
     private final Path dir;
-    private final List<String> machine;
+    private final boolean onMachine;
     private final Process namespace;
     private @Nullable Process process;
 
@@ -41,13 +41,9 @@ public abstract sealed class PrivateEngine implements AutoCloseable permits Priv
      * @param machine command prefix that runs a program on a test host; empty for a new namespace
      */
     PrivateEngine(String prefix, List<String> machine) throws IOException {
-        this.machine = machine;
+        this.onMachine = !machine.isEmpty();
         this.dir = Files.createTempDirectory(prefix);
-        List<String> command = new ArrayList<>(List.of("unshare"));
-        command.addAll(Programs.unshared());
-        command.addAll(List.of(
-                "sh", "-c", "ip link set lo up; " + Programs.arrangement() + "echo up; exec sleep 100000"));
-        this.namespace = new ProcessBuilder(command).redirectErrorStream(true).start();
+        this.namespace = new ProcessBuilder(Programs.holder(machine)).redirectErrorStream(true).start();
         // Only after this line the process is certain to be in its own namespace.
         @Nullable String word = namespace.inputReader().readLine();
         if (!"up".equals(word)) {
@@ -71,11 +67,7 @@ public abstract sealed class PrivateEngine implements AutoCloseable permits Priv
 
     /** The command line for a program that runs in the engine's namespaces and with its programs. */
     final List<String> inNamespace(String... words) {
-        List<String> command = new ArrayList<>(machine);
-        if (machine.isEmpty()) {
-            command.add("nsenter");
-            command.addAll(Programs.entered(namespace.pid()));
-        }
+        List<String> command = new ArrayList<>(Programs.entering(namespace.pid(), onMachine));
         command.addAll(List.of(words));
         return command;
     }

@@ -3,6 +3,7 @@ package io.osmia.engines;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The programs that engines need: those of this machine, or those of another system in the folder that the property
@@ -15,20 +16,29 @@ public final class Programs {
 
     private Programs() {}
 
-    /** Options for {@code unshare} to create an engine's namespaces. */
-    static List<String> unshared() {
-        return ROOT.isEmpty() ? List.of("--net") : List.of("--net", "--mount");
+    /** The command of a process that holds an engine's namespaces. It prints {@code up} when it is in them. */
+    static List<String> holder(List<String> machine) {
+        String binds =
+                ROOT.isEmpty() ? "" : "for d in etc usr; do mount --rbind '" + ROOT + "'/$d /$d || exit 1; done; ";
+        String hold = binds + "echo up; exec sleep 100000";
+        if (machine.isEmpty()) {
+            return ROOT.isEmpty() ? List.of("unshare", "--net", "sh", "-c", "ip link set lo up; " + hold)
+                    : List.of("unshare", "--net", "--mount", "sh", "-c", "ip link set lo up; " + hold);
+        }
+        // An engine and the node on its test host have to see each other's mounts, except for those two.
+        String sharing = ROOT.isEmpty() ? "exec \"$@\""
+                : "mount --bind /etc/resolv.conf '" + ROOT
+                        + "/etc/resolv.conf'; mount --rbind /etc /etc; mount --rbind /usr /usr;"
+                        + " mount --make-rshared /; mount --make-rprivate /etc; mount --make-rprivate /usr;"
+                        + " exec unshare --mount --propagation unchanged \"$@\"";
+        return Stream.concat(machine.stream(), Stream.of("sh", "-ec", sharing, "sh", "sh", "-c", hold)).toList();
     }
 
-    /** Options for {@code nsenter} to enter the same namespaces of this process. */
-    static List<String> entered(long pid) {
+    /** The command prefix that runs a program in the namespaces of this holder. */
+    static List<String> entering(long pid, boolean onMachine) {
         String net = "--net=/proc/" + pid + "/ns/net";
-        return ROOT.isEmpty() ? List.of(net) : List.of(net, "--mount=/proc/" + pid + "/ns/mnt");
-    }
-
-    /** The first commands for a shell in the new namespaces. */
-    static String arrangement() {
-        return ROOT.isEmpty() ? "" : "for d in etc usr; do mount --bind '" + ROOT + "'/$d /$d || exit 1; done; ";
+        return ROOT.isEmpty() && !onMachine ? List.of("nsenter", net)
+                : List.of("nsenter", net, "--mount=/proc/" + pid + "/ns/mnt");
     }
 
     /** Whether engines see this file. */
