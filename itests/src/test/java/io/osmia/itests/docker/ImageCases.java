@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.itests.harness.CommandInJvm;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
+import io.osmia.itests.harness.Wanted;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -55,7 +56,34 @@ abstract class ImageCases {
         assertThat(manager.cli("image", "push", "--engine", engine, "shop:1").out())
                 .isEqualTo("n1: present\nn2: copied\n");
         awaitNodes("shop:1", "[n1,n2]");
+        assertThat(manager.cli("image", "push", "--engine", engine, "shop:1").out())
+                .isEqualTo("n1: present\nn2: present\n");
         assertThat(manager.cli("image", "push", "--engine", engine, "shop:3").err()).contains("has the image shop:3");
+    }
+
+    /** The docker command uses buildx from version 23 on, and a session beside the classic route before. */
+    @Test
+    void theResultOfBuildKitIsOnEveryNodeWhenTheCommandEnds() throws Exception {
+        Wanted.allowed(docker.attempt("DOCKER_BUILDKIT=1 docker build --help").code() == 0,
+                "docker lacks its plugin buildx");
+        Path context = Files.createDirectories(host.dir().resolve("kit"));
+        Files.writeString(context.resolve("Dockerfile"), "FROM " + OneHost.IMAGE + "\nCOPY word /\n");
+        String build = "DOCKER_BUILDKIT=1 docker build -t kit " + context;
+
+        for (String word : List.of("first", "second")) {
+            Files.writeString(context.resolve("word"), word);
+            assertThat(docker.sh(build + " >&2; docker run --rm --network none -e constraint:node==n2 kit cat /word"))
+                    .isEqualTo(word);
+        }
+        assertThat(docker.failure(build + " --shm-size 1g")).contains("shm-size");
+        assertThat(docker.failure(build + " --build-arg constraint:node==n2")).contains("DOCKER_BUILDKIT=0");
+        host.cluster().osmia("node", "pause", "n1");
+        try {
+            assertThat(docker.failure(build)).contains("DOCKER_BUILDKIT=0");
+        } finally {
+            host.cluster().osmia("node", "activate", "n1");
+        }
+        docker.sh("docker rmi kit");
     }
 
     @ParameterizedTest

@@ -1,12 +1,16 @@
 package io.osmia.client.engine;
 
 import com.google.gson.JsonElement;
+import com.google.gson.JsonNull;
 import io.osmia.wire.ImageReference;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.swarmkit.Node;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -18,6 +22,11 @@ public final class ImageCopy {
 
     /** The names of architectures in images, by their names in nodes where they differ. */
     private static final Map<String, String> ARCHITECTURES = Map.of("x86_64", "amd64", "aarch64", "arm64");
+
+    /** The members of an image's configuration. Engines differ in the empty ones that they show. */
+    private static final List<String> SETTINGS =
+            List.of("Cmd", "Entrypoint", "Env", "ExposedPorts", "Healthcheck", "Labels",
+                    "OnBuild", "Shell", "StopSignal", "User", "Volumes", "WorkingDir");
 
     public enum Result {
         COPIED,
@@ -40,7 +49,32 @@ public final class ImageCopy {
     /** The inspection of the newest image with this name on any node. */
     public static Optional<EngineReply> newest(List<EngineReply> inspections) {
         return inspections.stream().filter(EngineReply::isOk)
-                .max(Comparator.comparing(reply -> GoJson.text(reply.json(), "Created")));
+                .max(Comparator.comparing(reply -> created(reply.json())));
+    }
+
+    /**
+     * Whether two inspections are of one image. Its id is the digest of its configuration, but with containerd's image store
+     * that of its manifest, which even depends on the way by which it arrived.
+     */
+    public static boolean isSame(JsonElement one, JsonElement other) {
+        return GoJson.text(one, "Id").equals(GoJson.text(other, "Id")) || content(one).equals(content(other));
+    }
+
+    private static List<Object> content(JsonElement image) {
+        JsonElement config = GoJson.member(image, "Config");
+        return List.of(created(image), GoJson.text(image, "Architecture"),
+                GoJson.texts(GoJson.member(image, "RootFS"), "Layers"),
+                SETTINGS.stream().map(key -> GoJson.member(config, key))
+                        .map(value -> value.toString().matches("\"\"|\\[]|\\{}") ? JsonNull.INSTANCE : value).toList());
+    }
+
+    /** Engines write the time with different zones and numbers of digits. */
+    private static Instant created(JsonElement image) {
+        try {
+            return OffsetDateTime.parse(GoJson.text(image, "Created")).toInstant();
+        } catch (DateTimeParseException absent) {
+            return Instant.MIN;
+        }
     }
 
     /** The image on this node. Closing the stream ends the request. */
@@ -73,7 +107,7 @@ public final class ImageCopy {
         List<Node> lacking = new ArrayList<>();
         for (EngineReply reply : engines.ask(EngineCall.request("", "GET", "/images/" + name + "/json"))) {
             String architecture = reply.node().getDescription().getPlatform().getArchitecture();
-            if (reply.isOk() && GoJson.text(reply.json(), "Id").equals(GoJson.text(image, "Id"))) {
+            if (reply.isOk() && isSame(reply.json(), image)) {
                 outcomes.add(new Outcome(reply.nodeName(), Result.PRESENT, ""));
             } else if (reply.status() == EngineReply.UNREACHABLE) {
                 outcomes.add(new Outcome(reply.nodeName(), Result.SKIPPED, reply.message()));

@@ -9,6 +9,7 @@ import io.osmia.listener.http.HttpFront;
 import io.osmia.roles.Credentials;
 import io.osmia.roles.LocalAttachments;
 import io.osmia.roles.NodeSettings;
+import io.osmia.wire.engine.EngineVersions;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.Optional;
@@ -27,7 +28,7 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 public final class DockerApi implements HttpFront {
 
     /** Minor versions of the API; the major version is 1. */
-    static final int NEWEST = 44;
+    static final int NEWEST = EngineVersions.OWN;
     static final int OLDEST = 24;
     private static final Pattern VERSION = Pattern.compile("/v(\\d{1,4})(?:\\.(\\d{1,4}))?(?=/)");
 

@@ -42,8 +42,8 @@ final class DivertedExchange implements HttpExchange {
     }
 
     @Override
-    public Optional<String> header(String name) {
-        return request.header(name);
+    public List<String> headers(String name) {
+        return request.headers(name);
     }
 
     @Override

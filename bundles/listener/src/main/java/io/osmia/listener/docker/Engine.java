@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.osmia.listener.http.HttpException;
 import io.osmia.listener.http.internal.Exchange;
 import io.osmia.roles.DockerSockets;
+import io.osmia.wire.engine.EngineVersions;
 import io.osmia.wire.swarmkit.Task;
 import java.io.BufferedReader;
 import java.io.Closeable;
@@ -30,7 +31,7 @@ final class Engine {
 
     private static final Set<String> OF_CONNECTION = Set.of("connection", "keep-alive", "expect", "transfer-encoding");
     private static final Pattern STATUS = Pattern.compile("HTTP/1\\.\\d (\\d{3})");
-    private static final Pattern API_VERSION = Pattern.compile("(?im)^Api-Version: 1\\.(\\d{1,4})$");
+    private static final Pattern API_VERSION = Pattern.compile("(?im)^Api-Version: (\\S+)$");
 
     private final DockerSockets.Node node;
     private final Task task;
@@ -84,16 +85,15 @@ final class Engine {
         }
     }
 
-    /** Clients negotiate their version with the front, and an older engine would refuse it. */
+    /** Clients negotiate their version with the front, and an older or newer engine would refuse it. */
     private String version() throws IOException {
-        if (requested.isEmpty()) {
-            return "";
-        }
         try (Answer ping = send("GET /_ping")) {
             Matcher own = API_VERSION.matcher(ping.headers());
-            return own.find() && Integer.parseInt(own.group(1)) < Integer.parseInt(requested.substring("/v1.".length()))
-                    ? "/v1." + own.group(1)
-                    : requested;
+            return EngineVersions.of(own.find() ? own.group(1) : "", () -> {
+                try (Answer version = send("GET /version")) {
+                    return version.body().readAllAsString();
+                }
+            }).prefix(requested.isEmpty() ? 0 : Integer.parseInt(requested.substring("/v1.".length())));
         }
     }
 

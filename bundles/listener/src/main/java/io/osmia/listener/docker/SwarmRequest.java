@@ -49,7 +49,7 @@ final class SwarmRequest {
             case "_ping", "swarm", "nodes", "services", "tasks", "secrets", "configs" -> front.handle(exchange);
             case "distribution" -> either(manager);
             case "info" -> replacing("Swarm", "Name");
-            case "version" -> replacing("ApiVersion");
+            case "version" -> replacing("ApiVersion", "MinAPIVersion");
             case "events" -> new MergedEvents(exchange, front, engine).answer(manager);
             case "networks", "volumes" -> networkOrVolume();
             case "containers" -> container();

@@ -25,8 +25,13 @@ public interface HttpExchange {
     /** The decoded query; {@code +} is a space. */
     Map<String, List<String>> query();
 
-    /** The first value of a request header; the case of the name does not matter. */
-    Optional<String> header(String name);
+    /** The values of a request header; the case of the name does not matter. */
+    List<String> headers(String name);
+
+    /** The first of these values. */
+    default Optional<String> header(String name) {
+        return headers(name).stream().findFirst();
+    }
 
     /** The request body as it arrives, of any length. The client is slowed down while it is not read. */
     InputStream body();

@@ -5,6 +5,7 @@ import static io.osmia.wire.engine.EngineRoute.Trait.JSON;
 import static io.osmia.wire.engine.EngineRoute.Trait.OUTPUT;
 import static io.osmia.wire.engine.EngineRoute.Trait.READ;
 import static io.osmia.wire.engine.EngineRoute.Trait.TASKS;
+import static io.osmia.wire.engine.EngineRoute.Trait.TUNNEL;
 import io.osmia.wire.osmia.EngineRequestOrBuilder;
 import java.util.List;
 import java.util.Optional;
@@ -30,8 +31,15 @@ public record EngineRoute(String name, String argument, Set<Trait> traits) {
         /** The request has a body of any length. */
         ARCHIVE,
         /** The answer is the output of a program. */
-        OUTPUT
+        OUTPUT,
+        /** The connection is upgraded to HTTP/2, for BuildKit. */
+        TUNNEL
     }
+
+    /** The headers of a request that reach the engine. */
+    public static final List<String> HEADERS = List.of("X-Registry-Auth", "X-Registry-Config",
+            "X-Docker-Expose-Session-Uuid", "X-Docker-Expose-Session-Name", "X-Docker-Expose-Session-Sharedkey",
+            "X-Docker-Expose-Session-Grpc-Method");
 
     private record Entry(String name, Pattern pattern, Set<Trait> traits) {}
 
@@ -41,6 +49,7 @@ public record EngineRoute(String name, String argument, Set<Trait> traits) {
     private static final String IMAGE = "(?<argument>\\w[\\w.:@-]*+(?:/\\w[\\w.:@-]*+){0,32})";
 
     private static final List<Entry> TABLE = List.of(
+            entry("GET /_ping", READ),
             entry("GET /version", READ),
             entry("GET /info", READ),
             entry("GET /events", READ),
@@ -86,7 +95,10 @@ public record EngineRoute(String name, String argument, Set<Trait> traits) {
             entry("POST /images/{image}/push"),
             entry("DELETE /images/{image}"),
             entry("POST /build", ARCHIVE),
+            entry("POST /build/cancel"),
             entry("POST /build/prune"),
+            entry("POST /grpc", TUNNEL),
+            entry("POST /session", TUNNEL),
             entry("GET /volumes", READ),
             entry("POST /volumes/create", JSON),
             entry("POST /volumes/prune"),

@@ -1,13 +1,14 @@
 package io.osmia.agent.internal.engine;
 
 import com.google.common.base.CharMatcher;
-import com.google.common.primitives.Ints;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 import io.osmia.wire.engine.EngineRoute;
 import io.osmia.wire.engine.EngineRoute.Trait;
+import io.osmia.wire.engine.EngineVersions;
 import io.osmia.wire.osmia.EngineAnswer;
+import io.osmia.wire.osmia.EnginePair;
 import io.osmia.wire.osmia.EngineRequest;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -16,38 +17,35 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * Sends requests to the engine on this machine, each on a connection of its own.
- *
- * @param version the newest minor version of the API that the engine speaks
- */
-public record LocalEngine(Path socket, int version) {
+/** Sends requests to the engine on this machine, each on a connection of its own. */
+public record LocalEngine(Path socket, EngineVersions versions) {
 
-    private static final Set<String> HEADERS = Set.of("x-registry-auth", "x-registry-config");
     private static final CharMatcher PRINTABLE = CharMatcher.inRange(' ', '~');
 
     /** Limit for the node's own questions. The request of a client lasts as long as the client waits. */
     private static final Duration BOUND = Duration.ofMinutes(1);
 
-    /** For an engine that names no version. */
-    private static final int USUAL_VERSION = 41;
-
-    /** Asks the engine for its version. */
+    /** Asks the engine for its versions. */
     static LocalEngine at(Path socket) throws IOException {
-        try (EngineConnection ping = new EngineConnection(socket).within(BOUND)) {
-            ping.write(bytes("GET /_ping HTTP/1.1\r\nHost: docker\r\nConnection: close\r\n\r\n"));
-            return new LocalEngine(socket, ping.readAnswer(false).getHeadersList().stream()
+        try (EngineConnection ping = unversioned(socket, "/_ping")) {
+            String newest = ping.readAnswer(false).getHeadersList().stream()
                     .filter(header -> header.getName().equalsIgnoreCase("Api-Version"))
-                    .flatMap(header -> Optional.ofNullable(Ints.tryParse(header.getValue().replaceFirst("^1\\.", "")))
-                            .stream())
-                    .findFirst()
-                    .orElse(USUAL_VERSION));
+                    .map(EnginePair::getValue).findFirst().orElse("");
+            return new LocalEngine(socket, EngineVersions.of(newest, () -> {
+                try (EngineConnection version = unversioned(socket, "/version")) {
+                    version.readAnswer(false);
+                    return new String(version.body().readAllBytes(), StandardCharsets.UTF_8);
+                }
+            }));
         }
+    }
+
+    private static EngineConnection unversioned(Path socket, String path) throws IOException {
+        return send(socket, bytes("GET " + path + " HTTP/1.1\r\nHost: docker\r\nConnection: close\r\n\r\n"))
+                .within(BOUND);
     }
 
     /** @param query names and values in turn; a parameter with an empty value is left out */
@@ -94,20 +92,26 @@ public record LocalEngine(Path socket, int version) {
     /** Sends a request with its JSON; an archive has to follow in chunks. The path must be that of an {@link EngineRoute}. */
     public EngineConnection open(EngineRequest request) throws IOException {
         byte[] json = EngineRoute.has(request, Trait.JSON) ? bytes(request.getJson()) : new byte[0];
+        String protocol = EngineRoute.has(request, Trait.TUNNEL) ? "h2c" : "tcp";
         StringBuilder head = new StringBuilder(request.getMethod() + " " + target(request) + " HTTP/1.1\r\n")
                 .append("Host: docker\r\n")
-                .append(request.getUpgrade() ? "Connection: Upgrade\r\nUpgrade: tcp\r\n" : "Connection: close\r\n")
+                .append(request.getUpgrade() ? "Connection: Upgrade\r\nUpgrade: " + protocol + "\r\n"
+                        : "Connection: close\r\n")
                 // The type is never the client's: the engine would read parameters from a form.
                 .append(EngineRoute.has(request, Trait.ARCHIVE)
                         ? "Content-Type: application/x-tar\r\nTransfer-Encoding: chunked\r\n"
                         : "Content-Type: application/json\r\nContent-Length: " + json.length + "\r\n");
         request.getHeadersList().stream()
-                .filter(header -> HEADERS.contains(header.getName().toLowerCase(Locale.ROOT)))
+                .filter(header -> EngineRoute.HEADERS.stream().anyMatch(header.getName()::equalsIgnoreCase))
                 .forEach(header -> head.append(
                         header.getName() + ": " + PRINTABLE.retainFrom(header.getValue()) + "\r\n"));
+        return send(socket, bytes(head + "\r\n"), json);
+    }
+
+    private static EngineConnection send(Path socket, byte[]... request) throws IOException {
         EngineConnection connection = new EngineConnection(socket);
         try {
-            connection.write(bytes(head + "\r\n"), json);
+            connection.write(request);
             return connection;
         } catch (IOException e) {
             connection.close();
@@ -119,8 +123,7 @@ public record LocalEngine(Path socket, int version) {
         String query = request.getQueryList().stream()
                 .map(pair -> encoded(pair.getName()) + "=" + encoded(pair.getValue()))
                 .collect(Collectors.joining("&"));
-        return "/v1." + (request.getVersion() > 0 ? Math.min(version, request.getVersion()) : version)
-                + request.getPath() + (query.isEmpty() ? "" : "?" + query);
+        return versions.prefix(request.getVersion()) + request.getPath() + (query.isEmpty() ? "" : "?" + query);
     }
 
     private static String encoded(String text) {

@@ -48,7 +48,8 @@ final class RequestGate {
         this.node = node;
         this.nodeName = nodeName;
         this.route = route;
-        this.request = request.toBuilder().setUpgrade(request.getUpgrade() && route.has(Trait.OUTPUT));
+        this.request = request.toBuilder()
+                .setUpgrade(request.getUpgrade() && (route.has(Trait.OUTPUT) || route.has(Trait.TUNNEL)));
         this.body = route.has(Trait.JSON) ? parse(request.getJson()) : new JsonObject();
     }
 

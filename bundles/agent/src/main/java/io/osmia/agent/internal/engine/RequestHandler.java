@@ -11,6 +11,7 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
 import io.grpc.stub.ClientCalls;
+import io.osmia.wire.Times;
 import io.osmia.wire.engine.EngineRoute.Trait;
 import io.osmia.wire.osmia.EngineAnswer;
 import io.osmia.wire.osmia.EngineFailure;
@@ -23,6 +24,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.nio.channels.ClosedChannelException;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
@@ -103,7 +105,8 @@ final class RequestHandler {
             upgraded.complete(answer.getStatus() == 101);
             boolean ok = answer.getStatus() < 300;
             EngineOutput.Builder head = EngineOutput.newBuilder()
-                    .setAnswer(answer.toBuilder().setMultiplexed(ok && admitted.multiplexed()));
+                    .setAnswer(answer.toBuilder().setMultiplexed(ok && admitted.multiplexed())
+                            .setTime(Times.of(Instant.now())));
             if (ok && filter.isPresent()) {
                 send(head);
                 sendFiltered(connection.body(), filter.get());

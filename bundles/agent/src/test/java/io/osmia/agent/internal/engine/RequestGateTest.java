@@ -106,6 +106,18 @@ class RequestGateTest {
                 + " {\"HostConfig\":{},\"labels\":{\"io.osmia.container\":\"true\"}}");
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, 44", "24, 44", "44, 44", "47, 47", "99, 52"})
+    void anEngineOfDocker29GetsAVersionThatItAccepts(int asked, int sent) throws IOException {
+        cluster.engine.on("/_ping", (_, out) -> out.write(
+                "HTTP/1.1 200 OK\r\nApi-Version: 1.52\r\nContent-Length: 0\r\n\r\n".getBytes(StandardCharsets.UTF_8)));
+        cluster.engine.on("/version", "{\"MinAPIVersion\":\"1.44\"}");
+
+        cluster.ask(request("GET /info").setVersion(asked));
+
+        assertThat(cluster.engine.requests).containsExactly("GET /v1." + sent + "/info");
+    }
+
     @Test
     void privilegesCannotBeAddedLater() throws IOException {
         isRefused(request("POST /containers/own/exec").setJson("{\"privileged\":true}"), "(privileged)");

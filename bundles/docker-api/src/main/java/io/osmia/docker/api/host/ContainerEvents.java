@@ -8,6 +8,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.grpc.Context;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.osmia.client.NodeName;
 import io.osmia.client.OsmiaClient;
@@ -17,6 +18,7 @@ import io.osmia.docker.api.Filters;
 import io.osmia.docker.api.Request;
 import io.osmia.listener.http.HttpException;
 import io.osmia.wire.ContainerTasks;
+import io.osmia.wire.Times;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.osmia.EngineRequest;
 import io.osmia.wire.swarmkit.Node;
@@ -25,15 +27,17 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Merges the events of containers for one client. Each node has a thread that reads its engine, and asks again from the
- * last event when the node returns. Nobody else waits for a slow client.
+ * last event when the node returns. Nobody else waits for a slow client. All times are those of this manager's clock.
  */
 public final class ContainerEvents implements AutoCloseable {
 
@@ -97,32 +101,50 @@ public final class ContainerEvents implements AutoCloseable {
 
     private void follow(String nodeId) {
         Instant from = since;
+        Duration lead = null;
         do {
             if (nodes.get(nodeId) instanceof Node node) {
-                from = read(node, from);
+                lead = lead == null ? leadOfClock(nodeId) : lead;
+                from = lead == null ? from : read(node, from, lead);
             }
         } while (!Uninterruptibles.awaitUninterruptibly(ending, PAUSE));
     }
 
+    /**
+     * How far the node's clock is ahead at least, so that an error never drops an event. Zero if the difference is too small to
+     * be measured, and null if the node does not answer.
+     */
+    private @Nullable Duration leadOfClock(String nodeId) {
+        Instant asked = Instant.now();
+        try (EngineCall call = EngineCall.open(client.channel(), EngineCall.request(nodeId, "GET", "/_ping"))) {
+            Instant there = Times.of(call.answer().getTime());
+            Instant answered = Instant.now();
+            return there.isBefore(asked) || there.isAfter(answered) ? Duration.between(answered, there) : Duration.ZERO;
+        } catch (StatusRuntimeException e) {
+            return e.getStatus().getCode() == Status.Code.UNIMPLEMENTED ? Duration.ZERO : null; // an older node
+        }
+    }
+
     /** Returns the time after the last event. */
-    private Instant read(Node node, Instant from) {
+    private Instant read(Node node, Instant from, Duration lead) {
         Instant next = from;
         EngineRequest.Builder request = EngineCall.request(node.getId(), "GET", "/events")
-                .addQuery(EngineCall.pair("since", Long.toString(from.getEpochSecond())))
+                .addQuery(EngineCall.pair("since", Long.toString(Math.max(0, from.plus(lead).getEpochSecond()))))
                 .addQuery(EngineCall.pair("filters", "{\"type\":[\"container\"]}"));
         // Podman answers with no events if until has passed.
         if (NodeEngines.kind(node).equals("podman") && until.isBefore(Instant.now())) {
             request.addQuery(EngineCall.pair("stream", "false"));
         } else if (!until.equals(Instant.MAX)) {
-            request.addQuery(EngineCall.pair("until", until.getEpochSecond() + ".%09d".formatted(until.getNano())));
+            Instant end = until.plus(lead);
+            request.addQuery(EngineCall.pair("until", end.getEpochSecond() + ".%09d".formatted(end.getNano())));
         }
         try (EngineCall call = EngineCall.open(client.channel(), request)) {
             BufferedReader lines = new BufferedReader(new InputStreamReader(call.body(), UTF_8));
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 JsonElement event = JsonParser.parseString(line);
-                Instant time = Instant.EPOCH.plusNanos(GoJson.number(event, "timeNano"));
+                Instant time = Instant.EPOCH.plusNanos(GoJson.number(event, "timeNano")).minus(lead);
                 if (!time.isBefore(from) && !time.isAfter(until) && GoJson.text(event, "Type").equals("container")) {
-                    pass(node, event.getAsJsonObject());
+                    pass(node, event.getAsJsonObject(), time);
                     next = Comparators.max(next, time.plusNanos(1));
                 }
             }
@@ -132,12 +154,17 @@ public final class ContainerEvents implements AutoCloseable {
         return next;
     }
 
-    private void pass(Node node, JsonObject event) throws IOException {
+    private void pass(Node node, JsonObject event, Instant time) throws IOException {
         String action = ACTIONS.getOrDefault(GoJson.text(event, "Action"), GoJson.text(event, "Action"));
         JsonElement actor = GoJson.member(event, "Actor");
         if (GoJson.member(actor, "Attributes") instanceof JsonObject attributes) {
             event.addProperty("Action", action);
+            event.addProperty("time", time.getEpochSecond());
+            event.addProperty("timeNano", ChronoUnit.NANOS.between(Instant.EPOCH, time));
+            // Engines leave these three out from API 1.52 on.
             event.addProperty("status", action);
+            event.addProperty("id", GoJson.text(actor, "ID"));
+            event.addProperty("from", GoJson.text(attributes, "image"));
             attributes.remove(ContainerTasks.BACKUP_LABEL);
             attributes.addProperty("node.id", node.getId());
             attributes.addProperty("node.name", NodeName.of(node));

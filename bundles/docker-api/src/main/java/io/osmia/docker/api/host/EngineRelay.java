@@ -19,14 +19,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
 /** Passes a request to the engine of a node, and its answer to the client. */
 final class EngineRelay {
 
-    private static final List<String> REQUEST_HEADERS = List.of("X-Registry-Auth", "X-Registry-Config");
     private static final Set<String> ANSWER_HEADERS = Set.of("x-docker-container-path-stat");
     private static final int PIECE = 256 << 10;
 
@@ -42,8 +40,8 @@ final class EngineRelay {
                 .setVersion(request.version())
                 .setUpgrade(exchange.header("Upgrade").isPresent());
         exchange.query().forEach((name, all) -> all.forEach(value -> passed.addQuery(EngineCall.pair(name, value))));
-        REQUEST_HEADERS.forEach(
-                name -> exchange.header(name).ifPresent(value -> passed.addHeaders(EngineCall.pair(name, value))));
+        EngineRoute.HEADERS.forEach(
+                name -> exchange.headers(name).forEach(value -> passed.addHeaders(EngineCall.pair(name, value))));
         if (EngineRoute.has(passed, Trait.JSON) && exchange.readBody().length > 0) {
             passed.setJson(request.body().toString());
         }

@@ -100,10 +100,10 @@ final class ImageRoutes {
         EngineRequest.Builder inspection = EngineCall.request("", "GET", path(image, "/json"))
                 .setVersion(request.version());
         List<EngineReply> replies = NodeEngines.of(request.client()).ask(inspection, EngineReplies.GRACE);
-        String id = ImageCopy.newest(replies).map(reply -> GoJson.text(reply.json(), "Id"))
+        JsonElement newest = ImageCopy.newest(replies).map(EngineReply::json)
                 .orElseThrow(() -> new HttpException(404, "No such image: " + image));
         // Docker's answers come first, since clients expect its members.
-        return replies.stream().filter(reply -> reply.isOk() && GoJson.text(reply.json(), "Id").equals(id))
+        return replies.stream().filter(reply -> reply.isOk() && ImageCopy.isSame(reply.json(), newest))
                 .sorted(Comparator.comparing(reply -> NodeEngines.kind(reply.node())))
                 .toList();
     }

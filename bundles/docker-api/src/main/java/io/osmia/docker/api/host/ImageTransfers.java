@@ -1,9 +1,7 @@
 package io.osmia.docker.api.host;
 
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.osmia.client.NodeName;
-import io.osmia.client.engine.EngineCall;
 import io.osmia.client.engine.EngineReply;
 import io.osmia.client.engine.ImageCopy;
 import io.osmia.client.engine.NodeEngines;
@@ -13,11 +11,9 @@ import io.osmia.docker.api.json.Json;
 import io.osmia.listener.http.HttpException;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.swarmkit.Node;
-import io.osmia.wire.swarmkit.NodeSpec;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -27,14 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** One request that brings an image to all nodes (pull, import, load, build), with the progress of each node. */
 final class ImageTransfers {
 
-    /** The build argument with which classic Swarm chose the node of a build. */
-    private static final String BUILD_NODE = "constraint:node";
-
     private static final String LOADED = "Loaded image: ";
-
-    private static final String NO_BUILDKIT =
-            "a cluster builds with the classic builder only; set DOCKER_BUILDKIT=0, or"
-                    + " build with the engine of your machine and run 'osmia image push NAME'";
 
     private final Request request;
     private final NodeEngines engines;
@@ -51,8 +40,7 @@ final class ImageTransfers {
     static void addTo(Routes routes) {
         routes.add("POST /images/create", request -> new ImageTransfers(request).toAll("/images/create"))
                 .add("POST /images/load", request -> new ImageTransfers(request).toAll("/images/load"))
-                .add("POST /build", request -> new ImageTransfers(request).build())
-                .add("POST /(session|grpc|build/cancel)", Routes.refusal(501, NO_BUILDKIT));
+                .add("POST /build", request -> new ImageTransfers(request).build());
     }
 
     private void toAll(String path) throws IOException {
@@ -93,48 +81,32 @@ final class ImageTransfers {
     }
 
     private void build() throws IOException {
-        if (request.parameter("version").equals("2")) {
-            throw new HttpException(501, NO_BUILDKIT);
-        }
-        Node builder = builder();
-        NodeEngines one = engines.only(builder::equals);
+        String arguments = request.parameter("buildargs");
+        String named = arguments.isEmpty() ? "" : Json.textAt(Json.parse(arguments), BuildNode.ARGUMENT);
+        BuildNode builder = request.parameter("version").equals("2")
+                ? BuildNode.forBuildKit(engines).requireNamed(named)
+                : BuildNode.of(engines, named);
+        NodeEngines one = engines.only(builder.node()::equals);
         EngineReply built = one.stream(EngineRelay.request(request, "", "/build"), request.exchange().body(),
                 (_, message) -> send(message)).getFirst();
         if (!built.isOk()) {
             fail(EngineReplies.error(List.of(built)));
             return;
         }
-        // Otherwise another node would run its older image of this name.
         for (String name : request.exchange().query().getOrDefault("t", List.of())) {
             String tagged = name.matches(".*:[^/]*") ? name : name + ":latest";
-            JsonElement image = EngineReplies
-                    .successes(one.ask(EngineCall.request("", "GET", "/images/" + tagged + "/json"))).getFirst().json();
-            for (ImageCopy.Outcome outcome : ImageCopy.copy(engines, tagged, image,
-                    ImageCopy.onNode(engines, builder, tagged))) {
-                if (outcome.result() == ImageCopy.Result.FAILED) {
-                    fail(new HttpException(500, tagged + " was built on " + NodeName.of(builder)
-                            + ", but not copied to " + outcome.node() + ": " + outcome.reason()));
-                    return;
+            try {
+                for (ImageCopy.Outcome outcome : builder.distribute(tagged)) {
+                    if (!request.flag("q")) {
+                        status(outcome.node(), (tagged + " " + outcome.result().name().toLowerCase(Locale.ROOT) + " "
+                                + outcome.reason()).strip());
+                    }
                 }
-                if (!request.flag("q")) {
-                    status(outcome.node(), (tagged + " " + outcome.result().name().toLowerCase(Locale.ROOT) + " "
-                            + outcome.reason()).strip());
-                }
+            } catch (HttpException e) {
+                fail(e);
+                return;
             }
         }
-    }
-
-    /** The same node each time, which has the cache of earlier builds. */
-    private Node builder() throws HttpException {
-        String arguments = request.parameter("buildargs");
-        String named = arguments.isEmpty() ? "" : Json.textAt(Json.parse(arguments), BUILD_NODE).replaceFirst("^=", "");
-        return engines.nodes().stream()
-                .filter(node -> named.isEmpty()
-                        ? !NodeEngines.isDown(node) && node.getSpec().getAvailability() == NodeSpec.Availability.ACTIVE
-                        : NodeName.of(node).equals(named))
-                .min(Comparator.comparing(NodeEngines::kind))
-                .orElseThrow(() -> new HttpException(400, "no " + (named.isEmpty() ? "active node" : "node " + named)
-                        + " has an engine for this build; see 'docker info'"));
     }
 
     private void status(String node, String text) throws IOException {

@@ -93,8 +93,8 @@ public final class Exchange implements HttpExchange {
     }
 
     @Override
-    public Optional<String> header(String name) {
-        return Optional.ofNullable(request.headers().get(name));
+    public List<String> headers(String name) {
+        return request.headers().getAll(name);
     }
 
     @Override
