@@ -1,13 +1,13 @@
 package io.osmia.ca.internal;
 
 import io.osmia.ca.CaException;
+import io.osmia.roles.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -65,12 +65,12 @@ public final class CertificateFiles {
     /** Replaces all files. */
     public void write(byte[] rootPem, byte[] chainPem, byte[] keyPem) {
         try {
-            if (!Files.isDirectory(directory)) {
-                Files.createDirectories(directory, PosixFilePermissions.asFileAttribute(DIRECTORY));
-            }
+            DurableFiles.createDirectories(directory, PosixFilePermissions.asFileAttribute(DIRECTORY));
             stage(root(), rootPem, PUBLIC);
             stage(certificate(), chainPem, PUBLIC);
             stage(key(), keyPem, SECRET);
+            // The new key is useless without the staged certificate, whose name has to be on disk first.
+            DurableFiles.sync(directory);
             promote(key());
             promote(certificate());
             promote(root());
@@ -100,10 +100,7 @@ public final class CertificateFiles {
 
     /** Renames a temporary file to its final name. */
     void promote(Path file) throws IOException {
-        Files.move(temporary(file), file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        try (FileChannel folder = FileChannel.open(directory, StandardOpenOption.READ)) {
-            folder.force(true);
-        }
+        DurableFiles.moveInto(temporary(file), file);
     }
 
     /** Removes temporary files that an interrupted write has left and that are not needed. */

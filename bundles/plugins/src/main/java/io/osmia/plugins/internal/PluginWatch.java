@@ -17,6 +17,7 @@ import io.osmia.plugins.internal.install.RollbackCopies;
 import io.osmia.plugins.internal.trust.SignatureCheck;
 import io.osmia.plugins.internal.trust.SignaturePolicy;
 import io.osmia.plugins.internal.trust.Signer;
+import io.osmia.roles.DurableFiles;
 import io.osmia.roles.ExecutorExchange;
 import io.osmia.roles.NodeOwner;
 import io.osmia.roles.NodeSettings;
@@ -25,7 +26,6 @@ import io.osmia.roles.PluginPolicy;
 import io.osmia.transport.StandingCall.Pauses;
 import java.io.IOException;
 import java.nio.file.ClosedWatchServiceException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardWatchEventKinds;
 import java.nio.file.WatchKey;
@@ -103,7 +103,7 @@ public final class PluginWatch implements BindableService {
             throws IOException {
         this.shipped = Path.of(property(context, "osmia.plugins.shipped"));
         this.distribution = Path.of(property(context, "osmia.home"), "plugins");
-        Path own = Files.createDirectories(settings.stateDir().resolve("plugins"));
+        Path own = DurableFiles.createDirectories(settings.stateDir().resolve("plugins"));
         SignaturePolicy policy = new SignaturePolicy(
                 settings.pluginsSigned(), () -> Optional.ofNullable(cluster.get()),
                 SignaturePolicy.memory(settings.stateDir()));

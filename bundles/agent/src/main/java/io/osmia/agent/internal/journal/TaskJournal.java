@@ -1,6 +1,7 @@
 package io.osmia.agent.internal.journal;
 
 import io.osmia.api.executor.TaskHandle;
+import io.osmia.roles.DurableFiles;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
@@ -59,7 +60,7 @@ public final class TaskJournal {
 
     /** Creates the directory when it does not exist. */
     public TaskJournal(Path directory) throws IOException {
-        this.directory = Files.createDirectories(directory);
+        this.directory = DurableFiles.createDirectories(directory);
     }
 
     /** Whether the id is valid for a task: ids become file names. */
@@ -155,8 +156,6 @@ public final class TaskJournal {
 
     /** A rename is durable only after the directory was synced. */
     private void syncDirectory() throws IOException {
-        try (FileChannel folder = FileChannel.open(directory, StandardOpenOption.READ)) {
-            folder.force(true);
-        }
+        DurableFiles.sync(directory);
     }
 }

@@ -1,9 +1,9 @@
 package io.osmia.plugins.internal.follower;
 
-import io.osmia.plugins.internal.jar.AtomicFile;
 import io.osmia.plugins.internal.jar.JarReader;
 import io.osmia.plugins.internal.jar.NotAPlugin;
 import io.osmia.plugins.internal.jar.PluginJar;
+import io.osmia.roles.DurableFiles;
 import io.osmia.wire.osmia.DesiredPlugin;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -54,9 +54,9 @@ public record ClusterJars(Path folder) {
 
     /** Records that the change is applied, and keeps a copy of its active jar. */
     void keep(DesiredPlugin wanted, PluginJar jar) throws IOException, NotAPlugin {
-        Files.createDirectories(folder);
-        AtomicFile.write(folder.resolve(jar.symbolicName() + JAR), JarReader.again(jar));
-        AtomicFile.write(folder.resolve(jar.symbolicName() + CHANGE),
+        DurableFiles.createDirectories(folder);
+        DurableFiles.write(folder.resolve(jar.symbolicName() + JAR), JarReader.again(jar));
+        DurableFiles.write(folder.resolve(jar.symbolicName() + CHANGE),
                 (wanted.getChange() + " " + jar.digest()).getBytes(StandardCharsets.US_ASCII));
     }
 

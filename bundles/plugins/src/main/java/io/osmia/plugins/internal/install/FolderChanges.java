@@ -1,9 +1,9 @@
 package io.osmia.plugins.internal.install;
 
-import io.osmia.plugins.internal.jar.AtomicFile;
 import io.osmia.plugins.internal.jar.JarReader;
 import io.osmia.plugins.internal.jar.NotAPlugin;
 import io.osmia.plugins.internal.jar.PluginJar;
+import io.osmia.roles.DurableFiles;
 import io.osmia.roles.ExecutorExchange;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -103,7 +103,8 @@ public final class FolderChanges {
             Path target = former.filter(active -> !active.shipped()).map(PluginJar::file)
                     .orElseGet(() -> own.resolve(jar.symbolicName() + ".jar"));
             byte @Nullable [] before = content(target);
-            Files.move(incoming, target, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.sync(incoming);
+            DurableFiles.moveInto(incoming, target);
             Optional<String> obstacle = plugins.look().getOrDefault(target, STOPPING).obstacle();
             if (obstacle.isPresent()) {
                 restore(target, before);
@@ -124,9 +125,9 @@ public final class FolderChanges {
 
     private static void restore(Path target, byte @Nullable [] before) throws IOException {
         if (before == null) {
-            Files.delete(target);
+            DurableFiles.delete(target);
         } else {
-            AtomicFile.write(target, before);
+            DurableFiles.write(target, before);
         }
     }
 
@@ -191,7 +192,7 @@ public final class FolderChanges {
                 .findFirst()
                 .orElseThrow(() -> ChangeRefused.unknown(name));
         if (!dryRun) {
-            Files.deleteIfExists(refused.file());
+            DurableFiles.delete(refused.file());
             plugins.look();
         }
         return new Change(name, refused.kind(), refused.version(), "", 0);
@@ -216,7 +217,7 @@ public final class FolderChanges {
 
     private void takeAway(PluginJar active, Optional<PluginJar> behind) throws ChangeRefused, IOException {
         byte @Nullable [] before = content(active.file());
-        Files.deleteIfExists(active.file());
+        DurableFiles.delete(active.file());
         Map<Path, InstallOutcome> verdicts = lookAnew(behind);
         boolean stays = plugins.active(active.symbolicName())
                 .filter(now -> now.file().equals(active.file())).isPresent();
@@ -227,7 +228,7 @@ public final class FolderChanges {
                                     .orElse("another jar takes precedence"))
                     .orElse("another jar of its name, which would come in its place, is refused");
             if (before != null) {
-                AtomicFile.write(active.file(), before);
+                DurableFiles.write(active.file(), before);
                 lookAnew(behind);
             }
             throw ChangeRefused.because(why);

@@ -1,9 +1,9 @@
 package io.osmia.plugins.internal.install;
 
-import io.osmia.plugins.internal.jar.AtomicFile;
 import io.osmia.plugins.internal.jar.PluginHeaders;
 import io.osmia.plugins.internal.jar.PluginJar;
 import io.osmia.plugins.internal.jar.PluginKind;
+import io.osmia.roles.DurableFiles;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringWriter;
@@ -77,7 +77,7 @@ public record JarOrigins(Path file) {
         StringWriter text = new StringWriter();
         try {
             lines.store(text, null);
-            AtomicFile.write(file, text.toString().getBytes(StandardCharsets.UTF_8));
+            DurableFiles.write(file, text.toString().getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             LOG.warn("plugins: cannot write {}: {}", file, e.toString());
         }

@@ -1,9 +1,9 @@
 package io.osmia.plugins.internal.install;
 
-import io.osmia.plugins.internal.jar.AtomicFile;
 import io.osmia.plugins.internal.jar.JarReader;
 import io.osmia.plugins.internal.jar.NotAPlugin;
 import io.osmia.plugins.internal.jar.PluginJar;
+import io.osmia.roles.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,13 +25,13 @@ public record RollbackCopies(Path folder) {
     /** Copies a jar that has become active; the copy of the active jar before it becomes the previous one. */
     public void activated(PluginJar jar) {
         try {
-            Files.createDirectories(folder);
+            DurableFiles.createDirectories(folder);
             byte[] bytes = JarReader.again(jar);
             Path current = current(jar.symbolicName());
             if (Files.exists(current) && !isCopy(current, jar)) {
                 Files.move(current, former(jar.symbolicName()), StandardCopyOption.ATOMIC_MOVE);
             }
-            AtomicFile.write(current, bytes);
+            DurableFiles.write(current, bytes);
         } catch (IOException | NotAPlugin e) {
             LOG.warn("plugin {}: no copy can be kept for a rollback: {}", jar, e.getMessage());
         }

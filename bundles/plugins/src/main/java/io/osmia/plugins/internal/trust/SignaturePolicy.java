@@ -1,5 +1,6 @@
 package io.osmia.plugins.internal.trust;
 
+import io.osmia.roles.DurableFiles;
 import io.osmia.roles.PluginPolicy;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,10 +51,10 @@ public record SignaturePolicy(boolean always, Supplier<Optional<PluginPolicy>> c
     private void remember(boolean signed) {
         try {
             if (!signed) {
-                Files.deleteIfExists(memory);
+                DurableFiles.delete(memory);
             } else if (!Files.exists(memory)) {
-                Files.createDirectories(memory.getParent());
-                Files.createFile(memory);
+                DurableFiles.createDirectories(memory.getParent());
+                DurableFiles.write(memory, "");
             }
         } catch (IOException e) {
             LOG.warn("plugins: cannot remember that plugins must be signed: {}", e.toString());

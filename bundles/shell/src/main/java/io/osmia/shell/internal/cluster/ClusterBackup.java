@@ -1,5 +1,6 @@
 package io.osmia.shell.internal.cluster;
 
+import io.osmia.roles.DurableFiles;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
@@ -9,7 +10,6 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -51,7 +51,7 @@ final class ClusterBackup extends SessionCommand {
         try {
             Files.deleteIfExists(part);
             long bytes = write(part);
-            Files.move(part, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            DurableFiles.moveInto(part, target);
             session.out().println(file + ": " + bytes + " bytes");
         } catch (IOException e) {
             throw Failure.refused("cannot write " + file + ": " + e.getClass().getSimpleName() + ": " + e.getMessage());
