@@ -2,6 +2,7 @@ package io.osmia.raft;
 
 import io.osmia.raft.internal.disk.AccessCheck;
 import io.osmia.raft.internal.disk.FormatFile;
+import io.osmia.roles.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -76,7 +77,7 @@ public final class StateDirectory implements AutoCloseable {
             throw new StateException(directory, "is not a directory");
         }
         try {
-            Files.createDirectories(
+            DurableFiles.createDirectories(
                     directory, PosixFilePermissions.asFileAttribute(OWNER));
         } catch (IOException e) {
             throw new StateException(directory, "cannot be made: " + reason(e), e);

@@ -3,7 +3,7 @@ package io.osmia.roles;
 import java.time.Duration;
 
 /**
- * Receives the durations of raft operations, for metrics. Thread-safe; does not block. An OSGi service on every node.
+ * Receives the durations and faults of raft operations, for metrics. Thread-safe; does not block. An OSGi service on every node.
  */
 public interface LogTimings {
 
@@ -15,4 +15,7 @@ public interface LogTimings {
 
     /** The time from the start of a snapshot until it is synced to disk. */
     default void snapshotTaken(Duration time) {}
+
+    /** Ratis has acknowledged entries that are not on this manager's disk, and the reply was replaced by a refusal. */
+    default void falseAcknowledgement() {}
 }

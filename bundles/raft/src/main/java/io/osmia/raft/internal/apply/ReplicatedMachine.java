@@ -1,5 +1,6 @@
 package io.osmia.raft.internal.apply;
 
+import io.osmia.raft.internal.check.GroupFiles;
 import io.osmia.raft.internal.write.PendingEntry;
 import io.osmia.store.StoreMachine;
 import io.osmia.wire.osmia.LogEntry;
@@ -48,6 +49,9 @@ public final class ReplicatedMachine extends BaseStateMachine {
     private final StateChecks checks;
     private final SimpleStateMachineStorage storage = new CachedSnapshotStorage();
 
+    private final GroupFiles files;
+    private final LogSync sync;
+
     /* Guarded by this. */
     private boolean detached;
 
@@ -58,12 +62,15 @@ public final class ReplicatedMachine extends BaseStateMachine {
      * @param events receives all other events; must only queue them, because Ratis holds locks
      */
     public ReplicatedMachine(
+            GroupFiles files,
             StoreMachine machine,
             SnapshotTaker snapshots,
             AppliedProgress progress,
             StateChecks checks,
             Consumer<PendingEntry> applied,
             RaftEvents events) {
+        this.files = files;
+        this.sync = new LogSync(files);
         this.machine = machine;
         this.progress = progress;
         this.checks = checks;
@@ -76,13 +83,37 @@ public final class ReplicatedMachine extends BaseStateMachine {
     public void initialize(RaftServer raftServer, RaftGroupId groupId, RaftStorage raftStorage) throws IOException {
         super.initialize(raftServer, groupId, raftStorage);
         storage.init(raftStorage);
+        sync.opened();
         getLifeCycle().startAndTransition(this::load, IOException.class);
     }
 
+    /** Called by the thread that writes the log, before it syncs entries. */
+    @Override
+    public CompletableFuture<Void> flush(long index) {
+        try {
+            sync.beforeEntries();
+            return CompletableFuture.completedFuture(null);
+        } catch (IOException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    /** Called when a snapshot has arrived completely, before Ratis deletes the log. */
     @Override
     public void pause() {
         getLifeCycle().transition(LifeCycle.State.PAUSING);
+        try {
+            sync.segments();
+            ReceivedSnapshots.keep(files);
+        } catch (IOException e) {
+            throw failed(e);
+        }
         getLifeCycle().transition(LifeCycle.State.PAUSED);
+    }
+
+    private UncheckedIOException failed(IOException cause) {
+        events.logFailed(cause);
+        return new UncheckedIOException(cause);
     }
 
     @Override
@@ -99,8 +130,9 @@ public final class ReplicatedMachine extends BaseStateMachine {
     }
 
     @Override
-    public void close() {
+    public void close() throws IOException {
         getLifeCycle().checkStateAndClose();
+        sync.close();
     }
 
     private void load() throws IOException {
@@ -235,11 +267,18 @@ public final class ReplicatedMachine extends BaseStateMachine {
     /**
      * Called under the member's lock. When an election is won while the member closes, Ratis would begin to lead after the
      * close has ended all leading; the exception prevents that.
+     *
+     * <p>This comes before the member answers a new leader or acts as one, so its term and its own vote are synced here.
      */
     @Override
     public void notifyLeaderChanged(RaftGroupMemberId member, @Nullable RaftPeerId leader) {
         if (member.getPeerId().equals(leader) && !division().getInfo().isAlive()) {
             throw new IllegalStateException("this member closes, and does not lead any more");
+        }
+        try {
+            sync.vote();
+        } catch (IOException e) {
+            throw failed(e);
         }
         events.leaderChanged();
     }

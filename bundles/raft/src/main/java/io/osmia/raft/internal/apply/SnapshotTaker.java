@@ -2,10 +2,10 @@ package io.osmia.raft.internal.apply;
 
 import io.osmia.raft.RaftLimits;
 import io.osmia.raft.StateException;
-import io.osmia.raft.internal.disk.DurableFiles;
 import io.osmia.raft.internal.disk.FreeSpace;
 import io.osmia.raft.internal.seal.SealedWith;
 import io.osmia.raft.internal.seal.Sealer;
+import io.osmia.roles.DurableFiles;
 import io.osmia.roles.LogTimings;
 import io.osmia.store.StoreMachine;
 import io.osmia.store.Table;

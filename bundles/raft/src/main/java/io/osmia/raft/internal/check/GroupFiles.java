@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 
 /**
@@ -33,6 +34,11 @@ public record GroupFiles(Path group) {
     /** The folder of the snapshots. */
     public Path state() {
         return group.resolve("sm");
+    }
+
+    /** The folder in which Ratis receives snapshots, with a folder for each transfer. */
+    public Path incoming() {
+        return group.resolve("tmp");
     }
 
     /** The file with the newest term, and whom this member has voted for in it. */
@@ -79,6 +85,11 @@ public record GroupFiles(Path group) {
 
     public Path snapshot(long term, long index) {
         return state().resolve("snapshot." + term + "_" + index);
+    }
+
+    /** Term and index of the last entry that is in a snapshot. */
+    static TermIndex lastEntry(Path snapshot) {
+        return SimpleStateMachineStorage.getTermIndexFromSnapshotFile(snapshot.toFile());
     }
 
     public static boolean isSnapshot(String name) {

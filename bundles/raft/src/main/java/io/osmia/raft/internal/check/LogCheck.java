@@ -5,12 +5,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Properties;
+import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.protocol.TermIndex;
 
 /**
  * Checks that the log and the snapshots of a raft group are whole (rule 8.2.6), before Ratis opens the folder: that repairs,
@@ -34,12 +36,12 @@ public final class LogCheck {
     /**
      * Reads and checks everything.
      *
-     * @return the torn last record, if there is one
+     * @return the repairs that a crash has made necessary, in their order
      * @throws StateException which file is damaged, and how
      */
-    public Optional<TornTail> run() {
+    public List<Repair> run() {
         if (GroupFiles.files(group.log(), name -> true).stream().allMatch(LogCheck::temporary)) {
-            return Optional.empty();
+            return List.of();
         }
         long term = term();
         checkConfiguration();
@@ -59,14 +61,16 @@ public final class LogCheck {
         return String.valueOf(file.getFileName()).endsWith(".tmp");
     }
 
-    private Optional<TornTail> checkSegments(List<SegmentName> segments, long snapshot, long lastTerm) {
-        Optional<TornTail> torn = Optional.empty();
+    private List<Repair> checkSegments(List<SegmentName> all, TermIndex snapshot, long lastTerm) {
+        List<SegmentName> segments = afterGap(all, snapshot.getIndex());
+        List<Repair> repairs = new ArrayList<>();
         long next = -1;
         long term = 0;
         for (SegmentName segment : segments) {
-            if (next < 0 && segment.first() > snapshot + 1) {
-                throw new StateException(group.log(), "log entries " + (snapshot + 1) + " to " + (segment.first() - 1)
-                        + " are missing: neither in the newest snapshot nor in " + segment.file().getFileName());
+            if (next < 0 && segment.first() > snapshot.getIndex() + 1) {
+                throw new StateException(group.log(), "log entries " + (snapshot.getIndex() + 1) + " to "
+                        + (segment.first() - 1) + " are missing: neither in the newest snapshot nor in "
+                        + segment.file().getFileName());
             }
             if (next >= 0 && segment.first() != next) {
                 throw new StateException(segment.file(), "does not begin with log entry " + next);
@@ -75,17 +79,38 @@ public final class LogCheck {
                 throw new StateException(segment.file(), "is an unfinished segment, but others follow it");
             }
             SegmentCheck check = new SegmentCheck(segment, sealed, term);
-            torn = check.run();
+            check.run().ifPresent(repairs::add);
             next = check.next();
             term = check.term();
+            if (!check.fitsItsName()) {
+                if (segment != segments.getLast() || next == segment.first()) {
+                    throw check.damage("ends after entry " + (next - 1) + ", though its name says " + segment.last());
+                }
+                repairs.add(new Repair.Misnamed(segment.file(), "log_" + segment.first() + "-" + (next - 1)));
+            }
         }
-        last = Math.max(snapshot, next - 1);
         if (term > lastTerm) {
             throw new StateException(
                     group.vote(),
                     "says term " + lastTerm + ", but the log has entries of term " + term);
         }
-        return torn;
+        boolean behind = next <= snapshot.getIndex() || term < snapshot.getTerm();
+        last = behind ? snapshot.getIndex() : next - 1;
+        List<Repair> replaced = all.stream()
+                .limit(behind ? all.size() : all.size() - segments.size())
+                .<Repair>map(segment -> new Repair.Replaced(segment.file()))
+                .toList();
+        return behind ? replaced : Stream.concat(replaced.stream(), repairs.stream()).toList();
+    }
+
+    /** The segments after the last gap that the snapshot covers; all of them when there is no such gap. */
+    private static List<SegmentName> afterGap(List<SegmentName> all, long snapshot) {
+        for (int i = all.size() - 1; i > 0; i--) {
+            if (all.get(i).first() <= snapshot + 1 && all.get(i).first() != all.get(i - 1).last() + 1) {
+                return all.subList(i, all.size());
+            }
+        }
+        return all;
     }
 
     private List<SegmentName> segments() {

@@ -48,6 +48,11 @@ final class SegmentCheck {
         return term;
     }
 
+    /** Whether the segment has as many entries as its name says; valid after {@link #run}. */
+    boolean fitsItsName() {
+        return name.open() || next == name.last() + 1;
+    }
+
     /**
      * Reads and checks the whole segment.
      *
@@ -68,9 +73,6 @@ final class SegmentCheck {
             }
             accept(entry, offset);
             offset = bytes.claimedEnd(offset);
-        }
-        if (!name.open() && next != name.last() + 1) {
-            throw damage("ends after entry " + (next - 1) + ", though its name says " + name.last());
         }
         return Optional.empty();
     }
@@ -105,7 +107,7 @@ final class SegmentCheck {
         }
     }
 
-    private StateException damage(String why) {
+    StateException damage(String why) {
         return new StateException(name.file(), why + "; restore the state directory from a backup, or join anew");
     }
 }

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.apache.ratis.io.MD5Hash;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.util.MD5FileUtil;
 
 /** Checks the newest snapshot, from which a start loads the store. */
@@ -26,12 +27,12 @@ final class SnapshotCheck {
     /**
      * Verifies the checksum and the key version of the newest snapshot.
      *
-     * @return index of the last entry in the newest snapshot; -1 when there is none
+     * @return the last entry in the newest snapshot; of index -1 when there is none
      */
-    long run() {
+    TermIndex run() {
         Optional<Path> newest = group.newestSnapshot();
         newest.ifPresent(this::requireIntact);
-        return newest.map(GroupFiles::index).orElse(-1L);
+        return newest.map(GroupFiles::lastEntry).orElse(TermIndex.valueOf(0, -1));
     }
 
     private void requireIntact(Path snapshot) {

@@ -1,6 +1,5 @@
 package io.osmia.raft.internal.check;
 
-import io.osmia.raft.StateException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -13,15 +12,19 @@ import java.nio.file.StandardOpenOption;
  * @param offset where the record begins
  * @param length size of the file
  */
-public record TornTail(Path file, long offset, long length) {
+public record TornTail(Path file, long offset, long length) implements Repair {
 
-    /** Cuts the record off. */
-    public void cut() {
+    @Override
+    public String description() {
+        return "the last record, from byte " + offset + " on, was not wholly written before a crash; it was never"
+                + " acknowledged and is cut off";
+    }
+
+    @Override
+    public void apply() throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             channel.truncate(offset);
             channel.force(true);
-        } catch (IOException e) {
-            throw new StateException(file, "its torn last record cannot be cut off: " + e.getMessage(), e);
         }
     }
 }

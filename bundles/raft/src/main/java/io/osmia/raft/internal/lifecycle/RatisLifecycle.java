@@ -122,6 +122,7 @@ public final class RatisLifecycle {
     private void open() throws IOException {
         int number = instances.next();
         ReplicatedMachine ratis = new ReplicatedMachine(
+                directory.files(),
                 machine,
                 snapshots,
                 progress,

@@ -89,6 +89,9 @@ final class RaftSettings {
         // Pauses after failed appends, each with its number of attempts; up to 5 s by default. After a pause that is longer than the
         // heartbeat interval Ratis sends only a heartbeat, which never finds the end of a log that is shorter than it remembers.
         RaftServerConfigKeys.Log.Appender.setRetryPolicy(p, "1ms,10, 100ms,1000000000");
+        // With this, a follower queues batches outside its log, and acknowledges a longer repetition of one without writing it.
+        // MemberRequests orders the requests instead; RatisFaultsTest tells when Ratis is mended.
+        RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(p, false);
         RaftServerConfigKeys.Log.Appender.setInstallSnapshotEnabled(p, true);
         RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(p, SizeInBytes.valueOf(1L << 20));
         // More than the number of chunks of a snapshot. At this limit Ratis waits for answers, and would wait for ever

@@ -120,8 +120,7 @@ public final class RatisServer {
         if (transport == null) {
             return new RatisServer(builder.build(), threads, group, self, null, owner.failed());
         }
-        builder.setParameters(
-                TlsTransport.parameters(transport.credentials(), config.excluded(), owner.readIndex()));
+        builder.setParameters(TlsTransport.parameters(transport.credentials(), config, owner.readIndex()));
         Peers peers = new Peers(transport.credentials(), config.excluded(), PATIENCE_MILLIS);
         return new RatisServer(builder.build(), threads, group, self, peers, owner.failed());
     }

@@ -6,8 +6,7 @@ import io.osmia.raft.RaftIdentity;
 import io.osmia.raft.StateException;
 import io.osmia.raft.internal.check.GroupFiles;
 import io.osmia.raft.internal.check.LogCheck;
-import io.osmia.raft.internal.check.TornTail;
-import io.osmia.raft.internal.disk.DurableFiles;
+import io.osmia.raft.internal.check.Repair;
 import io.osmia.raft.internal.disk.GroupIds;
 import io.osmia.raft.internal.disk.IdentityFile;
 import io.osmia.raft.internal.disk.PeerName;
@@ -17,6 +16,7 @@ import io.osmia.raft.internal.seal.FirstKey;
 import io.osmia.raft.internal.seal.KeyCheck;
 import io.osmia.raft.internal.seal.Resealing;
 import io.osmia.raft.internal.seal.Sealer;
+import io.osmia.roles.DurableFiles;
 import io.osmia.text.HostPort;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,7 +45,7 @@ public final class GroupStorage {
     }
 
     /**
-     * Checks the existing files, or creates the folder for a new member. Cuts off a torn last record, and seals files
+     * Checks the existing files, or creates the folder for a new member. Repairs the traces of a crash, and seals files
      * that are still in clear text.
      *
      * @throws StateException when the node must not start from these files
@@ -81,7 +81,7 @@ public final class GroupStorage {
                     + config.identity().nodeId() + " is a manager already; restore it from a backup, or join anew");
         }
         try {
-            Files.createDirectories(
+            DurableFiles.createDirectories(
                     raft, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         } catch (IOException e) {
             throw new StateException(raft, "cannot be made: " + e.getMessage(), e);
@@ -156,7 +156,7 @@ public final class GroupStorage {
         }
     }
 
-    /** Checks the log and the snapshots. Cuts off a torn last record, and logs that. */
+    /** Checks the log and the snapshots. Repairs the traces of a crash, and logs that. */
     public void check() {
         Path group = group();
         for (Path other : groups()) {
@@ -166,16 +166,16 @@ public final class GroupStorage {
             }
         }
         LogCheck log = new LogCheck(group, config.logKeys() != null);
-        Optional<TornTail> tail = log.run();
+        List<Repair> repairs = log.run();
         requireWhole(log.last());
-        tail.ifPresent(torn -> {
-            LOG.warn(
-                    "raft: {}: the last record, from byte {} on, was not wholly written before a crash; it was never"
-                            + " acknowledged and is cut off",
-                    torn.file(),
-                    torn.offset());
-            torn.cut();
-        });
+        for (Repair repair : repairs) {
+            LOG.warn("raft: {}: {}", repair.file(), repair.description());
+            try {
+                repair.apply();
+            } catch (IOException e) {
+                throw new StateException(repair.file(), "cannot be repaired: " + e.getMessage(), e);
+            }
+        }
     }
 
     /** Index of an entry that was certainly in the log; negative when none is known. */
@@ -226,10 +226,7 @@ public final class GroupStorage {
             if (newestMembers().getIndex() > last) {
                 // Ratis goes by the configuration with the highest index, and would ignore the one that names this manager
                 // alone.
-                DurableFiles.write(
-                        files().members(),
-                        files().members().getFileName() + ".tmp",
-                        newestMembers().toBuilder().setIndex(last).build().toByteArray());
+                DurableFiles.write(files().members(), newestMembers().toBuilder().setIndex(last).build().toByteArray());
             }
             ReachedFile.of(config.stateDir()).write(last);
         } catch (IOException e) {

@@ -4,10 +4,10 @@ import io.osmia.raft.Backup;
 import io.osmia.raft.RaftIdentity;
 import io.osmia.raft.StateException;
 import io.osmia.raft.internal.check.GroupFiles;
-import io.osmia.raft.internal.disk.DurableFiles;
 import io.osmia.raft.internal.disk.GroupIds;
 import io.osmia.raft.internal.disk.IdentityFile;
 import io.osmia.raft.internal.disk.RaftFolder;
+import io.osmia.roles.DurableFiles;
 import io.osmia.roles.LogKeys;
 import io.osmia.store.StoreMachine;
 import java.io.BufferedOutputStream;
@@ -15,7 +15,6 @@ import java.io.DataOutputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.apache.ratis.util.MD5FileUtil;
@@ -53,7 +52,7 @@ public final class RestoredGroup {
     }
 
     private static void folder(Path path) throws IOException {
-        Files.createDirectories(
+        DurableFiles.createDirectories(
                 path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     }
 

@@ -1,7 +1,9 @@
 package io.osmia.raft.internal.transport;
 
 import io.osmia.raft.Exclusion;
+import io.osmia.raft.RaftConfig;
 import io.osmia.roles.Credentials;
+import io.osmia.roles.LogTimings;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -33,7 +35,8 @@ public final class TlsTransport implements RpcType {
      * @param readIndex the read index of this member, for others that ask
      */
     private record Access(
-            Credentials credentials, Exclusion excluded, Supplier<CompletableFuture<Long>> readIndex) {
+            Credentials credentials, Exclusion excluded, Supplier<CompletableFuture<Long>> readIndex,
+            LogTimings metrics) {
 
         ManagerGate gate() {
             return new ManagerGate(credentials, excluded);
@@ -46,9 +49,9 @@ public final class TlsTransport implements RpcType {
      * @param readIndex the read index, when this member leads; fails otherwise
      */
     public static Parameters parameters(
-            Credentials credentials, Exclusion excluded, Supplier<CompletableFuture<Long>> readIndex) {
+            Credentials credentials, RaftConfig config, Supplier<CompletableFuture<Long>> readIndex) {
         Parameters parameters = new Parameters();
-        parameters.put(ACCESS, new Access(credentials, excluded, readIndex), Access.class);
+        parameters.put(ACCESS, new Access(credentials, config.excluded(), readIndex, config.timings()), Access.class);
         return parameters;
     }
 
@@ -82,7 +85,7 @@ public final class TlsTransport implements RpcType {
             ManagerGate gate = access.gate();
             SslContext accepting = UnresumedTls.server(access.credentials(), gate);
             return GrpcServicesImpl.newBuilder()
-                    .setServer(server)
+                    .setServer(MemberRequests.before(server, access.metrics()))
                     .setCustomizer((builder, types) -> hardened(builder, gate, accepting)
                             .addService(MemberCalls.service(server, access.readIndex(), appenders)))
                     .setServerSslContextForServer(accepting)

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.osmia.raft.MemoryKeys;
 import io.osmia.raft.MissingKey;
 import io.osmia.raft.RaftLimits;
+import io.osmia.raft.internal.check.GroupFiles;
 import io.osmia.raft.internal.disk.FreeSpace;
 import io.osmia.raft.internal.lifecycle.LifecycleEvent;
 import io.osmia.raft.internal.seal.Sealer;
@@ -15,6 +16,7 @@ import io.osmia.store.Table;
 import io.osmia.wire.osmia.LogEntry;
 import io.osmia.wire.osmia.Transaction;
 import io.osmia.wire.swarmkit.Node;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +39,7 @@ class ReplicatedMachineTest {
         Sealer sealer = new Sealer("cluster1", keys, MissingKey.NOBODY);
         FreeSpace space = new FreeSpace(() -> 1L << 40, System::nanoTime, 0);
         return new ReplicatedMachine(
+                new GroupFiles(Path.of("unused")),
                 store,
                 new SnapshotTaker(store, sealer, space, RaftLimits.DEFAULT, index -> {}, LogTimings.NOBODY),
                 new AppliedProgress(store),

@@ -60,6 +60,7 @@ class ClosingLeaderTest {
         Sealer sealer = new Sealer("cluster1", MemoryKeys.first(), MissingKey.NOBODY);
         FreeSpace space = new FreeSpace(() -> 1L << 40, System::nanoTime, 0);
         machine = new ReplicatedMachine(
+                new GroupStorage(config).files(),
                 store,
                 new SnapshotTaker(store, sealer, space, RaftLimits.DEFAULT, index -> {}, LogTimings.NOBODY),
                 new AppliedProgress(store),
