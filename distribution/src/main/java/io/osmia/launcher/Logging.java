@@ -21,7 +21,7 @@ final class Logging {
      */
     private static final Map<String, Level> QUIET = Map.of(
             "com.github.dockerjava", Level.WARNING,
-            "org.apache.ratis", Level.SEVERE,
+            RatisWarnings.RATIS, Level.WARNING,
             "org.apache.felix", Level.WARNING,
             "org.apache.sshd", Level.WARNING,
             "org.bouncycastle", Level.WARNING,
@@ -45,6 +45,9 @@ final class Logging {
         Handler handler = new ConsoleHandler();
         handler.setLevel(Level.ALL);
         handler.setFormatter(new LogFormat(Terminal.isStandardError()));
+        if (least != Level.FINE) {
+            handler.setFilter(new RatisWarnings());
+        }
         Logger root = Logger.getLogger("");
         for (Handler former : root.getHandlers()) {
             root.removeHandler(former);
