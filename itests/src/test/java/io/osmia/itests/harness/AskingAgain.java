@@ -30,10 +30,21 @@ public final class AskingAgain {
 
     /** Runs a command until it succeeds; returns its result. */
     public static Distribution.Result cli(Node asked, String... words) {
-        return new AskingAgain().ask(
+        return new AskingAgain().run(asked, words);
+    }
+
+    private Distribution.Result run(Node asked, String... words) {
+        return ask(
                 String.join(" ", words) + " at " + asked.stateDir(),
                 () -> asked.cli(words),
                 result -> result.code() == 0 ? "" : result.code() + " " + result.err());
+    }
+
+    /** The same for a command that may have had its effect before. */
+    public static void ensure(Node asked, String... words) {
+        AskingAgain client = new AskingAgain();
+        client.told = true;
+        client.run(asked, words);
     }
 
     /** Makes a call that creates a named object. */

@@ -137,6 +137,16 @@ public final class Cluster implements AutoCloseable {
         seats.replaceAll((name, seat) -> seat.equals(before) ? after : seat);
     }
 
+    /**
+     * Makes room for a relay before the node's raft port: from its next start on the node listens at the given port. Returns the port
+     * at which the relay gets the connections of the other nodes.
+     */
+    public int moveRaftPort(Node node, int port) {
+        int former = seat(node).raftPort;
+        node.withoutFlag("--listen-raft-api", "127.0.0.1:" + former).flag("--listen-raft-api", "127.0.0.1:" + port);
+        return former;
+    }
+
     public Node node(String name) {
         return seat(name).node;
     }

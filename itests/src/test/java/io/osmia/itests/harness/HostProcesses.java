@@ -70,7 +70,10 @@ public final class HostProcesses {
 
     /** All processes of this node's tasks, including supervisors. */
     public static List<ProcessHandle> of(Path stateDir) throws IOException {
-        List<ProcessHandle> found = new ArrayList<>();
+        return of(stateDir, tasks(stateDir));
+    }
+
+    private static List<String> tasks(Path stateDir) throws IOException {
         List<String> ids = new ArrayList<>();
         Path tasks = stateDir.resolve("worker/process/tasks");
         if (Files.isDirectory(tasks)) {
@@ -78,6 +81,11 @@ public final class HostProcesses {
                 folders.forEach(f -> ids.add(f.getFileName().toString()));
             }
         }
+        return ids;
+    }
+
+    private static List<ProcessHandle> of(Path stateDir, List<String> ids) {
+        List<ProcessHandle> found = new ArrayList<>();
         for (ProcessHandle process : ProcessHandle.allProcesses().toList()) {
             String environment = read(process.pid(), "environ");
             String command = read(process.pid(), "cmdline");
@@ -100,8 +108,13 @@ public final class HostProcesses {
 
     /** Kills the processes and waits until they have ended, so that they do not write files any more. */
     public static void killAll(Path stateDir) throws IOException {
+        killAll(stateDir, tasks(stateDir));
+    }
+
+    /** The same for the tasks with these ids, without reading the state directory. */
+    public static void killAll(Path stateDir, List<String> ids) {
         List<Identity> killed = new ArrayList<>();
-        for (ProcessHandle process : of(stateDir)) {
+        for (ProcessHandle process : of(stateDir, ids)) {
             killed.add(new Identity(process.pid(), startOf(process.pid())));
             process.destroyForcibly();
         }

@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.MethodDescriptor;
+import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.stub.ClientCalls;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -26,12 +27,13 @@ public final class RawCalls {
 
     /** A call with any bytes as request. */
     public byte[] call(String method, byte[] request) {
-        MethodDescriptor<byte[], byte[]> raw = MethodDescriptor.newBuilder(new Bytes(), new Bytes())
-                .setType(MethodDescriptor.MethodType.UNARY)
-                .setFullMethodName(method)
-                .build();
         CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(60, TimeUnit.SECONDS);
-        return ClientCalls.blockingUnaryCall(channel, raw, options, request);
+        return ClientCalls.blockingUnaryCall(channel, method(method, MethodType.UNARY), options, request);
+    }
+
+    /** A method whose messages are bytes. */
+    public static MethodDescriptor<byte[], byte[]> method(String name, MethodType type) {
+        return MethodDescriptor.newBuilder(new Bytes(), new Bytes()).setType(type).setFullMethodName(name).build();
     }
 
     private static final class Bytes implements MethodDescriptor.Marshaller<byte[]> {

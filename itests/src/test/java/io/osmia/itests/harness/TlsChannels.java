@@ -7,6 +7,8 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
@@ -38,6 +40,15 @@ public final class TlsChannels implements AutoCloseable {
 
     public ManagedChannel as(String certificatePem, String keyPem, String address) throws IOException {
         return open(address, client().keyManager(stream(certificatePem), stream(keyPem)));
+    }
+
+    /** TLS for a server that shows this node's certificate, and demands any certificate of its clients. */
+    public static SslContext server(Node node) throws IOException {
+        return GrpcSslContexts.configure(
+                SslContextBuilder.forServer(stream(certificatePem(node)), stream(keyPem(node))), SslProvider.JDK)
+                .trustManager(InsecureTrustManagerFactory.INSTANCE)
+                .clientAuth(ClientAuth.REQUIRE)
+                .build();
     }
 
     private static SslContextBuilder client() {

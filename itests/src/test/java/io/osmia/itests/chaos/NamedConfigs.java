@@ -1,4 +1,4 @@
-package io.osmia.itests.cluster;
+package io.osmia.itests.chaos;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Status;

@@ -1,4 +1,4 @@
-package io.osmia.itests.cluster;
+package io.osmia.itests.chaos;
 
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.history.History;
@@ -16,6 +16,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import org.awaitility.Awaitility;
 
 /** Clients that create, read, update and remove configs through random managers until they are closed. */
@@ -25,6 +26,7 @@ final class Clients implements AutoCloseable {
 
     private final List<Node> managers;
     private final History history;
+    private final BooleanSupplier calm;
     private final Set<String> names = new ConcurrentSkipListSet<>();
     private final Set<String> lasting = new ConcurrentSkipListSet<>();
     private final AtomicLong values = new AtomicLong();
@@ -33,7 +35,9 @@ final class Clients implements AutoCloseable {
     private volatile List<String> current = List.of();
     private volatile boolean over;
 
-    Clients(List<Node> managers, History history) {
+    /** @param calm whether the clients make long pauses, to leave the processors to a node that starts */
+    Clients(List<Node> managers, History history, BooleanSupplier calm) {
+        this.calm = calm;
         this.managers = managers;
         this.history = history;
     }
@@ -54,6 +58,7 @@ final class Clients implements AutoCloseable {
     private void run(int client, Random random) {
         NamedConfigs configs = new NamedConfigs(client, history, values, PATIENCE);
         for (long i = 0; !over; i++) {
+            Round.pass(Duration.ofMillis(random.nextInt(calm.getAsBoolean() ? 1_000 : 40)));
             Node manager = managers.get(random.nextInt(managers.size()));
             List<String> some = current;
             String name = some.get(random.nextInt(some.size()));

@@ -1,0 +1,249 @@
+package io.osmia.itests.chaos;
+
+import io.osmia.itests.harness.AskingAgain;
+import io.osmia.itests.harness.Proxy.Fate;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** One round of chaos: the cluster is in some situation, some machine is slow, and a blow falls. Then all is mended. */
+final class Round {
+
+    enum Situation {
+        STEADY,
+        /** A follower returns, and gets the entries that it has missed. */
+        CATCH_UP,
+        /** A follower returns, and gets a snapshot. */
+        SNAPSHOT,
+        /** The leader was killed. */
+        ELECTION,
+        /** A new unlock key causes a new log key. */
+        KEY_ROTATION,
+        /** The spare machine is promoted or demoted. */
+        MEMBERSHIP,
+        /** The spare machine replaces its tasks. */
+        NEW_TASKS
+    }
+
+    enum Slowness {
+        DISK,
+        STUTTER,
+        DELAY_IN,
+        DELAY_OUT,
+        REPETITIONS
+    }
+
+    enum Blow {
+        KILL,
+        POWER_CUT,
+        POWER_CUT_WITH_NAMES,
+        POWER_CUT_OF_ALL,
+        FREEZE,
+        CONNECTIONS_CLOSED,
+        CABLE_PULLED,
+        NOTHING_GETS_IN,
+        NOTHING_GETS_OUT
+    }
+
+    /** @param atLeader whether the blow falls on the leader, and not on the slow machine that the situation is about */
+    record Plan(Situation situation, Set<Slowness> slowness, Blow blow, boolean atLeader) {
+
+        static Plan of(Random random) {
+            Situation situation = any(allowed(Situation.class, "osmia.chaos.situations"), random);
+            Set<Slowness> slowness = EnumSet.allOf(Slowness.class);
+            slowness.removeIf(one -> random.nextBoolean());
+            Blow blow = any(allowed(Blow.class, "osmia.chaos.blows"), random);
+            // With all managers locked, none could tell the unlock key.
+            boolean locksOut = situation == Situation.KEY_ROTATION && blow == Blow.POWER_CUT_OF_ALL;
+            return new Plan(situation, slowness, locksOut ? Blow.POWER_CUT : blow, random.nextInt(3) == 0);
+        }
+
+        /** The constants that a system property names, with commas between them; all by default. */
+        private static <E extends Enum<E>> List<E> allowed(Class<E> type, String property) {
+            String names = System.getProperty(property, "");
+            return names.isEmpty() ? List.of(type.getEnumConstants())
+                    : Stream.of(names.split(",")).map(name -> Enum.valueOf(type, name)).toList();
+        }
+    }
+
+    /** The service whose tasks the spare machine runs. */
+    static final String SERVICE = "replaced";
+
+    /** A kill or a power cut falls in place of one of the next so many syncs, renames, creations and deletions. */
+    private static final int STEPS = 14;
+
+    private final ChaosCluster chaos;
+    private final Plan plan;
+    private final Random random;
+    private final Machine leader;
+    private final Machine subject;
+    private String @Nullable [] command;
+
+    Round(ChaosCluster chaos, Plan plan, Random random) {
+        this.chaos = chaos;
+        this.plan = plan;
+        this.random = random;
+        leader = chaos.leader();
+        subject = switch (plan.situation()) {
+            case MEMBERSHIP, NEW_TASKS -> chaos.spare();
+            default -> any(chaos.members().stream().filter(member -> member != leader).toList(), random);
+        };
+    }
+
+    private static <T> T any(List<T> some, Random random) {
+        return some.get(random.nextInt(some.size()));
+    }
+
+    void run() throws IOException, InterruptedException {
+        CompletableFuture<?> asked = begin();
+        strike(plan.atLeader() && !leader.hasEnded() ? leader : subject);
+        for (Machine machine : chaos.machines()) {
+            machine.heal();
+        }
+        for (Machine machine : chaos.machines()) {
+            chaos.restart(machine);
+        }
+        asked.join();
+        finish();
+    }
+
+    /** Brings the situation about, and returns when it is under way; a command may still wait for its answer. */
+    private CompletableFuture<?> begin() throws IOException, InterruptedException {
+        switch (plan.situation()) {
+            case STEADY -> slowDown();
+            case CATCH_UP -> {
+                subject.end(Machine.Ending.KILL);
+                pass(Duration.ofMillis(random.nextInt(1_000)));
+                bringBack(subject.appendReplies);
+                pass(Duration.ofMillis(random.nextInt(1_500)));
+            }
+            case SNAPSHOT -> {
+                subject.end(Machine.Ending.KILL);
+                chaos.purgeBeyond(chaos.leader().node.managerStatus().getAppliedIndex() + 10);
+                bringBack(subject.snapshotChunks);
+            }
+            case ELECTION -> {
+                slowDown();
+                leader.end(Machine.Ending.KILL);
+                pass(Duration.ofMillis(random.nextInt(1_000)));
+            }
+            case KEY_ROTATION -> command = new String[] {"cluster", "update", "--autolock"};
+            case MEMBERSHIP -> command = chaos.swapSparesRole();
+            case NEW_TASKS -> command = new String[] {"service", "update", "--force", SERVICE};
+        }
+        if (command == null) {
+            return CompletableFuture.completedFuture(null);
+        }
+        slowDown();
+        CompletableFuture<?> asked =
+                CompletableFuture.runAsync(() -> leader.node.cli(command), Thread::startVirtualThread);
+        pass(Duration.ofMillis(random.nextInt(plan.situation() == Situation.MEMBERSHIP ? 3_000 : 500)));
+        return asked;
+    }
+
+    /** Restarts the subject, and waits for its first messages of some kind. */
+    private void bringBack(AtomicLong messages) throws IOException, InterruptedException {
+        subject.node.kill();
+        long replies = subject.appendReplies.get();
+        long before = messages.get();
+        // Held messages let the slowness begin with the catch-up, so that it does not prolong the start.
+        subject.incoming.hold();
+        chaos.restart(subject);
+        ChaosCluster.await(subject + " has its raft port", subject::listens);
+        subject.hasStarted();
+        pass(Duration.ofSeconds(1));
+        slowDown();
+        subject.incoming.release();
+        ChaosCluster.await(subject + " is reached",
+                () -> subject.appendReplies.get() > replies && messages.get() > before);
+    }
+
+    private void slowDown() {
+        for (Slowness slowness : plan.slowness()) {
+            switch (slowness) {
+                case DISK -> subject.disk.syncTime(Duration.ofMillis(20 + random.nextInt(200)));
+                case STUTTER -> subject.stutter(random.nextLong());
+                case DELAY_IN -> subject.incoming.delay(1 + random.nextInt(400));
+                case DELAY_OUT -> subject.outgoing.delay(1 + random.nextInt(400));
+                case REPETITIONS -> List.of(subject.incoming, subject.outgoing).forEach(Traffic::repeat);
+            }
+        }
+    }
+
+    private void strike(Machine victim) {
+        Duration time = Duration.ofMillis(1_000 + random.nextInt(2_000));
+        switch (plan.blow()) {
+            case KILL -> endAtSomeStep(victim, List.of(victim), Machine.Ending.KILL);
+            case POWER_CUT -> endAtSomeStep(victim, List.of(victim), Machine.Ending.POWER_CUT);
+            case POWER_CUT_WITH_NAMES -> endAtSomeStep(victim, List.of(victim), Machine.Ending.POWER_CUT_WITH_NAMES);
+            case POWER_CUT_OF_ALL -> endAtSomeStep(victim, chaos.machines(), Machine.Ending.POWER_CUT);
+            case FREEZE -> victim.freeze(time);
+            case CONNECTIONS_CLOSED -> cut(victim, Fate.CLOSE, time);
+            case CABLE_PULLED -> cut(victim, Fate.HOLD, time);
+            case NOTHING_GETS_IN -> hold(victim.incoming, time);
+            case NOTHING_GETS_OUT -> hold(victim.outgoing, time);
+        }
+    }
+
+    private void endAtSomeStep(Machine first, List<Machine> all, Machine.Ending how) {
+        CompletableFuture<Boolean> ended = new CompletableFuture<>();
+        first.disk.interruptAt(1 + random.nextInt(STEPS), () -> {
+            first.end(how);
+            ended.complete(true);
+        });
+        // An idle disk may not take so many steps.
+        ended.completeOnTimeout(false, 4, TimeUnit.SECONDS).join();
+        first.disk.interruptNow();
+        all.forEach(machine -> machine.end(how));
+    }
+
+    private void cut(Machine victim, Fate how, Duration time) {
+        chaos.cluster.cut(victim.node, how);
+        pass(time);
+        chaos.cluster.heal(victim.node);
+    }
+
+    private static void hold(Traffic traffic, Duration time) {
+        traffic.hold();
+        pass(time);
+    }
+
+    /** Completes the command, which the blow may have prevented, and waits for a healthy cluster. */
+    private void finish() {
+        switch (plan.situation()) {
+            case KEY_ROTATION -> {
+                setAutolock(true);
+                setAutolock(false);
+            }
+            case MEMBERSHIP -> AskingAgain.ensure(chaos.cluster.anyManager(), command);
+            default -> {}
+        }
+        chaos.awaitHealthy();
+    }
+
+    private void setAutolock(boolean on) {
+        AskingAgain.ensure(chaos.cluster.anyManager(), "cluster", "update", "--autolock=" + on);
+        for (Machine member : chaos.members()) {
+            ChaosCluster.await(member + " is locked: " + on, () -> member.isLocked() == on);
+        }
+    }
+
+    /** Waits for the length of a disturbance; there is no condition to wait for. */
+    static void pass(Duration time) {
+        new CompletableFuture<Boolean>().completeOnTimeout(true, time.toMillis(), TimeUnit.MILLISECONDS).join();
+    }
+
+    @Override
+    public String toString() {
+        return plan.situation() + " of " + subject + " with " + plan.slowness() + ", " + plan.blow()
+                + (plan.atLeader() ? " at the leader " + leader : "");
+    }
+}
