@@ -24,6 +24,8 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.MetadataProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.util.MD5FileUtil;
 import org.junit.jupiter.api.AfterEach;
@@ -180,13 +182,28 @@ class FollowerTest {
         assertThat(follower.members()).extracting(Member::nodeId).contains("fourth");
     }
 
+    /** Without members Ratis would end at the next election timeout, and the node would delete its log. */
     @Test
-    void aTransferThatWasBrokenOffLeavesNoFile() throws IOException {
+    void theMembersThatCameWithASnapshotStayDuringTheCatchUp() throws IOException {
         disk.close();
-        InstallSnapshotRequestProto.Builder part = leader.snapshot(at(1, 3), emptyStore());
+        port.send(leader.snapshot(at(1, 3), emptyStore()).setLastRaftConfigurationLogEntryProto(leader.entry(7)));
+
+        store(leader.heartbeat().setPreviousLog(at(1, 3)).addEntries(
+                LogEntryProto.newBuilder().setTerm(1).setIndex(4)
+                        .setMetadataEntry(MetadataProto.getDefaultInstance())));
+
+        assertThat(follower.members()).extracting(Member::nodeId).containsExactlyInAnyOrder("leader", "rival", NAME);
+    }
+
+    @Test
+    void aTransferThatWasBrokenOffLeavesNoTrace() throws IOException {
+        store(leader.append(0, 0));
+        InstallSnapshotRequestProto.Builder part = leader.snapshot(at(1, 3), emptyStore())
+                .setLastRaftConfigurationLogEntryProto(leader.entry(2, "d.fourth"));
         part.getSnapshotChunkBuilder().setDone(false).getFileChunksBuilder(0).setDone(false);
         port.send(part);
         assertThat(files.incoming()).isNotEmptyDirectory();
+        assertThat(follower.members()).hasSize(3);
 
         port.send(leader.snapshot(at(1, 5), emptyStore()));
 

@@ -148,7 +148,11 @@ class ChaosIT {
     private static void assertNoFault(ChaosCluster chaos) throws IOException {
         assertThat(chaos.rules.broken()).as("broken rules").isEmpty();
         for (Machine machine : chaos.machines()) {
-            assertThat(machine.node.logText().lines().filter(FAULTS.asPredicate())).as("log of %s", machine).isEmpty();
+            String log = machine.node.logText();
+            assertThat(log.lines().filter(FAULTS.asPredicate())).as("log of %s", machine).isEmpty();
+            assertThat(machine != chaos.spare() && log.contains("was removed from the raft group"))
+                    .as("%s has deleted its raft log", machine)
+                    .isFalse();
         }
     }
 

@@ -78,7 +78,7 @@ final class Round {
     static final String SERVICE = "replaced";
 
     /** A kill or a power cut falls in place of one of the next so many syncs, renames, creations and deletions. */
-    private static final int STEPS = 14;
+    private static final int STEPS = 24;
 
     private final ChaosCluster chaos;
     private final Plan plan;

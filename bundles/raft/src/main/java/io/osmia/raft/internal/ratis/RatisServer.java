@@ -3,6 +3,7 @@ package io.osmia.raft.internal.ratis;
 import io.osmia.raft.RaftConfig;
 import io.osmia.raft.internal.apply.ReplicatedMachine;
 import io.osmia.raft.internal.apply.ReplicatedMachine.OwnEntry;
+import io.osmia.raft.internal.check.GroupFiles;
 import io.osmia.raft.internal.disk.GroupIds;
 import io.osmia.raft.internal.disk.IdentityFile;
 import io.osmia.raft.internal.disk.PeerName;
@@ -12,6 +13,7 @@ import io.osmia.raft.internal.transport.Peers;
 import io.osmia.raft.internal.transport.TlsTransport;
 import io.osmia.raft.internal.write.PendingEntry;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
@@ -113,7 +115,7 @@ public final class RatisServer {
         RaftServer.Builder builder = RaftServer.newBuilder()
                 .setServerId(self)
                 .setThreadGroup(threads.group())
-                .setGroup(RaftGroup.valueOf(group, founders(config)))
+                .setGroup(RaftGroup.valueOf(group, founders(config, group)))
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .setStateMachine(machine)
                 .setProperties(properties(config, transport));
@@ -125,9 +127,12 @@ public final class RatisServer {
         return new RatisServer(builder.build(), threads, group, self, peers, owner.failed());
     }
 
-    /** The members that a new group begins with. Ratis ignores them when there is a log on disk. */
-    private static List<RaftPeer> founders(RaftConfig config) {
-        return IdentityFile.of(config.stateDir()).founder() ? List.of(OnlyMember.of(config)) : List.of();
+    /** The members that a new group begins with. An older group has none: Ratis could fall back to them, and elect a founder alone. */
+    private static List<RaftPeer> founders(RaftConfig config, RaftGroupId group) {
+        GroupFiles files = new GroupFiles(RaftFolder.of(config.stateDir()).resolve(group.getUuid().toString()));
+        return IdentityFile.of(config.stateDir()).founder() && !Files.exists(files.members())
+                ? List.of(OnlyMember.of(config))
+                : List.of();
     }
 
     private static RaftProperties properties(RaftConfig config, @Nullable Transport transport) {

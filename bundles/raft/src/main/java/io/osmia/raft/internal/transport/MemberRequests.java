@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * <li>A request is checked and its entries enter the log in one step, so that no vote or snapshot comes between the two.
  * <li>Entries are acknowledged only when the log has them and is synced that far; a vote only when its folder is synced.
  * <li>A repeated or late request changes nothing.
- * <li>A snapshot replaces the whole log, unless the log has the snapshot's last entry.
+ * <li>A snapshot replaces the whole log, unless the log has the snapshot's last entry. The members change only with it.
  * </ul>
  *
  * <p>Thread-safe. Requests enter Ratis one at a time, but do not wait for each other's syncs.
@@ -185,21 +185,32 @@ final class MemberRequests {
                 // With a snapshot Ratis drops the writes that still wait for the disk, and never answers their requests.
                 await(log, () -> log.getFlushIndex() >= log.getNextIndex() - 1);
             }
-            if (heartbeat(request) != AppendResult.INCONSISTENCY || log.getLastCommittedIndex() >= last) {
-                // Ratis installs nothing now, but would take over the request's list of members.
-                return server.installSnapshot(request.toBuilder().clearLastRaftConfigurationLogEntryProto().build());
-            }
-            if (chunk.getRequestIndex() == 0) {
+            boolean needed = heartbeat(request) == AppendResult.INCONSISTENCY && log.getLastCommittedIndex() < last;
+            if (needed && chunk.getRequestIndex() == 0) {
                 ReceivedSnapshots.deleteUnfinished(files(member));
             }
-            if (chunk.getDone() && log.getNextIndex() > last) {
+            if (!needed || !chunk.getDone()) {
+                // Ratis would forget its members for a moment, and then take over those of the request.
+                return server.installSnapshot(request.toBuilder().clearLastRaftConfigurationLogEntryProto().build());
+            }
+            if (log.getNextIndex() > last) {
                 // A log that is longer than the snapshot would stay, with entries that were never committed.
                 CompletableFuture<Long> cut = log.truncate(last);
                 await(log, cut::isDone);
                 cut.join();
             }
-            return server.installSnapshot(request);
+            return server.installSnapshot(withMembersAt(last, request));
         }
+    }
+
+    /**
+     * The leader sends its present members with the index of their entry. Ratis would forget them with the first entries before that
+     * index, and a member that knows of no members takes itself for removed.
+     */
+    private static InstallSnapshotRequestProto withMembersAt(long index, InstallSnapshotRequestProto request) {
+        InstallSnapshotRequestProto.Builder changed = request.toBuilder();
+        changed.getLastRaftConfigurationLogEntryProtoBuilder().setIndex(index);
+        return changed.build();
     }
 
     /**
