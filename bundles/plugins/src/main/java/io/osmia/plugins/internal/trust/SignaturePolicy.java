@@ -1,5 +1,7 @@
 package io.osmia.plugins.internal.trust;
 
+import static java.util.Objects.requireNonNull;
+
 import io.osmia.roles.DurableFiles;
 import io.osmia.roles.PluginPolicy;
 import java.io.IOException;
@@ -53,7 +55,7 @@ public record SignaturePolicy(boolean always, Supplier<Optional<PluginPolicy>> c
             if (!signed) {
                 DurableFiles.delete(memory);
             } else if (!Files.exists(memory)) {
-                DurableFiles.createDirectories(memory.getParent());
+                DurableFiles.createDirectories(requireNonNull(memory.getParent()));
                 DurableFiles.write(memory, "");
             }
         } catch (IOException e) {
