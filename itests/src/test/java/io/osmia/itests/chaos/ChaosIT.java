@@ -1,6 +1,7 @@
 package io.osmia.itests.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.grpc.StatusRuntimeException;
 import io.osmia.itests.chaos.Round.Blow;
 import io.osmia.itests.chaos.Round.Plan;
@@ -52,7 +53,7 @@ class ChaosIT {
     /** The rounds of a short run. */
     private static final List<Plan> SHORT = List.of(
             new Plan(Situation.CATCH_UP, EnumSet.allOf(Slowness.class), Blow.CABLE_PULLED, true),
-            new Plan(Situation.SNAPSHOT, EnumSet.of(Slowness.DISK), Blow.KILL, false),
+            new Plan(Situation.SNAPSHOT, EnumSet.of(Slowness.DISK), Blow.KILL_AT_SEGMENT, false),
             new Plan(Situation.NEW_TASKS, EnumSet.of(Slowness.DISK), Blow.POWER_CUT_OF_ALL, false));
 
     /** The number of random rounds, in place of the short run. */

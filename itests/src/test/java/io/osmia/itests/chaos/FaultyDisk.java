@@ -3,6 +3,7 @@ package io.osmia.itests.chaos;
 import io.osmia.itests.harness.Wanted;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,6 +41,7 @@ final class FaultyDisk implements AutoCloseable {
     private final Queue<Runnable> syncing = new ArrayDeque<>();
     private @Nullable Runnable interruption;
     private int stepsLeft;
+    private String stepName = "";
 
     FaultyDisk(Path folder) throws IOException {
         this.folder = Files.createDirectories(folder);
@@ -65,8 +67,12 @@ final class FaultyDisk implements AutoCloseable {
         return mounted;
     }
 
+    private boolean hasStepName(FuseDevice.Request request) {
+        return StandardCharsets.ISO_8859_1.decode(request.body().duplicate()).toString().contains(stepName);
+    }
+
     private synchronized void serve(FuseDevice.Request request, FuseFiles files, FuseDevice from) {
-        if (interruption != null && STEPS.contains(request.operation()) && --stepsLeft == 0) {
+        if (interruption != null && STEPS.contains(request.operation()) && hasStepName(request) && --stepsLeft == 0) {
             interruptNow();
             from.reply(request.id(), EIO, ByteBuffer.allocate(0));
         } else if (!on) {
@@ -106,9 +112,11 @@ final class FaultyDisk implements AutoCloseable {
      * Runs the action in place of a later sync, rename, creation or deletion, which then fails.
      *
      * @param step 1 for the next one
+     * @param name only operations on names with this part count; empty for all, and syncs too
      * @param action kills the process that uses the disk, without waiting for its end
      */
-    synchronized void interruptAt(int step, Runnable action) {
+    synchronized void interruptAt(int step, String name, Runnable action) {
+        stepName = name;
         stepsLeft = step;
         interruption = action;
     }

@@ -2,6 +2,7 @@ package io.osmia.itests.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.osmia.roles.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -65,7 +66,7 @@ class FaultyDiskTest {
 
     @Test
     void anInterruptionTakesThePlaceOfItsStep() throws IOException {
-        disk.interruptAt(3, disk::powerOff);
+        disk.interruptAt(3, "", disk::powerOff);
 
         // The steps: the creation of a temporary file, its sync, its rename.
         assertThatThrownBy(() -> DurableFiles.write(folder.resolve("file"), "text")).isInstanceOf(IOException.class);

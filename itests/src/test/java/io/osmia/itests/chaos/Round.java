@@ -43,6 +43,8 @@ final class Round {
 
     enum Blow {
         KILL,
+        /** In place of the next change of the log's segments, as between the arrival of a snapshot and the purge. */
+        KILL_AT_SEGMENT,
         POWER_CUT,
         POWER_CUT_WITH_NAMES,
         POWER_CUT_OF_ALL,
@@ -181,7 +183,7 @@ final class Round {
     private void strike(Machine victim) {
         Duration time = Duration.ofMillis(1_000 + random.nextInt(2_000));
         switch (plan.blow()) {
-            case KILL -> endAtSomeStep(victim, List.of(victim), Machine.Ending.KILL);
+            case KILL, KILL_AT_SEGMENT -> endAtSomeStep(victim, List.of(victim), Machine.Ending.KILL);
             case POWER_CUT -> endAtSomeStep(victim, List.of(victim), Machine.Ending.POWER_CUT);
             case POWER_CUT_WITH_NAMES -> endAtSomeStep(victim, List.of(victim), Machine.Ending.POWER_CUT_WITH_NAMES);
             case POWER_CUT_OF_ALL -> endAtSomeStep(victim, chaos.machines(), Machine.Ending.POWER_CUT);
@@ -195,12 +197,13 @@ final class Round {
 
     private void endAtSomeStep(Machine first, List<Machine> all, Machine.Ending how) {
         CompletableFuture<Boolean> ended = new CompletableFuture<>();
-        first.disk.interruptAt(1 + random.nextInt(STEPS), () -> {
+        boolean atSegment = plan.blow() == Blow.KILL_AT_SEGMENT;
+        first.disk.interruptAt(atSegment ? 1 : 1 + random.nextInt(STEPS), atSegment ? "log_" : "", () -> {
             first.end(how);
             ended.complete(true);
         });
         // An idle disk may not take so many steps.
-        ended.completeOnTimeout(false, 4, TimeUnit.SECONDS).join();
+        ended.completeOnTimeout(false, atSegment ? 10 : 4, TimeUnit.SECONDS).join();
         first.disk.interruptNow();
         all.forEach(machine -> machine.end(how));
     }
