@@ -1,7 +1,9 @@
 package io.osmia.metrics;
 
 import static io.osmia.store.ServiceRecords.JOB_RUNS;
+
 import io.osmia.roles.WorkerRole;
+import io.osmia.roles.memory.MemoryBudget;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
@@ -46,6 +48,8 @@ final class Gauges {
                 count("networks", Table.NETWORKS, state),
                 count("secrets", Table.SECRETS, state),
                 count("configs", Table.CONFIGS, state),
+                gauge("osmia_call_memory_bytes", "Memory that requests and answers hold", MemoryBudget.PROCESS.used()),
+                gauge("osmia_call_memory_limit_bytes", "Limit of that memory", MemoryBudget.PROCESS.capacity()),
                 lastSuccesses(state)));
         all.addAll(more);
         return new MetricSnapshots(all);
@@ -115,11 +119,11 @@ final class Gauges {
         return gauge.build();
     }
 
-    private static MetricSnapshot gauge(String name, String help, int value) {
+    private static MetricSnapshot gauge(String name, String help, long value) {
         return GaugeSnapshot.builder()
                 .name(name)
                 .help(help)
-                .dataPoint(GaugeDataPointSnapshot.builder().value(value).build())
+                .dataPoint(GaugeDataPointSnapshot.builder().value((double) value).build())
                 .build();
     }
 }

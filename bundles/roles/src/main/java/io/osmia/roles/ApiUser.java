@@ -3,6 +3,9 @@ package io.osmia.roles;
 import io.osmia.wire.ClientRole;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import javax.naming.InvalidNameException;
+import javax.naming.ldap.LdapName;
+import javax.naming.ldap.Rdn;
 
 /** A user that a front, such as SSH or an HTTP server, has authenticated, and for whom it calls the API. */
 public sealed interface ApiUser {
@@ -32,6 +35,20 @@ public sealed interface ApiUser {
     record Certified(List<X509Certificate> chain, String way, String address) implements ApiUser {
         public Certified {
             chain = List.copyOf(chain);
+        }
+
+        /** A part of the subject of the user's certificate, such as {@code CN}; empty if the subject lacks it. */
+        public String subject(String type) {
+            try {
+                for (Rdn part : new LdapName(chain.getFirst().getSubjectX500Principal().getName()).getRdns()) {
+                    if (part.getType().equalsIgnoreCase(type) && part.getValue() instanceof String value) {
+                        return value;
+                    }
+                }
+                return "";
+            } catch (InvalidNameException e) {
+                throw new IllegalStateException("a subject that was verified is well formed", e);
+            }
         }
     }
 

@@ -107,7 +107,7 @@ public record MethodRoles(List<String> roles, boolean insecure, ClientAccess.Rol
         return descriptors().filter(method -> declaredBy(method).lowestClient() != ClientAccess.Role.NONE).toList();
     }
 
-    static Stream<MethodDescriptor> descriptors() {
+    public static Stream<MethodDescriptor> descriptors() {
         return FILES.stream()
                 .flatMap(file -> file.getServices().stream())
                 .flatMap(service -> service.getMethods().stream());
