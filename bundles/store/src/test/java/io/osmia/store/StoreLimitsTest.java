@@ -2,6 +2,7 @@ package io.osmia.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import com.google.protobuf.ByteString;
 import io.osmia.store.StoreException.Reason;
 import io.osmia.wire.swarmkit.Config;
@@ -91,6 +92,16 @@ class StoreLimitsTest {
 
         isFull(() -> store.update(1, tx -> tx.create(Table.NODES, Samples.node("n3", "three"))), "node three", "1001");
         isFull(() -> create(global("other")), "1002 tasks");
+    }
+
+    @Test
+    void manyShortLabelsCountWithTheirHeap() {
+        Config.Builder labelled = config(1, 0).toBuilder();
+        for (int i = 0; i < 40_000; i++) {
+            labelled.getSpecBuilder().getAnnotationsBuilder().putLabels(Integer.toString(i), "");
+        }
+
+        isFull(() -> store.update(1, tx -> tx.create(Table.CONFIGS, labelled.build())), "config1", "limit is 4 MiB");
     }
 
     @Test

@@ -1,8 +1,11 @@
 package io.osmia.store.internal;
 
 import com.google.protobuf.Message;
+import io.osmia.wire.HeapSize;
 import io.osmia.wire.swarmkit.Cluster;
+import io.osmia.wire.swarmkit.Config;
 import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.Secret;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
@@ -24,6 +27,10 @@ record Load(long bytes, long replicas, long replicaBytes, long globals, long glo
     /** Memory overhead of an object in bytes. */
     private static final int OBJECT = 512;
 
+    /** A part of at most this length counts by its length; so does one whose heap exceeds it by at most the usual overhead. */
+    private static final int SHORT = 512;
+    private static final int USUAL_OVERHEAD = 4 << 10;
+
     /** Cap for a number of replicas: above any limit, but small enough that sums do not overflow. */
     private static final long MOST = 1L << 36;
 
@@ -33,8 +40,20 @@ record Load(long bytes, long replicas, long replicaBytes, long globals, long glo
             case Cluster cluster -> NONE;
             case Node node -> only(node.getSpec().getSerializedSize());
             case Service service -> of(service.getSpec());
-            default -> only(OBJECT + (long) object.getSerializedSize());
+            case Secret secret -> only(OBJECT + secret.getSerializedSize() + excess(secret.getSpec().getAnnotations()));
+            case Config config -> only(OBJECT + config.getSerializedSize() + excess(config.getSpec().getAnnotations()));
+            default -> only(OBJECT + size(object));
         };
+    }
+
+    private static long size(Message part) {
+        return part.getSerializedSize() + excess(part);
+    }
+
+    /** Many short labels or arguments take twenty times their length in the heap. */
+    private static long excess(Message part) {
+        int length = part.getSerializedSize();
+        return length <= SHORT ? 0 : Math.max(0, HeapSize.of(part) - length - USUAL_OVERHEAD);
     }
 
     private static Load only(long bytes) {
@@ -43,7 +62,7 @@ record Load(long bytes, long replicas, long replicaBytes, long globals, long glo
 
     private static Load of(ServiceSpec spec) {
         // the former spec is stored too
-        long bytes = OBJECT + 2L * spec.getSerializedSize();
+        long bytes = OBJECT + 2 * size(spec);
         long repeated = (long) spec.getTask().getSerializedSize()
                 + spec.getAnnotations().getSerializedSize()
                 + spec.getEndpoint().getSerializedSize();
