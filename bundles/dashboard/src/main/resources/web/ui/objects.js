@@ -21,6 +21,7 @@ import { labelTags, Time } from './text.js';
  * @property {(service: ServiceSummary) => string[]} references
  * @property {(object: Message) => string[]} [keys] the references that mean this object; by default its id
  * @property {import('./table.js').Column<Message>[]} columns they are also the first facts of its page
+ * @property {{method: string, objects: (answer: Message) => Message[]}} [summaries] a smaller answer for the list
  * @property {(props: {object: Message}) => unknown} [Details]
  */
 
@@ -31,8 +32,9 @@ const nameOf = (object) => object.spec.annotations.name;
 
 /** @param {{kind: Kind, id?: string}} props */
 export function Objects({ kind, id }) {
+  const summaries = id ? undefined : kind.summaries;
   const { data, error } = useCall(
-    `Control/List${kind.title}`,
+    summaries?.method ?? `Control/List${kind.title}`,
     id ? { filters: { idPrefixes: [id] } } : {},
     useChanges(kind.name),
   );
@@ -47,9 +49,8 @@ export function Objects({ kind, id }) {
   );
   if (!data || !services) return html`<${Pending} error=${error} />`;
   /** @type {Message[]} */
-  const objects = data[`${kind.name}s`].toSorted((/** @type {Message} */ a, /** @type {Message} */ b) =>
-    byName(nameOf(a), nameOf(b)),
-  );
+  const all = summaries ? summaries.objects(data) : data[`${kind.name}s`];
+  const objects = all.toSorted((a, b) => byName(nameOf(a), nameOf(b)));
   const usersOf = (/** @type {Message} */ object) => [
     ...new Set((kind.keys?.(object) ?? [object.id]).flatMap((key) => users.get(key) ?? []).map((use) => use.service)),
   ];

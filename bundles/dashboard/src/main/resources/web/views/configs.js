@@ -5,6 +5,8 @@ import { Objects } from '../ui/objects.js';
 import { Section } from '../ui/page.js';
 import { visible } from '../ui/text.js';
 
+/** @typedef {import('../api.js').Message} Message */
+
 const SHOWN_CHARACTERS = 20_000;
 
 /** @param {string} data in base64 */
@@ -18,8 +20,17 @@ const CONFIGS = {
   create: 'osmia config create web.conf ./web.conf',
   attach: (name) => `--config-add ${name}`,
   references: (service) => service.configIds,
+  summaries: {
+    method: 'Overviews/ListConfigSummaries',
+    objects: (answer) => answer.configs.map((/** @type {Message} */ { config, size }) => ({ ...config, size })),
+  },
   columns: [
-    { name: 'Size', width: '6rem', number: true, cell: (config) => bytes(atob(config.spec.data).length) },
+    {
+      name: 'Size',
+      width: '6rem',
+      number: true,
+      cell: (config) => bytes(config.size ?? atob(config.spec.data).length),
+    },
     { name: 'Template', from: 'medium', width: '7rem', cell: (config) => config.spec.templating?.name },
   ],
   Details: ({ object }) => html`
@@ -29,4 +40,4 @@ const CONFIGS = {
 };
 
 /** @param {{id?: string}} props */
-export const Configs = ({ id }) => html`<${Objects} kind=${CONFIGS} id=${id} />`;
+export const Configs = ({ id }) => html`<${Objects} key=${id} kind=${CONFIGS} id=${id} />`;

@@ -1,8 +1,7 @@
 package io.osmia.dashboard;
 
+import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
-import com.google.common.cache.CacheLoader;
-import com.google.common.cache.LoadingCache;
 import com.google.common.util.concurrent.UncheckedExecutionException;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors;
@@ -11,6 +10,9 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
 import io.grpc.protobuf.ProtoUtils;
+import io.osmia.roles.memory.MemoryLease;
+import io.osmia.roles.memory.MemoryRefusal;
+import io.osmia.wire.HeapSize;
 import io.osmia.wire.MethodRoles;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,25 +24,23 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A method that a page may call. Those of nodes are left out, also for an administrator: they hand out keys and backups. */
-record ApiMethod(Descriptors.MethodDescriptor declared, MethodDescriptor<Message, ByteString> descriptor) {
+record ApiMethod(Descriptors.MethodDescriptor declared) {
+
+    /** Bytes of heap for a byte of an answer: a usual one needs no more, so it waits for memory only before it holds any. */
+    private static final int ANSWER_BYTE = 16;
 
     private record Answer(Descriptors.Descriptor type, ByteString bytes) {}
 
     /** Open pages get the same summaries at the same moment, and the conversion is most of their cost. */
-    private static final LoadingCache<Answer, String> PRINTED = CacheBuilder.newBuilder()
+    private static final Cache<Answer, String> PRINTED = CacheBuilder.newBuilder()
             .expireAfterWrite(Duration.ofSeconds(2))
             .maximumWeight(4 << 20)
             .weigher((Answer _, String json) -> json.length())
-            .build(new CacheLoader<>() {
-                @Override
-                public String load(Answer answer) throws InvalidProtocolBufferException {
-                    return MessageJson.print(DynamicMessage.parseFrom(answer.type(), answer.bytes()));
-                }
-            });
+            .build();
 
     private static final Map<String, ApiMethod> ALL = MethodRoles.clientMethods().stream()
             .collect(Collectors.toUnmodifiableMap(
-                    method -> method.getService().getName() + "/" + method.getName(), ApiMethod::of));
+                    method -> method.getService().getName() + "/" + method.getName(), ApiMethod::new));
 
     /** @param name such as {@code Control/GetService} */
     static @Nullable ApiMethod named(String name) {
@@ -51,21 +51,33 @@ record ApiMethod(Descriptors.MethodDescriptor declared, MethodDescriptor<Message
         return MessageJson.parse(json, declared.getInputType());
     }
 
-    String json(ByteString answer) throws IOException {
+    /** @throws MemoryRefusal if the lease cannot grow to the size of the conversion */
+    String json(ByteString answer, MemoryLease memory) throws IOException {
+        Descriptors.Descriptor type = declared.getOutputType();
         try {
-            return PRINTED.get(new Answer(declared.getOutputType(), answer));
+            return PRINTED.get(new Answer(type, answer), () -> {
+                // A dynamic message keeps its fields in a map.
+                long parsed = answer.size() + 3 * HeapSize.ofEncoded(type, answer.newInput());
+                memory.await(memory.missing(parsed + (long) ANSWER_BYTE / 2 * answer.size()));
+                return MessageJson.print(DynamicMessage.parseFrom(type, answer),
+                        text -> memory.add(memory.missing(parsed + text)));
+            });
         } catch (ExecutionException | UncheckedExecutionException e) {
+            if (e.getCause() instanceof MemoryRefusal refusal) {
+                throw refusal;
+            }
             throw new IOException(e.getCause());
         }
     }
 
-    private static ApiMethod of(Descriptors.MethodDescriptor method) {
-        return new ApiMethod(method, MethodDescriptor
-                .newBuilder(ProtoUtils.<Message>marshaller(DynamicMessage.getDefaultInstance(method.getInputType())),
-                        new Bytes())
-                .setFullMethodName(method.getService().getFullName() + "/" + method.getName())
-                .setType(type(method))
-                .build());
+    /** @param memory grows before an answer is copied */
+    MethodDescriptor<Message, ByteString> descriptor(MemoryLease memory) {
+        return MethodDescriptor
+                .newBuilder(ProtoUtils.<Message>marshaller(DynamicMessage.getDefaultInstance(declared.getInputType())),
+                        new Bytes(memory))
+                .setFullMethodName(declared.getService().getFullName() + "/" + declared.getName())
+                .setType(type(declared))
+                .build();
     }
 
     private static MethodDescriptor.MethodType type(Descriptors.MethodDescriptor method) {
@@ -78,7 +90,7 @@ record ApiMethod(Descriptors.MethodDescriptor declared, MethodDescriptor<Message
                 : MethodDescriptor.MethodType.UNARY;
     }
 
-    private static final class Bytes implements MethodDescriptor.Marshaller<ByteString> {
+    private record Bytes(MemoryLease memory) implements MethodDescriptor.Marshaller<ByteString> {
 
         @Override
         public InputStream stream(ByteString bytes) {
@@ -88,6 +100,7 @@ record ApiMethod(Descriptors.MethodDescriptor declared, MethodDescriptor<Message
         @Override
         public ByteString parse(InputStream stream) {
             try {
+                memory.await((long) ANSWER_BYTE * stream.available());
                 return ByteString.copyFrom(stream.readAllBytes());
             } catch (IOException e) {
                 throw new UncheckedIOException(e);

@@ -5,10 +5,9 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import io.grpc.Channel;
 import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
-import io.grpc.health.v1.HealthCheckRequest;
-import io.grpc.health.v1.HealthGrpc;
+import io.osmia.listener.http.ApiAccess;
 import io.osmia.listener.http.WebSocket;
+import io.osmia.roles.memory.MemoryShare;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -66,7 +65,7 @@ final class Bridge {
     private void guard(Thread reader) {
         try {
             socket.send(greeting());
-            while (sessions.isOpen(session) && mayCall()) {
+            while (sessions.isOpen(session) && ApiAccess.refusal(api).isEmpty()) {
                 Thread.sleep(HEARTBEAT);
                 socket.send("{}");
             }
@@ -83,16 +82,6 @@ final class Bridge {
         user.addProperty("name", session.name());
         user.addProperty("role", session.role().word());
         return "{\"user\":" + user + "}";
-    }
-
-    /** The listener refuses every call of a certificate that is revoked or has expired. */
-    private boolean mayCall() {
-        try {
-            var _ = HealthGrpc.newBlockingStub(api).check(HealthCheckRequest.getDefaultInstance());
-            return true;
-        } catch (StatusRuntimeException e) {
-            return e.getStatus().getCode() != Status.Code.PERMISSION_DENIED;
-        }
     }
 
     private void handle(JsonObject frame) throws IOException {
@@ -127,7 +116,7 @@ final class Bridge {
                     id,
                     Status.RESOURCE_EXHAUSTED.withDescription("this page has " + MOST_CALLS + " calls in progress")));
         } else {
-            BridgedCall call = new BridgedCall(id, method, api, socket, () -> calls.remove(id));
+            BridgedCall call = new BridgedCall(id, method, api, socket, MemoryShare.of(session.role()), () -> calls.remove(id));
             calls.put(id, call);
             call.start();
         }

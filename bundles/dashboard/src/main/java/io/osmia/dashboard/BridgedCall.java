@@ -10,6 +10,12 @@ import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.osmia.listener.http.WebSocket;
+import io.osmia.roles.memory.CountedAnswers;
+import io.osmia.roles.memory.MemoryBudget;
+import io.osmia.roles.memory.MemoryLease;
+import io.osmia.roles.memory.MemoryRefusal;
+import io.osmia.roles.memory.MemoryShare;
+import io.osmia.wire.HeapSize;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -31,16 +37,20 @@ final class BridgedCall extends ClientCall.Listener<ByteString> {
     private final ClientCall<Message, ByteString> call;
     private final WebSocket socket;
     private final Runnable ended;
+    private final MemoryLease requestMemory;
+    private final MemoryLease answerMemory;
 
     // all below: guarded by this
     private boolean sent;
     private boolean inputClosed;
     private @Nullable Status cancellation;
 
-    BridgedCall(long id, ApiMethod method, Channel api, WebSocket socket, Runnable ended) {
+    BridgedCall(long id, ApiMethod method, Channel api, WebSocket socket, MemoryShare share, Runnable ended) {
         this.id = id;
         this.method = method;
-        this.call = api.newCall(method.descriptor(), OPTIONS);
+        this.requestMemory = MemoryBudget.PROCESS.lease(share);
+        this.answerMemory = MemoryBudget.PROCESS.lease(share);
+        this.call = api.newCall(method.descriptor(answerMemory), OPTIONS);
         this.socket = socket;
         this.ended = ended;
     }
@@ -56,9 +66,12 @@ final class BridgedCall extends ClientCall.Listener<ByteString> {
             if (sent && !awaitReady()) {
                 cancel(Status.RESOURCE_EXHAUSTED.withDescription("the input of this call is not read"));
             } else if (!inputClosed) {
+                requestMemory.add(sent ? 0 : HeapSize.of(request)); // a handler keeps the first request
                 sent = true;
                 call.sendMessage(request);
             }
+        } catch (MemoryRefusal refusal) {
+            cancel(refusal.getStatus());
         } catch (InvalidProtocolBufferException e) {
             cancel(Status.INVALID_ARGUMENT.withDescription(e.getMessage()));
         } catch (InterruptedException e) {
@@ -100,8 +113,14 @@ final class BridgedCall extends ClientCall.Listener<ByteString> {
     @Override
     public void onMessage(ByteString answer) {
         try {
-            socket.send("{\"id\":" + id + ",\"message\":" + method.json(answer) + "}");
+            String json = method.json(answer, answerMemory);
+            // A page that reads slowly holds only the answer and its text.
+            answerMemory.release(answerMemory.size() - answer.size() - 2L * json.length());
+            socket.send("{\"id\":" + id + ",\"message\":", json, "}");
+            answerMemory.releaseAll();
             call.request(1);
+        } catch (MemoryRefusal refusal) {
+            cancel(refusal.getStatus());
         } catch (IOException e) {
             cancel(Status.INTERNAL.withDescription("the answer cannot be sent: " + e.getMessage()));
         }
@@ -110,8 +129,10 @@ final class BridgedCall extends ClientCall.Listener<ByteString> {
     @Override
     public void onClose(Status status, Metadata trailers) {
         ended.run();
+        requestMemory.close();
+        answerMemory.close();
         try {
-            socket.send(endFrame(id, closeInput(status)));
+            socket.send(endFrame(id, closeInput(CountedAnswers.withRefusal(status))));
         } catch (IOException pageHasLeft) {
             // Nobody waits for the status.
         }

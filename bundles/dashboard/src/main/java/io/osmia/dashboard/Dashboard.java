@@ -8,6 +8,7 @@ import io.osmia.listener.http.WebSocket;
 import io.osmia.roles.ApiUser;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Endpoints;
+import io.osmia.roles.memory.MemoryShare;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -75,7 +76,7 @@ public final class Dashboard implements DashboardFront {
         String key = exchange.query().getOrDefault("key", List.of("")).getFirst();
         Optional<Session> session =
                 cookies(exchange).flatMap(cookie -> sessions.find(cookie, key).stream()).findFirst();
-        WebSocket socket = browser.upgrade();
+        WebSocket socket = browser.upgrade(session.map(Session::role).map(MemoryShare::of).orElse(MemoryShare.ANONYMOUS));
         if (session.isEmpty()) {
             socket.close(Bridge.SESSION_ENDED,
                     "This browser has no session. 'osmia dashboard' gives a link that opens one.");

@@ -10,8 +10,11 @@ import com.google.protobuf.Message;
 import com.google.protobuf.TypeRegistry;
 import com.google.protobuf.util.JsonFormat;
 import io.osmia.wire.osmia.OpaquePayload;
+import java.io.IOException;
+import java.io.Writer;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongConsumer;
 
 /**
  * Protobuf's JSON, with all fields. That format cannot express an {@code Any} of an unknown type, such as the payload of a
@@ -33,12 +36,46 @@ final class MessageJson {
 
     private MessageJson() {}
 
-    static String print(Message message) throws InvalidProtocolBufferException {
+    /** @param size told the bytes of heap that the text needs, before it grows; ends the printing by an exception */
+    static String print(Message message, LongConsumer size) throws IOException {
         try {
-            return PRINTER.print(message);
+            return new Text(size).of(message);
         } catch (InvalidProtocolBufferException hasPayload) {
-            return PRINTER.print(converted(message, any -> Any.pack(OpaquePayload.parseFrom(any)).toByteString()));
+            return new Text(size).of(converted(message, any -> Any.pack(OpaquePayload.parseFrom(any)).toByteString()));
         }
+    }
+
+    /** Defaults and escapes can make the text a hundred times as long as the message. */
+    private static final class Text extends Writer {
+
+        /** A character takes up to two bytes, in the buffer and in its copy. */
+        private static final long CHARACTER = 4;
+
+        private final StringBuilder text = new StringBuilder();
+        private final LongConsumer size;
+
+        Text(LongConsumer size) {
+            this.size = size;
+        }
+
+        String of(Message message) throws IOException {
+            PRINTER.appendTo(message, this);
+            return text.toString();
+        }
+
+        @Override
+        public void write(char[] characters, int offset, int length) {
+            if (text.length() + length > text.capacity()) {
+                size.accept(CHARACTER * Math.max(text.length() + length, 2L * text.capacity()));
+            }
+            text.append(characters, offset, length);
+        }
+
+        @Override
+        public void flush() {}
+
+        @Override
+        public void close() {}
     }
 
     static Message parse(String json, Descriptor type) throws InvalidProtocolBufferException {

@@ -3,8 +3,6 @@ package io.osmia.dashboard;
 import io.osmia.roles.ApiUser;
 import io.osmia.wire.ClientRole;
 import java.time.Instant;
-import javax.naming.InvalidNameException;
-import javax.naming.ldap.LdapName;
 
 /**
  * The access of one browser. It needs two secrets: scripts cannot read the cookie, but a browser sends it to every port of the
@@ -28,7 +26,7 @@ record Session(String cookie, String key, ApiUser caller, Instant end) {
     String name() {
         return switch (caller) {
             case ApiUser.Administrator _ -> "administrator";
-            case ApiUser.Certified user -> subject(user, "CN");
+            case ApiUser.Certified user -> user.subject("CN");
             case ApiUser.Named user -> user.name();
         };
     }
@@ -37,20 +35,8 @@ record Session(String cookie, String key, ApiUser caller, Instant end) {
     ClientRole role() {
         return switch (caller) {
             case ApiUser.Administrator _ -> ClientRole.OPERATOR;
-            case ApiUser.Certified user -> ClientRole.ofCertificate(subject(user, "OU")).orElse(ClientRole.OPERATOR);
+            case ApiUser.Certified user -> ClientRole.ofCertificate(user.subject("OU")).orElse(ClientRole.OPERATOR);
             case ApiUser.Named user -> user.role();
         };
-    }
-
-    private static String subject(ApiUser.Certified user, String type) {
-        try {
-            return new LdapName(user.chain().getFirst().getSubjectX500Principal().getName()).getRdns().stream()
-                    .filter(part -> part.getType().equals(type))
-                    .map(part -> part.getValue().toString())
-                    .findFirst()
-                    .orElse("");
-        } catch (InvalidNameException e) {
-            throw new IllegalStateException("a subject that was verified is well formed", e);
-        }
     }
 }

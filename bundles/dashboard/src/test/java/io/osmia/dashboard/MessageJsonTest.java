@@ -1,22 +1,25 @@
 package io.osmia.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
+import io.osmia.roles.memory.MemoryBudget;
+import io.osmia.roles.memory.MemoryShare;
 import io.osmia.wire.swarmkit.ServiceSpec;
+import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
 class MessageJsonTest {
 
     @Test
-    void aSpecComesBackUnchangedWithThePayloadOfAVendor() throws InvalidProtocolBufferException {
+    void aSpecComesBackUnchangedWithThePayloadOfAVendor() throws IOException {
         ServiceSpec.Builder spec = ServiceSpec.newBuilder();
         spec.getAnnotationsBuilder().putLabels("a", "<b>");
         spec.getGlobalBuilder();
         spec.getTaskBuilder().setForceUpdate(-1).getGenericBuilder().setKind("vm").getPayloadBuilder()
                 .setTypeUrl("example.org/Machine").setValue(ByteString.copyFromUtf8("not protobuf"));
 
-        String json = MessageJson.print(spec.build());
+        String json = MessageJson.print(spec.build(), _ -> {});
 
         assertThat(json).contains("\"typeUrl\":\"example.org/Machine\"", "\"networks\":[]");
         assertThat(ServiceSpec.parseFrom(MessageJson.parse(json, ServiceSpec.getDescriptor()).toByteString()))
@@ -25,7 +28,7 @@ class MessageJsonTest {
 
     @Test
     void pagesGetTheMethodsOfClientsUnderDistinctNames() {
-        assertThat(ApiMethod.named("Control/GetService").descriptor().getFullMethodName())
+        assertThat(ApiMethod.named("Control/GetService").descriptor(MemoryBudget.PROCESS.lease(MemoryShare.VIEWERS)).getFullMethodName())
                 .isEqualTo("docker.swarmkit.v1.Control/GetService");
         assertThat(ApiMethod.named("ManagerState/GetLogKeys")).isNull();
     }

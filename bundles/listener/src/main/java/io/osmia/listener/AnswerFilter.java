@@ -55,7 +55,7 @@ final class AnswerFilter implements ServerInterceptor {
         @Override
         public void close(Status status, Metadata trailers) {
             if (closed.compareAndSet(false, true)) {
-                super.close(ErrorStatuses.status(status, getMethodDescriptor()), trailers);
+                super.close(ErrorStatuses.shortened(ErrorStatuses.status(status, getMethodDescriptor())), trailers);
             }
         }
 

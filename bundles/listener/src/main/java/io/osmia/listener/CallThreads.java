@@ -52,7 +52,7 @@ final class CallThreads implements ServerCallExecutorSupplier, ServerInterceptor
     /** The dispatcher only queues heartbeats and reports for its loop. A follower, which forwards bytes, waits for the leader. */
     private static boolean isForOwnDispatcher(MethodDescriptor<?, ?> method) {
         return DispatcherGrpc.SERVICE_NAME.equals(method.getServiceName())
-                && method.getRequestMarshaller() != RawBytes.AS_THEY_ARE;
+                && method.getResponseMarshaller() != RawBytes.AS_THEY_ARE;
     }
 
     /** Passes the callbacks on in order. gRPC calls it on the connection's event loop. */

@@ -20,9 +20,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import javax.naming.InvalidNameException;
-import javax.naming.ldap.LdapName;
-import javax.naming.ldap.Rdn;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
@@ -107,7 +104,7 @@ final class Callers {
         if (user.chain().isEmpty()) {
             return attributes(new Caller("", "", "", user.address(), false), user, "", "").build();
         }
-        Caller caller = holder(user.chain().getFirst(), user.address());
+        Caller caller = holder(user);
         return attributes(caller, user, caller.nodeId(), caller.role())
                 .set(CERTIFICATE, user.chain().getFirst())
                 .set(CHAIN, new PeerChain(user.chain().toArray(X509Certificate[]::new), credentials))
@@ -135,15 +132,9 @@ final class Callers {
      * A client whose certificate is not valid yet is admitted only to renew it, so it is marked as expired. This is
      * checked only when the connection begins: if the clock is set back later, existing connections keep their rights.
      */
-    private Caller holder(X509Certificate certificate, String address) {
-        boolean early = clock.now().isBefore(certificate.getNotBefore().toInstant());
-        try {
-            LdapName subject = new LdapName(certificate.getSubjectX500Principal().getName());
-            return new Caller(
-                    part(subject, "CN"), part(subject, "OU"), part(subject, "O"), address, false, early, false);
-        } catch (InvalidNameException e) {
-            throw new IllegalStateException("a subject that was verified is well formed", e);
-        }
+    private Caller holder(ApiUser.Certified user) {
+        boolean early = clock.now().isBefore(user.chain().getFirst().getNotBefore().toInstant());
+        return new Caller(user.subject("CN"), user.subject("OU"), user.subject("O"), user.address(), false, early, false);
     }
 
     private static X509Certificate[] chain(@Nullable SSLSession session) {
@@ -156,15 +147,6 @@ final class Callers {
         } catch (SSLPeerUnverifiedException withoutCertificate) {
             return new X509Certificate[0];
         }
-    }
-
-    private static String part(LdapName subject, String type) {
-        for (Rdn rdn : subject.getRdns()) {
-            if (rdn.getType().equalsIgnoreCase(type) && rdn.getValue() instanceof String value) {
-                return value;
-            }
-        }
-        return "";
     }
 
     private static String address(@Nullable SocketAddress address) {

@@ -39,6 +39,9 @@ abstract class EndableCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
     /** Called before the handler gets a part of the request; may end the call. */
     void receiving() {}
 
+    /** Called when the handler has returned from a message. */
+    void received() {}
+
     /** Called when the connection has written the messages that were sent. */
     void drained() {}
 
@@ -70,6 +73,11 @@ abstract class EndableCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
             context.cancel(null);
             deliverLast(ServerCall.Listener::onCancel);
         });
+    }
+
+    /** gRPC holds a single answer back until the call is closed, and reports it as sent only at the end. */
+    final boolean hasSentAll() {
+        return !getMethodDescriptor().getType().serverSendsOneMessage() && isReady();
     }
 
     /** Whether this thread runs a callback of this call, so that waiting delays no other call. */
@@ -135,6 +143,7 @@ abstract class EndableCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
         public void onMessage(Q message) {
             receiving();
             deliver(listener -> listener.onMessage(message));
+            received();
         }
 
         @Override

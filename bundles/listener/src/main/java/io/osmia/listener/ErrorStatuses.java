@@ -5,6 +5,7 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
 import io.osmia.store.StoreException;
+import io.osmia.text.ErrorText;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import org.slf4j.Logger;
@@ -16,6 +17,11 @@ final class ErrorStatuses {
     private static final Logger LOG = LoggerFactory.getLogger(ErrorStatuses.class);
 
     private ErrorStatuses() {}
+
+    static Status shortened(Status status) {
+        String text = status.getDescription();
+        return text == null ? status : status.withDescription(ErrorText.shortened(text));
+    }
 
     /** The status for an exception that a handler threw. */
     static Status status(Throwable thrown, MethodDescriptor<?, ?> method) {

@@ -71,6 +71,7 @@ final class GrpcListener {
                 .bossEventLoopGroup(loops.io())
                 .workerEventLoopGroup(loops.io())
                 .maxInboundMessageSize(LARGEST_MESSAGE)
+                .addStreamTracerFactory(RequestMemory.FOR_EACH_CALL)
                 .flowControlWindow(WINDOW)
                 .withChildOption(ChannelOption.SO_KEEPALIVE, keepAlive(channel))
                 .maxInboundMetadataSize(LARGEST_HEADERS)

@@ -78,6 +78,7 @@ final class Listeners {
                 new Auditing(audit, services, authorization),
                 new AnswerFilter(NonNullable::fill),
                 authorization,
+                new CallMemory(authorization::rank),
                 new Quotas(() -> services.store().map(store -> store.view().count(Table.NODES)).orElse(0)));
         this.leaders = new LeaderFinder(services, credentials.nodeId(), LONGEST_WAIT, System::nanoTime);
         this.health = new HealthServices.Standard(services);

@@ -8,7 +8,6 @@ import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
 import io.osmia.wire.NonNullable;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -49,7 +48,7 @@ final class LocalCall<Q, A> extends ServerCall<Q, A> {
 
         @Override
         public void onMessage(byte[] message) {
-            listener.onMessage(method.parseRequest(new ByteArrayInputStream(message)));
+            listener.onMessage(RequestMemory.parseCounted(method, message));
         }
 
         @Override

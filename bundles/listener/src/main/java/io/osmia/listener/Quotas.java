@@ -1,6 +1,5 @@
 package io.osmia.listener;
 
-import com.google.protobuf.MessageLite;
 import io.grpc.Context;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -40,18 +39,18 @@ final class Quotas implements ServerInterceptor {
     /** How long an answer waits for the caller to read earlier ones. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-    /** Limit for all callers together: a quarter of the direct memory, which is as large as the heap. */
-    private final long allBytes = Runtime.getRuntime().maxMemory() / 4;
+    /** Limit for the answers of a caller that wait, because they are in the heap meanwhile. */
+    private static final long WAITING_BYTES = 16 * CALLER_BYTES;
 
     // guarded by this, as are the fields of the accounts
     private final Map<String, Account> accounts = new HashMap<>();
-    private long unsent;
 
     /** The calls and unsent bytes of one caller, over all of its connections. */
     private static final class Account {
         final String name;
         int calls;
         long unsent;
+        long waiting;
 
         Account(String name) {
             this.name = name;
@@ -114,14 +113,11 @@ final class Quotas implements ServerInterceptor {
     }
 
     /** The size of the next message does not count, so that a caller who reads can get an answer of any size. */
-    private boolean isFull(Account account) {
-        return account.unsent >= CALLER_BYTES || (account.unsent > 0 && unsent >= allBytes);
-    }
-
     private synchronized boolean reserve(Account account, int bytes, Duration patience) {
-        long deadline = System.nanoTime() + patience.toNanos();
+        long deadline = System.nanoTime() + (account.waiting < WAITING_BYTES ? patience.toNanos() : 0);
+        account.waiting += bytes;
         try {
-            while (isFull(account)) {
+            while (account.unsent >= CALLER_BYTES) {
                 long left = deadline - System.nanoTime();
                 if (left <= 0) {
                     return false;
@@ -131,6 +127,8 @@ final class Quotas implements ServerInterceptor {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
+        } finally {
+            account.waiting -= bytes;
         }
         count(account, bytes);
         return true;
@@ -138,7 +136,6 @@ final class Quotas implements ServerInterceptor {
 
     private synchronized void count(Account account, long bytes) {
         account.unsent += bytes;
-        unsent += bytes;
         if (bytes < 0) {
             notifyAll();
         }
@@ -159,7 +156,7 @@ final class Quotas implements ServerInterceptor {
 
         @Override
         public void sendMessage(A message) {
-            int size = message instanceof MessageLite parsed ? parsed.getSerializedSize() : ((byte[]) message).length;
+            int size = CallMemory.size(message);
             if (isFree(size)) {
                 count(account, size);
             } else if (!reserve(account, size, isOnOwnThread() ? PATIENCE : Duration.ZERO)) {
@@ -179,10 +176,9 @@ final class Quotas implements ServerInterceptor {
             return pending + size <= FREE_BYTES;
         }
 
-        /** gRPC holds a single answer back until the call is closed, and reports it as sent only at the end. */
         @Override
         synchronized void drained() {
-            if (finished || (!getMethodDescriptor().getType().serverSendsOneMessage() && isReady())) {
+            if (finished || hasSentAll()) {
                 count(account, -pending);
                 pending = 0;
             }

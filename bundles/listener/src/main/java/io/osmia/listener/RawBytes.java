@@ -10,9 +10,9 @@ import java.io.UncheckedIOException;
 enum RawBytes implements MethodDescriptor.Marshaller<byte[]> {
     AS_THEY_ARE;
 
-    /** The same method with raw bytes as messages. */
+    /** The same method with raw bytes as messages. A request counts as parsed, because the audit record needs its content. */
     static MethodDescriptor<byte[], byte[]> of(MethodDescriptor<?, ?> method) {
-        return method.toBuilder(AS_THEY_ARE, AS_THEY_ARE).build();
+        return method.toBuilder(RequestMemory.counting(method, AS_THEY_ARE), AS_THEY_ARE).build();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.osmia.listener;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
@@ -38,6 +39,7 @@ class ClientRightsTest {
             "osmia.v1.Containers/CountContainers", "osmia.v1.Containers/RefreshContainer",
             "osmia.v1.Dashboards/CreateLink", "osmia.v1.Overviews/WatchSummary", "osmia.v1.Overviews/WatchNodes",
             "osmia.v1.Overviews/WatchServices", "osmia.v1.Overviews/WatchTasks", "osmia.v1.Overviews/WatchEvents",
+            "osmia.v1.Overviews/ListConfigSummaries",
             "osmia.v1.Plans/GetPlan", "osmia.v1.Convergence/WatchConvergence");
 
     private static final List<String> CHANGES = List.of(

@@ -5,6 +5,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.osmia.client.LookupException;
 import io.osmia.listener.http.HttpException;
+import io.osmia.roles.memory.MemoryRefusal;
 import java.util.Objects;
 
 /** Docker's statuses and texts for failed gRPC calls. Clients recognize some errors by their text. */
@@ -13,6 +14,9 @@ public final class Errors {
     private Errors() {}
 
     public static HttpException of(StatusRuntimeException failure) {
+        if (failure.getCause() instanceof MemoryRefusal refusal) {
+            return new HttpException(refusal);
+        }
         Status status = failure.getStatus();
         return new HttpException(httpStatus(status.getCode()),
                 failure instanceof LookupException ? String.valueOf(status.getDescription()) : text(status));

@@ -4,6 +4,7 @@ import io.osmia.listener.http.DashboardFront;
 import io.osmia.listener.http.HttpException;
 import io.osmia.listener.http.WebSocket;
 import io.osmia.listener.http.internal.Exchange;
+import io.osmia.roles.memory.MemoryShare;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.Locale;
@@ -64,8 +65,8 @@ final class BrowserRequest implements DashboardFront.Browser, AutoCloseable {
     }
 
     @Override
-    public WebSocket upgrade() throws IOException {
-        socket = new FramedSocket(exchange);
+    public WebSocket upgrade(MemoryShare share) throws IOException {
+        socket = new FramedSocket(exchange, share);
         return socket;
     }
 

@@ -14,6 +14,7 @@ import io.osmia.roles.Credentials;
 import io.osmia.roles.Endpoints;
 import io.osmia.roles.NodeSettings;
 import io.osmia.roles.ServerCertificates;
+import io.osmia.roles.memory.MemoryShare;
 import io.osmia.text.HostPort;
 import io.osmia.wire.osmia.CreateDashboardLinkResponse;
 import java.io.IOException;
@@ -137,6 +138,12 @@ public final class DashboardPort implements Entrance {
             request.requireOwnSite(tls == null ? LOOPBACK_NAMES : tls.certifiedNames());
             front().handle(exchange, request);
         }
+    }
+
+    /** The messages of a session count for its user. */
+    @Override
+    public MemoryShare share(Peer peer) {
+        return MemoryShare.ANONYMOUS;
     }
 
     /** The front knows the user of a session, and opens the channel. */

@@ -6,6 +6,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.ContinuationWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.PongWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
@@ -18,6 +19,11 @@ import io.osmia.listener.http.HttpException;
 import io.osmia.listener.http.HttpExchange;
 import io.osmia.listener.http.WebSocket;
 import io.osmia.listener.http.internal.Exchange;
+import io.osmia.roles.memory.MemoryBudget;
+import io.osmia.roles.memory.MemoryLease;
+import io.osmia.roles.memory.MemoryRefusal;
+import io.osmia.roles.memory.MemoryShare;
+import io.osmia.wire.HeapSize;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -34,6 +40,13 @@ final class FramedSocket implements WebSocket, AutoCloseable {
     /** RFC 6455, section 1.3. */
     private static final String ACCEPT_SUFFIX = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
 
+    private static final int TOO_BIG = 1009;
+    private static final int TRY_AGAIN_LATER = 1013;
+
+    /** Characters in one frame of a long message. */
+    private static final int FRAGMENT = 8 << 10;
+
+    private final MemoryLease received;
     private final InputStream input;
     private final OutputStream output;
     private final byte[] buffer = new byte[16 << 10];
@@ -48,7 +61,8 @@ final class FramedSocket implements WebSocket, AutoCloseable {
     private final EmbeddedChannel encoder = new EmbeddedChannel(new WebSocket13FrameEncoder(false));
     private boolean closed;
 
-    FramedSocket(Exchange exchange) throws IOException {
+    FramedSocket(Exchange exchange, MemoryShare share) throws IOException {
+        received = MemoryBudget.PROCESS.lease(share);
         Optional<String> key = exchange.header("Sec-WebSocket-Key");
         if (key.isEmpty() || !exchange.header("Sec-WebSocket-Version").orElse("").equals("13")) {
             throw new HttpException(400, exchange.path() + " is a WebSocket, of version 13");
@@ -71,9 +85,20 @@ final class FramedSocket implements WebSocket, AutoCloseable {
 
     @Override
     public Optional<String> receive() throws IOException {
+        received.releaseAll();
+        try {
+            return nextText();
+        } catch (MemoryRefusal refusal) {
+            close(refusal.isTemporary() ? TRY_AGAIN_LATER : TOO_BIG, "the manager has no memory for this message");
+            return Optional.empty();
+        }
+    }
+
+    private Optional<String> nextText() throws IOException {
         for (WebSocketFrame frame = nextFrame(); frame != null; frame = nextFrame()) {
             try {
                 if (frame instanceof TextWebSocketFrame text) {
+                    received.await(received.missing(HeapSize.ofJson(text.content().nioBuffer())));
                     return Optional.of(text.text());
                 } else if (frame instanceof PingWebSocketFrame) {
                     write(new PongWebSocketFrame(frame.content().retain()));
@@ -94,6 +119,7 @@ final class FramedSocket implements WebSocket, AutoCloseable {
             if (count < 0) {
                 return null;
             }
+            received.add(2L * count); // the decoder's buffer grows ahead of its content
             try {
                 decoder.writeInbound(Unpooled.copiedBuffer(buffer, 0, count));
             } catch (DecoderException e) {
@@ -104,8 +130,26 @@ final class FramedSocket implements WebSocket, AutoCloseable {
     }
 
     @Override
-    public void send(String message) throws IOException {
-        write(new TextWebSocketFrame(message));
+    public synchronized void send(String... parts) throws IOException {
+        StringBuilder fragment = new StringBuilder();
+        boolean first = true;
+        for (String part : parts) {
+            for (int at = 0; at < part.length(); at += FRAGMENT) {
+                if (fragment.length() >= FRAGMENT) {
+                    // A surrogate pair has to be encoded together.
+                    int end = fragment.offsetByCodePoints(fragment.length(), -1);
+                    writeFragment(fragment.substring(0, end), first, false);
+                    fragment.delete(0, end);
+                    first = false;
+                }
+                fragment.append(part, at, Math.min(part.length(), at + FRAGMENT));
+            }
+        }
+        writeFragment(fragment.toString(), first, true);
+    }
+
+    private void writeFragment(String text, boolean first, boolean last) throws IOException {
+        write(first ? new TextWebSocketFrame(last, 0, text) : new ContinuationWebSocketFrame(last, 0, text));
     }
 
     @Override
@@ -130,6 +174,7 @@ final class FramedSocket implements WebSocket, AutoCloseable {
     /** Releases the buffer of a partial frame. */
     @Override
     public void close() {
+        received.close();
         try {
             decoder.finishAndReleaseAll();
         } catch (DecoderException partial) {

@@ -2,6 +2,8 @@ package io.osmia.listener.docker;
 
 import io.grpc.Channel;
 import io.netty.handler.ssl.ClientAuth;
+import io.osmia.listener.http.ApiAccess;
+import io.osmia.listener.http.HttpException;
 import io.osmia.listener.http.HttpFront;
 import io.osmia.listener.http.internal.Entrance;
 import io.osmia.listener.http.internal.Exchange;
@@ -13,6 +15,7 @@ import io.osmia.roles.Credentials;
 import io.osmia.roles.Endpoints;
 import io.osmia.roles.NodeSettings;
 import io.osmia.roles.ServerCertificates;
+import io.osmia.roles.memory.MemoryShare;
 import io.osmia.text.HostPort;
 import java.io.IOException;
 import java.nio.channels.ServerSocketChannel;
@@ -72,12 +75,33 @@ public final class DockerPort implements Entrance {
 
     @Override
     public void handle(Exchange exchange) throws IOException, InterruptedException {
+        requireRights(exchange);
         front.handle(exchange);
+    }
+
+    /**
+     * The handshake admits revoked certificates and those of workers. A route would learn that only from its first call, after it has
+     * read the body, and some routes make no call.
+     */
+    private static void requireRights(Exchange exchange) throws HttpException {
+        Optional<String> refusal = exchange.api().flatMap(ApiAccess::refusal);
+        if (refusal.isPresent()) {
+            throw new HttpException(403, "rpc error: code = PermissionDenied desc = " + refusal.get());
+        }
+    }
+
+    @Override
+    public MemoryShare share(Peer peer) {
+        return user(peer).subject("OU").equals(Credentials.VIEWER_NAME) ? MemoryShare.VIEWERS : MemoryShare.OPERATORS;
     }
 
     @Override
     public Optional<Channel> openApi(Peer peer) {
-        return Optional.of(endpoints.openAs(new ApiUser.Certified(peer.chain(), "docker", peer.address())));
+        return Optional.of(endpoints.openAs(user(peer)));
+    }
+
+    private static ApiUser.Certified user(Peer peer) {
+        return new ApiUser.Certified(peer.chain(), "docker", peer.address());
     }
 
     @Deactivate

@@ -10,6 +10,7 @@ import io.osmia.listener.http.HttpFront;
 import io.osmia.listener.http.internal.Entrance;
 import io.osmia.listener.http.internal.Exchange;
 import io.osmia.roles.DockerSockets;
+import io.osmia.roles.memory.MemoryShare;
 import io.osmia.wire.DockerSocket;
 import io.osmia.wire.osmia.AuditGrpc;
 import io.osmia.wire.osmia.RefuseRequest;
@@ -72,6 +73,11 @@ public final class ViewerSocket implements Entrance {
         } catch (StatusRuntimeException e) {
             // The call always fails: with PERMISSION_DENIED, unless the manager is away or has an older version.
         }
+    }
+
+    @Override
+    public MemoryShare share(Peer peer) {
+        return MemoryShare.VIEWERS;
     }
 
     @Override

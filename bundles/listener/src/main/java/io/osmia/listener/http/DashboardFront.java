@@ -1,6 +1,7 @@
 package io.osmia.listener.http;
 
 import io.osmia.roles.ApiUser;
+import io.osmia.roles.memory.MemoryShare;
 import java.io.IOException;
 
 /**
@@ -21,9 +22,10 @@ public interface DashboardFront {
         /**
          * Answers the request by switching to the WebSocket protocol.
          *
+         * @param share takes the messages that the client sends
          * @throws HttpException if the request does not ask for that
          */
-        WebSocket upgrade() throws IOException;
+        WebSocket upgrade(MemoryShare share) throws IOException;
     }
 
     /** The path and query of a new link, which opens a session of this user. */

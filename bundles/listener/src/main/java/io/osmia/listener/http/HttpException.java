@@ -1,5 +1,6 @@
 package io.osmia.listener.http;
 
+import io.osmia.roles.memory.MemoryRefusal;
 import java.io.IOException;
 import java.io.Serial;
 
@@ -14,6 +15,10 @@ public final class HttpException extends IOException {
     public HttpException(int status, String message) {
         super(message);
         this.status = status;
+    }
+
+    public HttpException(MemoryRefusal refusal) {
+        this(refusal.isTemporary() ? 503 : 413, refusal.reason());
     }
 
     public int status() {

@@ -37,9 +37,9 @@ public interface HttpExchange {
     InputStream body();
 
     /**
-     * The whole request body; empty if there is none.
+     * The whole request body; empty if there is none. Reserves the memory to parse it as JSON.
      *
-     * @throws HttpException 413 if it is longer than {@link #LARGEST_BODY}
+     * @throws HttpException 413 if it is longer than {@link #LARGEST_BODY} or has too many values; 503 if other calls use the memory
      */
     byte[] readBody() throws IOException;
 

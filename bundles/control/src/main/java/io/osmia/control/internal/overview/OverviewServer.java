@@ -10,9 +10,13 @@ import io.osmia.roles.Credentials;
 import io.osmia.roles.Endpoints;
 import io.osmia.roles.Membership;
 import io.osmia.scheduler.PlacementRules;
+import io.osmia.store.By;
 import io.osmia.store.Store;
+import io.osmia.store.Table;
 import io.osmia.wire.osmia.ClusterEvents;
 import io.osmia.wire.osmia.ClusterSummary;
+import io.osmia.wire.osmia.ConfigSummaries;
+import io.osmia.wire.osmia.ListConfigSummariesRequest;
 import io.osmia.wire.osmia.NodeSummaries;
 import io.osmia.wire.osmia.OverviewsGrpc;
 import io.osmia.wire.osmia.ServiceSummaries;
@@ -22,6 +26,7 @@ import io.osmia.wire.osmia.WatchNodesRequest;
 import io.osmia.wire.osmia.WatchServicesRequest;
 import io.osmia.wire.osmia.WatchSummaryRequest;
 import io.osmia.wire.osmia.WatchTasksRequest;
+import io.osmia.wire.swarmkit.Config;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
@@ -97,6 +102,17 @@ public final class OverviewServer extends OverviewsGrpc.OverviewsImplBase {
     @Override
     public void watchEvents(WatchEventsRequest request, StreamObserver<ClusterEvents> client) {
         open(new EventLog(request.getId(), recent), client);
+    }
+
+    @Override
+    public void listConfigSummaries(ListConfigSummariesRequest request, StreamObserver<ConfigSummaries> client) {
+        ConfigSummaries.Builder all = ConfigSummaries.newBuilder();
+        for (Config config : store.view().find(Table.CONFIGS, By.ALL)) {
+            all.addConfigsBuilder().setSize(config.getSpec().getData().size()).setConfig(config)
+                    .getConfigBuilder().getSpecBuilder().clearData().getAnnotationsBuilder().clearLabels();
+        }
+        client.onNext(all.build());
+        client.onCompleted();
     }
 
     private static void require(boolean condition, String refusal) {

@@ -1,6 +1,7 @@
 package io.osmia.listener.http.internal;
 
 import io.grpc.Channel;
+import io.osmia.roles.memory.MemoryShare;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -26,6 +27,11 @@ public interface Entrance {
      * is shut down after the request.
      */
     Optional<Channel> openApi(Peer peer);
+
+    /** The part of the node's memory that the requests of this client use. */
+    default MemoryShare share(Peer peer) {
+        return MemoryShare.OPERATORS;
+    }
 
     /** Time to answer a client that has ended its output, as {@code nc} does after the request. */
     default Duration linger() {

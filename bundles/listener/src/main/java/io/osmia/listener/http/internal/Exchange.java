@@ -1,6 +1,7 @@
 package io.osmia.listener.http.internal;
 
 import com.google.gson.JsonObject;
+import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -22,6 +23,12 @@ import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.osmia.listener.http.HttpException;
 import io.osmia.listener.http.HttpExchange;
+import io.osmia.roles.memory.CountedAnswers;
+import io.osmia.roles.memory.MemoryBudget;
+import io.osmia.roles.memory.MemoryLease;
+import io.osmia.roles.memory.MemoryRefusal;
+import io.osmia.text.ErrorText;
+import io.osmia.wire.HeapSize;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -41,6 +48,14 @@ import org.jspecify.annotations.Nullable;
 public final class Exchange implements HttpExchange {
 
     private static final int CHUNK = 32 << 10;
+    private static final int PIECE = 8 << 10;
+    
+    /** An answer is held as text, as bytes, and in the buffer of the connection. */
+    private static final int ANSWER_COPIES = 3;
+
+    /** A long list shares its objects with the store, and is converted in parts. */
+    private static final long LONGEST_LIST = 32 << 20;
+
     private static final Duration FOREVER = Duration.ofDays(36_500);
 
     private final Channel channel;
@@ -50,6 +65,9 @@ public final class Exchange implements HttpExchange {
     private final RequestBody body;
     private final Supplier<Optional<io.grpc.Channel>> opening;
     private final HttpHeaders headers = new DefaultHttpHeaders();
+    private final MemoryLease bodyMemory;
+    private final CountedAnswers answers;
+
     private io.grpc.@Nullable Channel api;
     private byte @Nullable [] whole;
     private @Nullable OutputStream stream;
@@ -64,6 +82,8 @@ public final class Exchange implements HttpExchange {
         this.target = QueryStringDecoder.builder().semicolonIsNormalChar(true).build(request.uri());
         this.body = new RequestBody(inbound, HttpConnection.IDLE);
         this.opening = opening;
+        this.bodyMemory = inbound.newLease();
+        this.answers = new CountedAnswers(inbound.newLease(), answer -> Math.min(answer.getSerializedSize(), LONGEST_LIST));
         this.keepAlive = isChunkable() && HttpUtil.isKeepAlive(request);
     }
 
@@ -104,13 +124,31 @@ public final class Exchange implements HttpExchange {
 
     @Override
     public byte[] readBody() throws IOException {
-        if (whole == null && HttpUtil.getContentLength(request, 0L) <= LARGEST_BODY) {
-            whole = body.readNBytes(LARGEST_BODY + 1);
+        try {
+            if (whole == null) {
+                whole = readCounted();
+            }
+            return whole;
+        } catch (MemoryRefusal refusal) {
+            throw new HttpException(refusal);
         }
-        if (whole == null || whole.length > LARGEST_BODY) {
-            throw new HttpException(413, "the request body is longer than " + LARGEST_BODY + " bytes");
+    }
+
+    private byte[] readCounted() throws IOException {
+        ByteString.Output read = ByteString.newOutput();
+        byte[] piece = new byte[PIECE];
+        while (Math.max(read.size(), HttpUtil.getContentLength(request, 0L)) <= LARGEST_BODY) {
+            int count = body.read(piece);
+            if (count < 0) {
+                ByteString all = read.toByteString();
+                bodyMemory.await(bodyMemory.missing(
+                        all.asReadOnlyByteBufferList().stream().mapToLong(HeapSize::ofJson).sum()));
+                return all.toByteArray();
+            }
+            bodyMemory.add(2L * count); // the buffer grows ahead of its content
+            read.write(piece, 0, count);
         }
-        return whole;
+        throw new HttpException(413, "the request body is longer than " + LARGEST_BODY + " bytes");
     }
 
     @Override
@@ -118,10 +156,14 @@ public final class Exchange implements HttpExchange {
         if (api == null) {
             api = opening.get().orElse(null);
         }
-        return Optional.ofNullable(api);
+        return Optional.ofNullable(api).map(answers::on);
     }
 
-    synchronized void closeApi() {
+    /** Ends the calls of the request, and returns its memory. */
+    synchronized void release() {
+        whole = null;
+        bodyMemory.close();
+        answers.lease().close();
         if (api instanceof ManagedChannel own) {
             own.shutdownNow();
         }
@@ -140,7 +182,9 @@ public final class Exchange implements HttpExchange {
     @Override
     public void respond(int status, String contentType, byte[] content) throws IOException {
         headers.set("Content-Type", contentType);
-        respond(status, Unpooled.wrappedBuffer(content));
+        try (var _ = holding(content.length)) {
+            respond(status, Unpooled.wrappedBuffer(content));
+        }
     }
 
     private void respond(int status, ByteBuf content) throws IOException {
@@ -241,7 +285,7 @@ public final class Exchange implements HttpExchange {
     void refuse(int status, String message) throws IOException {
         if (!begun) {
             JsonObject error = new JsonObject();
-            error.addProperty("message", message);
+            error.addProperty("message", ErrorText.shortened(message));
             respond(status, "application/json", (error + "\n").getBytes(StandardCharsets.UTF_8));
             return;
         }
@@ -266,6 +310,17 @@ public final class Exchange implements HttpExchange {
             send(LastHttpContent.EMPTY_LAST_CONTENT);
         }
         return keepAlive && body.skip(LARGEST_BODY) < LARGEST_BODY;
+    }
+
+    /** The memory of output while its client does not read. Small parts are limited by the number of connections. */
+    private MemoryLease holding(int length) throws HttpException {
+        MemoryLease lease = inbound.newLease();
+        try {
+            lease.add(length > MemoryBudget.SMALL ? (long) ANSWER_COPIES * length : 0);
+            return lease;
+        } catch (MemoryRefusal refusal) {
+            throw new HttpException(refusal);
+        }
     }
 
     /** Waits while the channel's buffer is full. */
@@ -299,7 +354,9 @@ public final class Exchange implements HttpExchange {
 
         @Override
         public void write(byte[] bytes, int offset, int length) throws IOException {
-            send(message.apply(Unpooled.copiedBuffer(bytes, offset, length)));
+            try (var _ = holding(length)) {
+                send(message.apply(Unpooled.copiedBuffer(bytes, offset, length)));
+            }
         }
     }
 }

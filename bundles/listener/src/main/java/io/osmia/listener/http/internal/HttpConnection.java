@@ -43,7 +43,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     private HttpConnection(Channel channel, Entrance entrance, Entrance.Peer peer) {
         this.peer = peer;
         this.channel = channel;
-        this.inbound = new Inbound(channel);
+        this.inbound = new Inbound(channel, entrance.share(peer));
         this.entrance = entrance;
     }
 
@@ -51,6 +51,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     static void install(Channel channel, Entrance entrance, Entrance.Peer peer) {
         HttpConnection connection = new HttpConnection(channel, entrance, peer);
         channel.pipeline().addLast(
+                connection.inbound.beforeDecoder(),
                 new HttpServerCodec(new HttpDecoderConfig()
                         .setMaxInitialLineLength(LONGEST_LINE)
                         .setMaxHeaderSize(LARGEST_HEADERS)
@@ -96,6 +97,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         } catch (IOException | InterruptedException e) {
             LOG.debug("an HTTP connection has ended", e);
         } finally {
+            inbound.release();
             if (channel.isOpen()) {
                 channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
             }
@@ -133,7 +135,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             exchange.refuse(500, "internal error, see the log of the node: " + e);
         } finally {
             calls.detachAndCancel(former, null);
-            exchange.closeApi();
+            exchange.release();
         }
         return exchange.finish();
     }

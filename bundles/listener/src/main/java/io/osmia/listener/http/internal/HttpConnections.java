@@ -12,6 +12,7 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.osmia.listener.http.HttpException;
+import io.osmia.roles.memory.MemoryShare;
 import io.osmia.text.HostPort;
 import io.osmia.transport.Handshakes;
 import java.io.IOException;
@@ -130,6 +131,11 @@ final class HttpConnections {
         }
 
         @Override
+    public MemoryShare share(Peer peer) {
+        return MemoryShare.ANONYMOUS;
+    }
+
+    @Override
         public Optional<io.grpc.Channel> openApi(Peer peer) {
             return Optional.empty();
         }

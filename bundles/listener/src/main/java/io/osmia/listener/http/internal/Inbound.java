@@ -3,7 +3,9 @@ package io.osmia.listener.http.internal;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.DecoderResultProvider;
 import io.netty.handler.codec.http.HttpContent;
@@ -13,6 +15,10 @@ import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.osmia.listener.http.HttpException;
+import io.osmia.roles.memory.MemoryBudget;
+import io.osmia.roles.memory.MemoryLease;
+import io.osmia.roles.memory.MemoryRefusal;
+import io.osmia.roles.memory.MemoryShare;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.SocketTimeoutException;
@@ -25,6 +31,9 @@ import java.util.concurrent.TimeUnit;
 final class Inbound extends SimpleChannelInboundHandler<Object> {
 
     private static final int MOST_WAITING = 16;
+
+    /** Bytes of heap for a byte of the request line or the headers: short headers and JSON in the query become objects. */
+    private static final int HEAD_BYTE = 24;
 
     sealed interface Part {}
 
@@ -41,22 +50,100 @@ final class Inbound extends SimpleChannelInboundHandler<Object> {
 
     private final Channel channel;
     private final Queue<Part> waiting = new ArrayDeque<>(); // guarded by this
+    private final MemoryShare share;
+    private final MemoryLease waitingMemory;
+
+    /** For the longest head so far, because the decoder keeps its buffer. */
+    private final MemoryLease headMemory;
+
     private volatile boolean raw;
 
-    Inbound(Channel channel) {
+    // all below: only used by the event loop
+    private long decoded;
+    private long undecoded;
+    private boolean refused;
+
+    Inbound(Channel channel, MemoryShare share) {
         this.channel = channel;
+        this.share = share;
+        this.waitingMemory = newLease();
+        this.headMemory = newLease();
+    }
+
+    /** A lease in the share of this connection's client. */
+    MemoryLease newLease() {
+        return MemoryBudget.PROCESS.lease(share);
+    }
+
+    /** The handler that counts the input which the decoder holds back: a head that is not complete. */
+    ChannelHandler beforeDecoder() {
+        return new ChannelInboundHandlerAdapter() {
+            @Override
+            public void channelRead(ChannelHandlerContext context, Object input) {
+                ByteBuf bytes = (ByteBuf) input;
+                if (refused) {
+                    bytes.release();
+                    return;
+                }
+                int length = bytes.readableBytes();
+                decoded = 0;
+                context.fireChannelRead(bytes);
+                undecoded = decoded > 0 ? Math.max(0, length - decoded) : undecoded + length;
+                reserve(headMemory, headMemory.missing(HEAD_BYTE * undecoded));
+            }
+        };
+    }
+
+    /** After a refusal the connection takes no more input. */
+    private boolean reserve(MemoryLease lease, long bytes) {
+        if (!refused) {
+            try {
+                lease.add(bytes);
+            } catch (MemoryRefusal refusal) {
+                refused = true;
+                add(new Malformed(refusal));
+            }
+        }
+        return !refused;
+    }
+
+    private void addCounted(Part part) {
+        decoded += length(part);
+        if (reserve(headMemory, part instanceof Head ? headMemory.missing(size(part)) : 0)
+                && reserve(waitingMemory, size(part))) {
+            add(part);
+        }
+    }
+
+    private static long size(Part part) {
+        return part instanceof Head ? HEAD_BYTE * length(part) : length(part);
+    }
+
+    private static long length(Part part) {
+        return switch (part) {
+            case Head(HttpRequest request) -> request.uri().length() + request.headers().entries().stream()
+                    .mapToLong(header -> header.getKey().length() + header.getValue().length() + ":\r\n".length()).sum();
+            case Data data -> data.bytes().length;
+            default -> 0;
+        };
+    }
+
+    /** Returns the memory, at the end of the connection. */
+    void release() {
+        waitingMemory.close();
+        headMemory.close();
     }
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, Object message) {
-        if (message instanceof DecoderResultProvider decoded && decoded.decoderResult().isFailure()) {
-            add(new Malformed(decoded.decoderResult().cause()));
+        if (message instanceof DecoderResultProvider outcome && outcome.decoderResult().isFailure()) {
+            add(new Malformed(outcome.decoderResult().cause()));
         } else if (message instanceof HttpRequest request) {
-            add(new Head(request));
+            addCounted(new Head(request));
         } else if (message instanceof HttpContent content) {
-            add(new Data(ByteBufUtil.getBytes(content.content()), content instanceof LastHttpContent));
+            addCounted(new Data(ByteBufUtil.getBytes(content.content()), content instanceof LastHttpContent));
         } else if (message instanceof ByteBuf raw) {
-            add(new Data(ByteBufUtil.getBytes(raw), false));
+            addCounted(new Data(ByteBufUtil.getBytes(raw), false));
         }
     }
 
@@ -108,12 +195,16 @@ final class Inbound extends SimpleChannelInboundHandler<Object> {
         return switch (waiting.element()) {
             case Malformed(Throwable cause) -> throw refusal(cause);
             case End end -> end;
-            default -> waiting.remove();
+            case Part next -> {
+                waitingMemory.release(size(next));
+                yield waiting.remove();
+            }
         };
     }
 
     private static HttpException refusal(Throwable cause) {
         return switch (cause) {
+            case MemoryRefusal refusal -> new HttpException(refusal);
             case TooLongHttpLineException _ -> new HttpException(
                     414, "the request line is longer than " + HttpConnection.LONGEST_LINE + " bytes");
             case TooLongHttpHeaderException _ -> new HttpException(
