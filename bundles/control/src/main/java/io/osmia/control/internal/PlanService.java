@@ -25,7 +25,6 @@ import io.osmia.wire.osmia.PlansGrpc;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -45,7 +44,7 @@ public final class PlanService extends PlansGrpc.PlansImplBase {
     /** Includes the time that a plan waits for others. */
     private static final Duration TIME_LIMIT = Duration.ofSeconds(30);
 
-    private final ExecutorService thread = new ThreadPoolExecutor(0, 1, 1, TimeUnit.MINUTES,
+    private final ThreadPoolExecutor thread = new ThreadPoolExecutor(0, 1, 1, TimeUnit.MINUTES,
             new ArrayBlockingQueue<>(MOST_WAITING), Thread.ofPlatform().daemon(true).name("plans").factory());
     private final Store store;
     private final Clock clock;
@@ -87,7 +86,10 @@ public final class PlanService extends PlansGrpc.PlansImplBase {
             }
         });
         try {
-            thread.execute(call.wrap(() -> answer(planner, request, answer)));
+            Runnable plan = call.wrap(() -> answer(planner, request, answer));
+            thread.execute(plan);
+            // The memory of the request is only counted until its call ends.
+            call.addListener(_ -> thread.remove(plan), Runnable::run);
         } catch (RejectedExecutionException full) {
             answer.onError(Status.RESOURCE_EXHAUSTED
                     .withDescription(MOST_WAITING + " plans are waiting already; try again later")

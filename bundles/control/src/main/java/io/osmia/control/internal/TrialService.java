@@ -1,6 +1,7 @@
 package io.osmia.control.internal;
 
 import io.grpc.BindableService;
+import io.grpc.Context;
 import io.grpc.stub.StreamObserver;
 import io.osmia.control.internal.calls.StoreAccess;
 import io.osmia.control.internal.calls.TrialCalls;
@@ -8,9 +9,13 @@ import io.osmia.drivers.SecretDrivers;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Ids;
 import io.osmia.roles.Leadership;
+import io.osmia.roles.memory.MemoryBudget;
+import io.osmia.roles.memory.MemoryLease;
+import io.osmia.roles.memory.MemoryShare;
 import io.osmia.scheduler.PlacementRules;
 import io.osmia.store.ForkedStore;
 import io.osmia.store.Store;
+import io.osmia.wire.HeapSize;
 import io.osmia.wire.osmia.TrialRequest;
 import io.osmia.wire.osmia.TrialResponse;
 import io.osmia.wire.osmia.TrialsGrpc;
@@ -21,6 +26,9 @@ import org.osgi.service.component.annotations.Reference;
 /** {@code osmia.v1.Trials}, on the leader. */
 @Component(service = BindableService.class)
 public final class TrialService extends TrialsGrpc.TrialsImplBase {
+
+    /** Bytes that an object takes in the fork, besides its spec. */
+    private static final int OBJECT = 1 << 10;
 
     private final StoreAccess real;
     private final PlacementRules placement;
@@ -44,9 +52,12 @@ public final class TrialService extends TrialsGrpc.TrialsImplBase {
         Store fork = new ForkedStore(real.store().view(), real.clock());
         TrialCalls calls =
                 new TrialCalls(new StoreAccess(fork, real.term(), real.clock(), real.ids()), placement, drivers);
+        MemoryLease memory = MemoryBudget.PROCESS.lease(MemoryShare.OPERATORS);
+        Context.current().addListener(_ -> memory.close(), Runnable::run);
         return new StreamObserver<>() {
             @Override
             public void onNext(TrialRequest request) {
+                memory.await(OBJECT + HeapSize.of(request));
                 responses.onNext(calls.run(request));
             }
 

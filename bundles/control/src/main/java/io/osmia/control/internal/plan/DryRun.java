@@ -4,6 +4,7 @@ import io.osmia.allocator.Allocators;
 import io.osmia.control.internal.calls.StoreAccess;
 import io.osmia.orchestrator.Orchestrators;
 import io.osmia.roles.Ids;
+import io.osmia.roles.memory.MemoryLease;
 import io.osmia.scheduler.DryRunPlacement;
 import io.osmia.scheduler.FormerNodes;
 import io.osmia.store.ForkedStore;
@@ -30,11 +31,11 @@ final class DryRun {
     private final Ids ids;
     private final Runnable timeCheck;
 
-    DryRun(View origin, Instant now, Ids ids, Runnable timeCheck) {
+    DryRun(View origin, Instant now, Ids ids, Runnable timeCheck, MemoryLease memory) {
         this.clock = new VirtualClock(now);
         this.store = new ForkedStore(origin, clock);
         this.loops = new LoopRunner(store, clock);
-        this.recorder = new PlanRecorder(origin, timeCheck);
+        this.recorder = new PlanRecorder(origin, timeCheck, memory);
         this.ids = ids;
         this.timeCheck = timeCheck;
     }
@@ -54,8 +55,8 @@ final class DryRun {
                 allocator.step(); // releases the ports that the service has given up, for the next change
             }
             changes.apply(new StoreAccess(store, TERM, clock, ids), wanted.get(i));
+            recording.step();
         }
-        recording.step();
         recorder.changesApplied(store.view());
         if (!wanted.isEmpty()) {
             loops.runUntilIdle();

@@ -10,6 +10,7 @@ import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Service;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -30,9 +31,13 @@ final class ObjectChanges {
         }
     }
 
-    /** In the order of the request. An update that leaves the spec as it is does not appear. */
+    /**
+     * In the order of the request. An update that leaves the spec as it is does not appear, and of equal new nodes only the first
+     * has its fields.
+     */
     List<ObjectChange> between(View before, View after, boolean viewer) {
         List<ObjectChange> changes = new ArrayList<>();
+        Set<Message> addedNodes = new HashSet<>();
         for (Key key : touched) {
             Message old = before.get(key.table(), key.id());
             Message next = after.get(key.table(), key.id());
@@ -40,8 +45,10 @@ final class ObjectChanges {
             if (next != null) {
                 Message former = old == null ? next.getDefaultInstanceForType() : old;
                 change.setAction(old == null ? ObjectChange.Action.CREATE : ObjectChange.Action.UPDATE)
-                        .setName(name(next))
-                        .addAllFields(SpecDifference.between(spec(former, viewer), spec(next, viewer)));
+                        .setName(name(next));
+                if (!(old == null && next instanceof Node added) || addedNodes.add(added.getSpec())) {
+                    change.addAllFields(SpecDifference.between(spec(former, viewer), spec(next, viewer)));
+                }
                 if (old == null || change.getFieldsCount() > 0) {
                     changes.add(change.build());
                 }

@@ -15,6 +15,7 @@ import io.osmia.store.View;
 import io.osmia.wire.osmia.AddedNodes;
 import io.osmia.wire.osmia.PlanChange;
 import io.osmia.wire.osmia.TrialRequest;
+import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeSpec;
@@ -123,11 +124,13 @@ public record PlanChanges(DryRunPlacement placement, Function<StoreAccess, NodeC
                     + Integer.toUnsignedString(added.getCount())).exception();
         }
         Node.Builder model = node(tx, added.getLikeNodeId());
+        NodeSpec spec = NodeSpec.newBuilder()
+                .setMembership(NodeSpec.Membership.ACCEPTED)
+                .setAnnotations(Annotations.newBuilder().putAllLabels(model.getSpec().getAnnotations().getLabelsMap()))
+                .build();
         for (int i = 1; i <= added.getCount(); i++) {
-            Node.Builder node = Node.newBuilder().setId(ids.next()).setDescription(model.getDescription());
+            Node.Builder node = Node.newBuilder().setId(ids.next()).setSpec(spec).setDescription(model.getDescription());
             node.getDescriptionBuilder().setHostname("new-" + i);
-            node.getSpecBuilder().setMembership(NodeSpec.Membership.ACCEPTED).getAnnotationsBuilder()
-                    .putAllLabels(model.getSpec().getAnnotations().getLabelsMap());
             node.getStatusBuilder().setState(NodeStatus.State.READY).setAddr(model.getStatus().getAddr());
             tx.create(Table.NODES, node.build());
         }

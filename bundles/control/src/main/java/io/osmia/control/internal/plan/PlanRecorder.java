@@ -1,13 +1,13 @@
 package io.osmia.control.internal.plan;
 
-import io.grpc.Status;
-import io.osmia.control.internal.rules.Refusal;
+import io.osmia.roles.memory.MemoryLease;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Reactor;
+import io.osmia.wire.HeapSize;
 import io.osmia.wire.osmia.ObjectChange;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Service;
@@ -25,20 +25,31 @@ import org.jspecify.annotations.Nullable;
 /** Reads the commits of a dry run, and ends a run that is too large or takes too long. */
 final class PlanRecorder implements Reactor {
 
-    /** Limits the memory of a plan. */
-    private static final int MOST_NEW_OBJECTS = 200_000;
+    /** Bytes of a new task, with its place in the indices and in the loops. */
+    private static final long TASK = 1 << 10;
+
+    /** The same for a new node, and for each of its labels, plugins and resources in the scheduler's copy. */
+    private static final long NODE = 2 << 10;
+    private static final long NODE_ATTRIBUTE = 32;
+
+    /** Bytes of a requested change besides its object: the loops read its commit later, which keeps a version of the indices. */
+    private static final long COMMIT = 4 << 10;
 
     private final View origin;
     private final Runnable timeCheck;
+    private final MemoryLease memory;
     private final Scope scope = new Scope();
     private final ObjectChanges objects = new ObjectChanges();
     private final SortedMap<String, ServiceTrace> traces = new TreeMap<>();
 
     /** The state after the requested changes and before the work of the loops; null until then. */
     private @Nullable View applied;
-    private int newObjects;
 
-    PlanRecorder(View origin, Runnable timeCheck) {
+    /** Bytes that the lease does not have yet. */
+    private long uncounted;
+
+    PlanRecorder(View origin, Runnable timeCheck, MemoryLease memory) {
+        this.memory = memory;
         this.origin = origin;
         this.timeCheck = timeCheck;
     }
@@ -63,7 +74,7 @@ final class PlanRecorder implements Reactor {
     public void commit(Commit commit, Instant now) {
         Set<ServiceTrace> touched = new LinkedHashSet<>();
         for (Change<?> change : commit.changes()) {
-            newObjects += change.kind() == Change.Kind.CREATE ? 1 : 0;
+            uncounted += size(change);
             if (change.object() instanceof Task task && !task.getServiceId().isEmpty()) {
                 ServiceTrace trace = trace(task.getServiceId());
                 trace.taskChanged(change.kind(), task, commit.after(), now);
@@ -73,6 +84,19 @@ final class PlanRecorder implements Reactor {
             }
         }
         touched.forEach(ServiceTrace::committed);
+    }
+
+    private long size(Change<?> change) {
+        boolean created = change.kind() == Change.Kind.CREATE;
+        return switch (change.object()) {
+            case Task _ -> created || applied == null ? TASK : 0;
+            case Node node when created -> NODE + NODE_ATTRIBUTE * (node.getSpec().getAnnotations().getLabelsCount()
+                    + node.getDescription().getEngine().getLabelsCount()
+                    + node.getDescription().getEngine().getPluginsCount()
+                    + node.getDescription().getResources().getGenericCount());
+            // The object, and the text of its differences.
+            default -> applied == null ? COMMIT + 2 * HeapSize.of(change.object()) : 0;
+        };
     }
 
     private void requested(Change<?> change, View after, Set<ServiceTrace> touched) {
@@ -98,11 +122,8 @@ final class PlanRecorder implements Reactor {
     @Override
     public void tick(Instant now) {
         timeCheck.run();
-        if (newObjects > MOST_NEW_OBJECTS) {
-            throw new Refusal(Status.Code.RESOURCE_EXHAUSTED,
-                    "the plan creates more than " + MOST_NEW_OBJECTS + " tasks and nodes; plan a smaller change")
-                    .exception();
-        }
+        memory.add(uncounted);
+        uncounted = 0;
     }
 
     @Override

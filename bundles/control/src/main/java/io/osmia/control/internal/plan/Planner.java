@@ -1,10 +1,17 @@
 package io.osmia.control.internal.plan;
 
+import io.grpc.Status;
+import io.osmia.control.internal.rules.Refusal;
 import io.osmia.roles.Ids;
+import io.osmia.roles.memory.MemoryBudget;
+import io.osmia.roles.memory.MemoryLease;
+import io.osmia.roles.memory.MemoryRefusal;
+import io.osmia.roles.memory.MemoryShare;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.CountingIds;
+import io.osmia.wire.HeapSize;
 import io.osmia.wire.osmia.GetPlanRequest;
 import io.osmia.wire.osmia.GetPlanResponse;
 import io.osmia.wire.osmia.NodeLoss;
@@ -38,7 +45,14 @@ public final class Planner {
      * @throws io.osmia.control.internal.rules.RefusedException when a change is refused, or the plan is too large
      */
     public GetPlanResponse plan(View origin, Instant now, GetPlanRequest request) {
-        DryRun run = run(origin, now, request.getChangesList());
+        try (MemoryLease memory = MemoryBudget.PROCESS.lease(changes.viewer() ? MemoryShare.VIEWERS : MemoryShare.OPERATORS)) {
+            return summary(run(origin, now, request.getChangesList(), memory), request, memory);
+        } catch (MemoryRefusal refusal) {
+            throw new Refusal(Status.Code.RESOURCE_EXHAUSTED, "the plan is too large: " + refusal.reason()).exception();
+        }
+    }
+
+    private GetPlanResponse summary(DryRun run, GetPlanRequest request, MemoryLease memory) {
         GetPlanResponse.Builder plan = GetPlanResponse.newBuilder()
                 .addAllChanges(run.recorder().objectChanges(changes.viewer()));
         int stepsLeft = MOST_STEPS;
@@ -52,28 +66,32 @@ public final class Planner {
             run.view().find(Table.NODES, By.ALL).stream()
                     .filter(node -> node.getStatus().getState() != NodeStatus.State.DOWN)
                     .sorted(Comparator.comparing(ObjectChanges::name))
-                    .forEach(node -> plan.addLosses(loss(run, node)));
+                    .forEach(node -> plan.addLosses(loss(run, node, memory)));
         }
         return plan.setOutcome(outcome(plan)).build();
     }
 
-    private DryRun run(View origin, Instant now, List<PlanChange> wanted) {
+    private DryRun run(View origin, Instant now, List<PlanChange> wanted, MemoryLease memory) {
         // Counted ids make a plan repeatable. The prefix keeps them apart from the ids of a simulated cluster.
-        DryRun run = new DryRun(origin, now, () -> "plan" + counter.next().substring(4), timeCheck);
+        DryRun run = new DryRun(origin, now, () -> "plan" + counter.next().substring(4), timeCheck, memory);
         run.run(wanted, changes);
         return run;
     }
 
-    private NodeLoss loss(DryRun before, Node node) {
+    private NodeLoss loss(DryRun before, Node node, MemoryLease memory) {
+        long held = memory.size();
         DryRun run =
-                run(before.view(), before.now(), List.of(PlanChange.newBuilder().setNodeDown(node.getId()).build()));
-        return NodeLoss.newBuilder()
+                run(before.view(), before.now(), List.of(PlanChange.newBuilder().setNodeDown(node.getId()).build()), memory);
+        NodeLoss loss = NodeLoss.newBuilder()
                 .setNode(ObjectChanges.name(node))
                 .addAllShortServices(run.recorder().affected().stream()
                         .map(trace -> trace.summary(run.view(), reasons).build())
                         .filter(service -> !service.getConverges())
                         .toList())
                 .build();
+        memory.release(memory.size() - held);
+        memory.add(HeapSize.of(loss));
+        return loss;
     }
 
     private static GetPlanResponse.Outcome outcome(GetPlanResponse.Builder plan) {
