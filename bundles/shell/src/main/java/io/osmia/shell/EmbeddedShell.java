@@ -2,6 +2,7 @@ package io.osmia.shell;
 
 import io.grpc.Channel;
 import io.osmia.shell.internal.command.CommandContext;
+import io.osmia.shell.internal.command.CommandMemory;
 import io.osmia.shell.internal.command.CommandRunner;
 import io.osmia.shell.internal.command.CommandTree;
 import io.osmia.shell.internal.command.Entry;
@@ -64,7 +65,9 @@ public final class EmbeddedShell {
         PrintStream err = stage.columns().isPresent()
                 ? new AtTerminal.Screen(stage.err(), true)
                 : new PrintStream(stage.err(), true, StandardCharsets.UTF_8);
-        return new CommandRunner(surroundings(new PipeInput(stage), new PipeOutput(stage), err), context).run(words);
+        try (CommandMemory memory = new CommandMemory(role)) {
+            return new CommandRunner(surroundings(new PipeInput(stage), new PipeOutput(stage), err, memory.counting(manager)), context).run(words);
+        }
     }
 
     /**
@@ -91,11 +94,11 @@ public final class EmbeddedShell {
     public List<String> completions(List<String> words, String begun) {
         // With --help the tree contains all subcommands, not only the named ones.
         String[] withHelp = Stream.concat(words.stream(), Stream.of("--help")).toArray(String[]::new);
-        CommandTree tree = CommandTree.of(surroundings(System.in, System.out, System.err), context, withHelp);
+        CommandTree tree = CommandTree.of(surroundings(System.in, System.out, System.err, manager), context, withHelp);
         return new Completion(tree, role, manager).next(words, begun);
     }
 
-    private Surroundings surroundings(InputStream in, PrintStream out, PrintStream err) {
-        return Surroundings.inNode(in, out, err, Map.of("SWARM_SOCKET", socket.toString()), manager);
+    private Surroundings surroundings(InputStream in, PrintStream out, PrintStream err, Channel channel) {
+        return Surroundings.inNode(in, out, err, Map.of("SWARM_SOCKET", socket.toString()), channel);
     }
 }

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.WeakHashMap;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.felix.gogo.runtime.CommandNotFoundException;
 import org.apache.felix.gogo.runtime.CommandSessionImpl;
 import org.apache.felix.gogo.runtime.SyntaxError;
@@ -49,6 +50,7 @@ final class Console implements AutoCloseable {
     private final PrintStream err;
     private final Map<Process, PipeStage.Table> tables = Collections.synchronizedMap(new WeakHashMap<>());
     private final @Nullable ScreenOutput screen;
+    private final AtomicLong inputSinceLine = new AtomicLong();
     private volatile Interruption interruption = new Interruption();
     private volatile int code;
 
@@ -87,6 +89,7 @@ final class Console implements AutoCloseable {
     int execute(String line) {
         Interruption own = new Interruption();
         interruption = own;
+        inputSinceLine.set(0);
         code = ExitCode.DONE;
         try {
             @Nullable Object result = session.execute(
@@ -95,7 +98,7 @@ final class Console implements AutoCloseable {
                 out.println(session.format(result, Converter.INSPECT));
             }
         } catch (LineRefusal e) {
-            say(String.valueOf(e.getMessage()), e.exitCode());
+            refuse(e);
         } catch (CommandNotFoundException e) {
             say(unknown(e.getCommand()), ExitCode.USAGE);
         } catch (SyntaxError | IOException e) {
@@ -162,12 +165,27 @@ final class Console implements AutoCloseable {
 
     /** Runs all lines of the stream. Returns the exit code of the last line. */
     int executeAll(InputStream lines) throws IOException {
-        BufferedReader reader = new BufferedReader(new InputStreamReader(lines, StandardCharsets.UTF_8));
+        BufferedReader reader = new BufferedReader(new InputStreamReader(limited(lines), StandardCharsets.UTF_8));
         int last = ExitCode.DONE;
-        for (String line = reader.readLine(); line != null; line = reader.readLine()) {
-            last = execute(line);
+        try {
+            for (String line = reader.readLine(); line != null; line = reader.readLine()) {
+                last = execute(line);
+            }
+        } catch (LineRefusal e) {
+            return refuse(e);
         }
         return last;
+    }
+
+    /** The input of an operator has no limit: it may go to a task, and the whole language can allocate any amount anyway. */
+    InputStream limited(InputStream input) {
+        return role == ClientRole.OPERATOR ? input : new LimitedInput(input, inputSinceLine);
+    }
+
+    /** Prints the reason, and returns the exit code. */
+    int refuse(LineRefusal refusal) {
+        say(String.valueOf(refusal.getMessage()), refusal.exitCode());
+        return code;
     }
 
     private void say(String message, int exitCode) {

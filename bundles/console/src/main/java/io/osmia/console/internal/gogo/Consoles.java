@@ -69,7 +69,7 @@ public final class Consoles {
     public int atTerminal(ConsoleUser user, LineDisciplineTerminal terminal, InputStream keys) {
         OutputStream screen = new ScreenOutput(terminal.output(), terminal::getWidth);
         try (Console console = open(user, new TypedLines(terminal.input()), screen, screen)) {
-            Thread typing = Thread.ofVirtual().name("shell-keys").start(() -> type(keys, terminal, console));
+            Thread typing = Thread.ofVirtual().name("shell-keys").start(() -> type(console.limited(keys), terminal, console));
             try {
                 return RemoteTerminals.interact(console, terminal, nodeName, histories.file(user.role()));
             } finally {
@@ -81,9 +81,13 @@ public final class Consoles {
     private static void type(InputStream keys, LineDisciplineTerminal terminal, Console console) {
         byte[] some = new byte[BUFFER_BYTES];
         try {
-            for (int count = keys.read(some); count >= 0; count = keys.read(some)) {
+            try {
+for (int count = keys.read(some); count >= 0; count = keys.read(some)) {
                 terminal.processInputBytes(some, 0, count);
             }
+} catch (LineRefusal e) {
+console.refuse(e);
+}
             console.interrupt();
             terminal.close();
         } catch (IOException e) {

@@ -23,6 +23,9 @@ final class ViewerSyntax {
     /** Characters that have a meaning in Gogo, except between single quotes. */
     private static final String SPECIAL = "$%`(){}[]<>&~\\";
 
+    /** Each command of a pipe has a thread and buffers. */
+    private static final int LONGEST_PIPE = 16;
+
     private ViewerSyntax() {}
 
     /**
@@ -39,6 +42,8 @@ final class ViewerSyntax {
 
     private static void check(Executable part, Predicate<String> isCommand) {
         switch (part) {
+            case Pipeline pipeline when pipeline.tokens().size() > 2 * LONGEST_PIPE -> throw new LineRefusal(
+                    ExitCode.REFUSED, "a viewer's pipe can have " + LONGEST_PIPE + " commands; use fewer");
             case Pipeline pipeline -> pipeline.tokens().forEach(inner -> check(inner, isCommand));
             case Operator operator -> require(OPERATORS.contains(operator.toString()), operator);
             case Statement statement -> {

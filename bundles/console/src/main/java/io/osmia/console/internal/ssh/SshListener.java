@@ -4,6 +4,9 @@ import io.grpc.Status;
 import io.osmia.console.internal.gogo.ConsoleUser;
 import io.osmia.console.internal.gogo.Consoles;
 import io.osmia.roles.AuditTrail;
+import io.osmia.roles.memory.MemoryBudget;
+import io.osmia.roles.memory.MemoryLease;
+import io.osmia.roles.memory.MemoryShare;
 import io.osmia.text.HostPort;
 import io.osmia.wire.osmia.AuditRecord;
 import java.io.IOException;
@@ -16,6 +19,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.apache.sshd.common.AttributeRepository.AttributeKey;
+import org.apache.sshd.common.AttributeStore;
+import org.apache.sshd.common.Closeable;
+import org.apache.sshd.common.channel.Channel;
+import org.apache.sshd.common.channel.ChannelListener;
 import org.apache.sshd.common.config.keys.KeyUtils;
 import org.apache.sshd.common.session.Session;
 import org.apache.sshd.common.session.SessionListener;
@@ -30,12 +37,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The SSH server. It accepts public keys only, and offers consoles only: no file transfer and no forwarding. */
-final class SshListener implements SessionListener, AutoCloseable {
+final class SshListener implements SessionListener, ChannelListener, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(SshListener.class);
     private static final AttributeKey<AuthorizedKeys.Key> KEY = new AttributeKey<>();
     private static final int WORKERS = 2;
     private static final String WAY = "ssh";
+
+    /** Input in bytes that a channel may have waiting; also the size of the longest packet. */
+    private static final long WINDOW = 256 << 10;
+
+    /** Bytes for the input, the line editor and the parsed line of one channel. */
+    private static final long CHANNEL_MEMORY = 1 << 20;
+
+    /** Of a connection or a channel. */
+    private static final AttributeKey<MemoryLease> MEMORY = new AttributeKey<>();
 
     /** The fingerprint of the last unknown key that a client has offered. */
     private static final AttributeKey<String> UNKNOWN_KEY = new AttributeKey<>();
@@ -59,10 +75,12 @@ final class SshListener implements SessionListener, AutoCloseable {
         server.setUserAuthFactories(List.of(UserAuthPublicKeyFactory.INSTANCE));
         server.setPublickeyAuthenticator(this::authenticate);
         server.addSessionListener(this);
+        server.addChannelListener(this);
         server.setForwardingFilter(RejectAllForwardingFilter.INSTANCE);
         server.setShellFactory(channel -> new SshConsole(consoles, user(channel), ""));
         server.setCommandFactory((channel, line) -> new SshConsole(consoles, user(channel), line));
         CoreModuleProperties.NIO_WORKERS.set(server, WORKERS);
+        CoreModuleProperties.WINDOW_SIZE.set(server, WINDOW);
     }
 
     /**
@@ -120,6 +138,26 @@ final class SshListener implements SessionListener, AutoCloseable {
         return String.valueOf(session.getRemoteAddress()).replaceFirst(".*/", "");
     }
 
+    @Override
+    public void sessionCreated(Session session) {
+        reserve(session, MemoryShare.ANONYMOUS, WINDOW);
+    }
+
+    @Override
+    public void channelInitialized(Channel channel) {
+        reserve(channel, MemoryShare.of(key(channel.getSession()).role()), CHANNEL_MEMORY);
+    }
+
+    /** Holds the memory until the owner is closed, in place of its former lease. The server ends the connection after a refusal. */
+    private static <T extends AttributeStore & Closeable> void reserve(T owner, MemoryShare share, long bytes) {
+        MemoryLease lease = MemoryBudget.PROCESS.lease(share);
+        if (owner.setAttribute(MEMORY, lease) instanceof MemoryLease former) {
+            former.close();
+        }
+        owner.addCloseFutureListener(_ -> lease.close());
+        lease.add(bytes);
+    }
+
     /** A client offers all of its keys, so only a session that ends without a login is a refusal. */
     @Override
     public void sessionClosed(Session session) {
@@ -164,6 +202,7 @@ final class SshListener implements SessionListener, AutoCloseable {
     public void sessionEvent(Session session, SessionListener.Event event) {
         if (event == SessionListener.Event.Authenticated) {
             AuthorizedKeys.Key key = key(session);
+            reserve(session, MemoryShare.of(key.role()), WINDOW);
             LOG.info("ssh: {} from {} is let in as {}, by the key {} ({})", plain(session.getUsername()),
                     session.getRemoteAddress(), key.role().word(), KeyUtils.getFingerPrint(key.key()), key.comment());
         }

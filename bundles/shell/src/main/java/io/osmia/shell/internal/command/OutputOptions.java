@@ -25,7 +25,7 @@ public final class OutputOptions {
     /** Prints an array if the format is JSON; otherwise the caller prints its table. */
     public boolean printedJson(PrintStream out, Collection<? extends Message> messages) {
         if (format == Format.JSON) {
-            out.println(ProtoJson.array(messages));
+            ProtoJson.printArray(out, messages);
         }
         return format == Format.JSON;
     }

@@ -6,6 +6,7 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -135,9 +136,9 @@ final class NarrowTable {
     }
 
     private void print(PrintStream out) {
-        List<String> lines = table().lines();
-        for (int i = 0; i < lines.size(); i++) {
-            out.println(lines.get(i));
+        Iterator<String> lines = table().lines().iterator();
+        for (int i = 0; lines.hasNext(); i++) {
+            out.println(lines.next());
             int row = i - TextTable.HEADING;
             if (row >= 0 && row < reasons.size() && !reasons.get(row).isEmpty()) {
                 Terminal.fold(VisibleText.line(reasons.get(row)), columns - INDENT.length())

@@ -7,9 +7,8 @@ import com.google.protobuf.TypeRegistry;
 import com.google.protobuf.util.JsonFormat;
 import io.osmia.text.VisibleText;
 import io.osmia.wire.swarmkit.ContainerSpec;
-import java.util.ArrayList;
+import java.io.PrintStream;
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 
 /** Prints messages as protobuf's JSON, with the field names of the .proto files. */
@@ -42,10 +41,14 @@ public final class ProtoJson {
         }
     }
 
-    public static String array(Collection<? extends Message> messages) {
-        List<String> parts = new ArrayList<>();
-        messages.forEach(message -> parts.add(object(message).indent(2).stripTrailing()));
-        return parts.isEmpty() ? "[]" : "[\n" + String.join(",\n", parts) + "\n]";
+    /** Prints one element at a time, because the text of a whole list may not fit into the heap. */
+    public static void printArray(PrintStream out, Collection<? extends Message> messages) {
+        String before = "[\n";
+        for (Message message : messages) {
+            out.print(before + object(message).indent(2).stripTrailing());
+            before = ",\n";
+        }
+        out.println(messages.isEmpty() ? "[]" : "\n]");
     }
 
     /**

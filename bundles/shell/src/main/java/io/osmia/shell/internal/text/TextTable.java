@@ -79,11 +79,11 @@ public final class TextTable {
         }
     }
 
-    List<String> lines() {
+    Stream<String> lines() {
         int[] widths = widths(header, rows);
         Stream<List<String>> heading =
                 Stream.of(header, header.stream().map(title -> "-".repeat(title.length())).toList());
-        return Stream.concat(heading, rows.stream()).map(cells -> line(cells, widths)).toList();
+        return Stream.concat(heading, rows.stream()).map(cells -> line(cells, widths));
     }
 
     static int[] widths(List<String> header, List<List<String>> rows) {

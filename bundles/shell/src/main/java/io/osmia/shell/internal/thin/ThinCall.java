@@ -3,8 +3,10 @@ package io.osmia.shell.internal.thin;
 import io.grpc.Channel;
 import io.osmia.shell.Surroundings;
 import io.osmia.shell.internal.command.CommandContext;
+import io.osmia.shell.internal.command.CommandMemory;
 import io.osmia.shell.internal.command.CommandRunner;
 import io.osmia.shell.internal.text.AtTerminal;
+import io.osmia.wire.ClientRole;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -59,14 +61,16 @@ public final class ThinCall {
         Thread.ofVirtual().name("thin-client-input").start(() -> readUntilClosed(command));
         PrintStream out = stream(Frame.OUTPUT, request.outputAtTerminal());
         PrintStream err = stream(Frame.ERRORS, request.errorsAtTerminal());
-        Surroundings surroundings =
-                Surroundings.inNode(InputStream.nullInputStream(), out, err, request.environment(), manager);
+        try (CommandMemory memory = new CommandMemory(ClientRole.OPERATOR)) {
+Surroundings surroundings =
+                Surroundings.inNode(InputStream.nullInputStream(), out, err, request.environment(), memory.counting(manager));
         OptionalInt code = new CommandRunner(surroundings, CommandContext.COMMAND_LINE).runIf(
                 parsed -> ShortCommands.hasNoLocalFlag(parsed) && accept(),
                 socket, request.discovered(), request.words().toArray(String[]::new));
         out.flush();
         err.flush();
         return code;
+}
     }
 
     private boolean accept() {
