@@ -18,10 +18,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Rule 4.2.5 on a manager with Docker and a worker with Podman. The device is {@code /dev/zero} under another name. */
+/** Rules 4.2.5 and 4.2.6 on a manager with Docker and a worker with Podman. The device is {@code /dev/zero} under another name. */
 @ExtendWith(NodeLogs.class)
 class DevicesIT {
 
+    private static final String VOLUMES = "/var/lib/docker/volumes";
     private static final String READS = "[ \"$(head -c 4 /dev/probe | wc -c)\" = 4 ]";
 
     @TempDir(factory = OnDisk.class)
@@ -49,6 +50,8 @@ class DevicesIT {
             completes("namespaces", "--mode global-job --pid host --ipc host",
                     "[ $$ != 1 ] && [ $(readlink /proc/self/ns/ipc) = '"
                             + Files.readSymbolicLink(Path.of("/proc/self/ns/ipc")) + "' ]");
+            completes("root", "--mode global-job --mount type=bind,source=/,target=/host,readonly",
+                    "[ -S /host" + docker.socket() + " ]");
             completes("cdi", "--mode replicated-job --constraint node.role==worker --device osmia.test/probe=zero",
                     READS);
 
@@ -56,6 +59,10 @@ class DevicesIT {
                     READS + " && sleep 1000");
             waits("alone", "insufficient resources");
             manager.awaitRunning(1, Node.SOON);
+            if (Files.notExists(Path.of(VOLUMES))) {
+                create("agent", "--constraint node.role==worker --mount type=bind,target=/v,source=" + VOLUMES, "true");
+                waits("agent", "mount source " + VOLUMES + " does not exist with Podman on 1 node");
+            }
             create("refused", "--privileged --constraint node.role==worker", "true");
             String task = waits("refused", "host access not allowed (privileged) on 1 node");
             assertThat(manager.cli("task", "why", task).out()).contains("host access not allowed (privileged)");

@@ -8,6 +8,7 @@ import io.osmia.api.executor.ExecutorDescription;
 import io.osmia.roles.Credentials;
 import io.osmia.templates.TaskData;
 import io.osmia.wire.ContainerTasks;
+import io.osmia.wire.DockerFolders;
 import io.osmia.wire.ExecutorClaims;
 import io.osmia.wire.FeatureLevel;
 import io.osmia.wire.HostAccessLabels;
@@ -19,9 +20,12 @@ import io.osmia.wire.swarmkit.NodeTLSInfo;
 import io.osmia.wire.swarmkit.Platform;
 import io.osmia.wire.swarmkit.PluginDescription;
 import io.osmia.wire.swarmkit.Resources;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -104,6 +108,9 @@ public final class NodeDescriber {
                                 .filter(network -> executor.honours().contains("networks." + network))
                                 .forEach(network -> plugins.add(plugin(NETWORK, network)));
                         labels.putAll(executor.labels());
+                        if (executor.kind().equals(DockerFolders.EXECUTOR)) {
+                            labels.putAll(absentFolders());
+                        }
                         List<String> permissions = HostAccessLabels.permissions(executor.honours());
                         if (!permissions.isEmpty()) {
                             labels.put(HostAccessLabels.nodeLabel(executor.kind()), String.join(",", permissions));
@@ -131,6 +138,11 @@ public final class NodeDescriber {
         }
         labels.put(FeatureLevel.LABEL, Integer.toString(FeatureLevel.CURRENT));
         return engine.addAllPlugins(plugins).putAllLabels(labels).build();
+    }
+
+    private static Map<String, String> absentFolders() {
+        List<String> absent = DockerFolders.ALL.stream().filter(folder -> Files.notExists(Path.of(folder))).toList();
+        return absent.isEmpty() ? Map.of() : Map.of(DockerFolders.ABSENT, String.join(",", absent));
     }
 
     private static PluginDescription plugin(String type, String name) {

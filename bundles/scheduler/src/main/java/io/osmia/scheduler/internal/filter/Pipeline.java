@@ -71,6 +71,7 @@ public final class Pipeline {
         ExecutorFilter.of(task, need).ifPresent(filters::add);
         NetworkFilter.of(task, need).ifPresent(filters::add);
         HostAccessFilter.of(task, need).ifPresent(filters::add);
+        MountFilter.of(task, need).ifPresent(filters::add);
         FeatureFilter.of(task).ifPresent(filters::add);
         ConstraintFilter.of(task, compiler, tracker).ifPresent(filters::add);
         PlatformFilter.of(task).ifPresent(filters::add);

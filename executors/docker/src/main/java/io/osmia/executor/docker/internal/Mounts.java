@@ -60,7 +60,12 @@ final class Mounts {
     private static ObjectNode bind(Mount mount) {
         ObjectNode node = common(mount);
         Mount.Bind bind = mount.bind();
-        ObjectNode options = node.putObject("BindOptions").put("Propagation", bind.propagation());
+        ObjectNode options = node.putObject("BindOptions");
+        // The protocol cannot tell rprivate from an absent value. Without one, the engine chooses rslave for a source in
+        // or above its data root, where it refuses rprivate, and rprivate for all others.
+        if (!bind.propagation().equals(Mount.Bind.DEFAULT.propagation())) {
+            options.put("Propagation", bind.propagation());
+        }
         option(options, "NonRecursive", bind.nonRecursive());
         option(options, "CreateMountpoint", bind.createMountpoint());
         option(options, "ReadOnlyNonRecursive", bind.readOnlyNonRecursive());

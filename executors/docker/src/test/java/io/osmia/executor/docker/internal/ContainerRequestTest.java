@@ -186,7 +186,7 @@ class ContainerRequestTest {
         JsonNode body = body(task);
         assertThat(body.has("Hostname")).isFalse();
         assertThat(body.path("HostConfig")).isEqualTo(json("{'Mounts':[{'Type':'bind','Source':'/run/resolv.conf',"
-                + "'Target':'/etc/resolv.conf','ReadOnly':true,'BindOptions':{'Propagation':'rprivate'}}],"
+                + "'Target':'/etc/resolv.conf','ReadOnly':true,'BindOptions':{}}],"
                 + "'NetworkMode':'container:web.1.task1.network'}"));
         assertThat(body(task.with(new TaskNetwork("", "", "host"))).at("/HostConfig/NetworkMode").asText())
                 .isEqualTo("host");

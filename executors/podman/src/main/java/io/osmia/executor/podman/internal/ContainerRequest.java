@@ -86,7 +86,7 @@ final class ContainerRequest {
         Json.addUnlessEmpty(request, "groups", workload.groups());
         request.addProperty("terminal", workload.tty());
         request.addProperty("stdin", workload.openStdin());
-        request.addProperty("init", workload.init().orElse(false));
+        workload.init().ifPresent(init -> request.addProperty("init", init));
         // Otherwise Podman changes the stop signal if the command looks like systemd.
         request.addProperty("systemd", "false");
         if (!workload.stopSignal().isEmpty()) {
