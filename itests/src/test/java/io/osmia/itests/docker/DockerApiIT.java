@@ -41,7 +41,7 @@ class DockerApiIT {
     @BeforeAll
     static void twoMachines() throws Exception {
         Wanted.command("redis-server", "redis-server");
-        cluster = new HostCluster(dir, 2);
+        cluster = new HostCluster(dir, 2).listeningEverywhere();
         PrivateDocker docker = cluster.own(PrivateDocker.startOn(cluster.hosts().node(1)));
         PrivatePodman podman = cluster.own(PrivatePodman.startOn(cluster.hosts().node(2)));
         for (PrivateEngine engine : List.of(docker, podman)) {
@@ -64,6 +64,13 @@ class DockerApiIT {
         if (cluster != null) {
             cluster.close();
         }
+    }
+
+    @Test
+    void aManagerHasTheAddressThatItAdvertises() throws Exception {
+        assertThat(
+                manager.sh("docker node inspect -f {{.Status.Addr}} n1 n2; docker info -f {{.Swarm.NodeAddr}}").lines())
+                .containsExactly("10.0.5.1", "10.0.5.2", "10.0.5.1");
     }
 
     @Test

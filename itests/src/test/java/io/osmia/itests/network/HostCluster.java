@@ -38,6 +38,7 @@ public final class HostCluster implements AutoCloseable {
     private final Map<String, String> settings =
             new TreeMap<>(Map.of("io.osmia.executor.process.cfg", "enabled = true\nmode = isolated\n"));
 
+    private boolean everywhere;
     private Path launcher = Path.of(Distribution.launcher());
 
     public HostCluster(Path dir, int machines) throws IOException, InterruptedException {
@@ -62,6 +63,12 @@ public final class HostCluster implements AutoCloseable {
     public <T extends PrivateEngine> T own(T engine) {
         engines.add(engine);
         return engine;
+    }
+
+    /** Lets the nodes listen on all addresses, as they do by default. */
+    public HostCluster listeningEverywhere() {
+        everywhere = true;
+        return this;
     }
 
     /** Sets the installation from which the nodes start. */
@@ -92,7 +99,8 @@ public final class HostCluster implements AutoCloseable {
         for (Map.Entry<String, String> file : settings.entrySet()) {
             Files.writeString(conf.resolve(file.getKey()), file.getValue());
         }
-        return new Node(state, "--hostname", "n" + host, "--listen-remote-api", hosts.address(host) + ":4242")
+        return new Node(state, "--hostname", "n" + host, "--listen-remote-api",
+                (everywhere ? "0.0.0.0" : hosts.address(host)) + ":4242")
                 .of(launcher)
                 .by(hosts.node(host));
     }

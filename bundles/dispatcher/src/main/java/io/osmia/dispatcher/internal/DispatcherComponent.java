@@ -11,6 +11,9 @@ import io.osmia.roles.Membership;
 import io.osmia.roles.Registration;
 import io.osmia.store.Store;
 import io.osmia.store.loop.StoreLoop;
+import io.osmia.wire.Subnet;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -18,10 +21,14 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The dispatcher on the leader: sessions of agents, their assignments and their reports. */
 @Component(service = {BindableService.class, DispatcherComponent.class}, immediate = true)
 public final class DispatcherComponent implements BindableService {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DispatcherComponent.class);
 
     private final Dispatching dispatching;
     private final DispatcherService service;
@@ -63,8 +70,29 @@ public final class DispatcherComponent implements BindableService {
         loop = new StoreLoop("dispatcher", store, steady, dispatching);
         made.complete(loop);
         service = new DispatcherService(dispatching, loop::post, steady);
-        members = membership.onChange(() -> loop.post(dispatching::managersChanged));
+        members = membership.onChange(() -> {
+            loop.post(dispatching::managersChanged);
+            resolveHosts(membership);
+        });
         loop.start();
+        resolveHosts(membership);
+    }
+
+    /** Uses a thread of its own, because the loop must not wait for a name server. */
+    private void resolveHosts(Membership membership) {
+        Thread.ofVirtual().name("dispatcher-resolve").start(() -> membership.members().stream()
+                .map(member -> NodeAddresses.host(member.address()))
+                .filter(host -> Subnet.address(host).isEmpty())
+                .forEach(this::resolve));
+    }
+
+    private void resolve(String host) {
+        try {
+            String address = InetAddress.getByName(host).getHostAddress();
+            loop.post(() -> dispatching.resolved(host, address));
+        } catch (UnknownHostException e) {
+            LOG.warn("dispatcher: a manager advertises the unknown host {}; its node keeps its former address", host);
+        }
     }
 
     @Override

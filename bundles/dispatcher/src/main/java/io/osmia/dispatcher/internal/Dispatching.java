@@ -14,7 +14,6 @@ import io.osmia.store.Store;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Reactor;
-import io.osmia.text.HostPort;
 import io.osmia.transport.Caller;
 import io.osmia.wire.Rejections;
 import io.osmia.wire.Times;
@@ -68,6 +67,7 @@ public final class Dispatching implements Reactor {
     private final Timing timing;
     private final String clusterId;
     private final SessionMessages messages;
+    private final NodeAddresses addresses;
     private final SecretValues secrets;
     private final StatusWriter writer;
     private final NodeStates states;
@@ -96,6 +96,7 @@ public final class Dispatching implements Reactor {
         this.timing = timing;
         this.clusterId = clusterId;
         this.messages = messages;
+        this.addresses = new NodeAddresses(messages);
         this.secrets = secrets;
         this.writer = writer;
         this.evidence = new Evidence(clock);
@@ -175,6 +176,7 @@ public final class Dispatching implements Reactor {
             states.forget(nodeId);
             orphaning.cancel(nodeId);
             evidence.forget(nodeId);
+            addresses.disconnected(nodeId);
             streams.end(nodeId, Status.NOT_FOUND.withDescription("node not registered"));
         } else {
             streams.session(nodeId);
@@ -211,6 +213,7 @@ public final class Dispatching implements Reactor {
         LOG.warn("dispatcher: node {} ({}) is DOWN, its tasks are replaced: {}",
                 node == null ? "" : node.getDescription().getHostname(), silent.nodeId(), silent.message());
         evidence.error(silent.nodeId(), silent.message());
+        addresses.disconnected(silent.nodeId());
         writer.pending().node(NodeWrite.of(silent.nodeId(), NodeStatus.State.DOWN, silent.message()));
         orphaning.arm(silent.nodeId(), now.plus(timing.orphanAfter()));
         streams.end(silent.nodeId(), Status.NOT_FOUND.withDescription("node not registered"));
@@ -230,7 +233,14 @@ public final class Dispatching implements Reactor {
     /** The list of managers has changed. */
     void managersChanged() {
         messages.managersChanged();
+        addresses.writes().forEach(writer.pending()::node);
         streams.session();
+    }
+
+    /** The host name that a manager advertises has this address. */
+    void resolved(String host, String address) {
+        addresses.resolved(host, address);
+        addresses.writes().forEach(writer.pending()::node);
     }
 
     /** Opens or resumes the session of a node (rule 6.4). */
@@ -272,18 +282,9 @@ public final class Dispatching implements Reactor {
         NodeDescription description = request.hasDescription() ? request.getDescription() : null;
         writer.pending()
                 .node(new NodeWrite(
-                        nodeId, NodeStatus.State.READY, "", host(caller), description));
+                        nodeId, NodeStatus.State.READY, "", addresses.connected(caller), description));
         SessionStream stream = new SessionStream(nodeId, sessionId, sink, messages);
         writer.afterwards(() -> opened(stream));
-    }
-
-    /** The caller's host; empty when its address is unknown. */
-    private static String host(Caller caller) {
-        try {
-            return HostPort.parse(caller.remoteAddress()).host();
-        } catch (IllegalArgumentException unknown) {
-            return "";
-        }
     }
 
     /** The node is READY in the store, so its stream may start (rule 6.4.2). */

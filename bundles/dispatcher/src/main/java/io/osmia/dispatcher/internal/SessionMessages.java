@@ -9,6 +9,7 @@ import io.osmia.wire.swarmkit.Peer;
 import io.osmia.wire.swarmkit.SessionMessage;
 import io.osmia.wire.swarmkit.WeightedPeer;
 import java.util.List;
+import java.util.Optional;
 
 /** The content that all session messages have in common (rule 6.4.5). Used by the dispatcher's loop only. */
 public final class SessionMessages {
@@ -37,6 +38,12 @@ public final class SessionMessages {
                         .setWeight(WEIGHT)
                         .build())
                 .toList();
+    }
+
+    /** The advertised address of a manager; empty for a worker. */
+    Optional<String> address(String nodeId) {
+        return managers.stream().map(WeightedPeer::getPeer).filter(peer -> peer.getNodeId().equals(nodeId))
+                .map(Peer::getAddr).findFirst();
     }
 
     SessionMessage message(View view, String nodeId, String sessionId) {

@@ -2,6 +2,7 @@ package io.osmia.dispatcher.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.grpc.Status;
+import io.osmia.roles.Membership;
 import io.osmia.store.Table;
 import io.osmia.transport.Caller;
 import io.osmia.wire.Times;
@@ -182,5 +183,30 @@ class RegistrationTest extends DispatcherScene {
         dispatching.session(elsewhere, SessionRequest.getDefaultInstance(), new RecordingSink<>(), simulation.now());
         simulation.settle();
         assertThat(node("n").getStatus().getAddr()).isEqualTo("2001:db8::7");
+    }
+
+    @Test
+    void aManagerThatConnectsOverLoopbackHasItsAdvertisedAddress() {
+        Objects.create(store, Objects.node("leader", NodeStatus.State.READY));
+        begin();
+        dispatching.session(new Caller("leader", "swarm-manager", "cluster", "127.0.0.1:5000", false),
+                SessionRequest.getDefaultInstance(), new RecordingSink<>(), simulation.now());
+        assertThat(addressOfTheLeader()).isEqualTo("10.0.0.1");
+
+        members.set(0, new Membership.Member(1, "leader", "m1.test:4242", "", true, true));
+        dispatching.managersChanged();
+        assertThat(addressOfTheLeader()).isEqualTo("10.0.0.1");
+        dispatching.resolved("m1.test", "10.0.0.9");
+        assertThat(addressOfTheLeader()).isEqualTo("10.0.0.9");
+
+        simulation.advance(PERIOD.multipliedBy(4));
+        dispatching.managersChanged();
+        simulation.advance(PERIOD);
+        assertThat(node("leader").getStatus().getState()).isEqualTo(NodeStatus.State.DOWN);
+    }
+
+    private String addressOfTheLeader() {
+        simulation.advance(PERIOD.dividedBy(5));
+        return node("leader").getStatus().getAddr();
     }
 }

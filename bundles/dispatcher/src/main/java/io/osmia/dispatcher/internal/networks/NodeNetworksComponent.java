@@ -50,7 +50,7 @@ public final class NodeNetworksComponent implements BindableService {
     }
 
     /**
-     * The advertised address of a manager's machine; empty for a worker. The address in a manager's node object is the
+     * The advertised address of a manager's machine; empty for a worker. The address in a manager's node object may be the
      * one from which its own agent connects, which other nodes may not reach.
      */
     private static String machine(Membership membership, String nodeId) {
