@@ -48,8 +48,8 @@ public interface TaskOutput {
      * @param stdout whether to read standard output
      * @param stderr whether to read standard error
      * @param follow whether to wait for new output until the workload has ended
-     * @param tail number of lines to start with, from the end of each stream; negative for all. Ignored together with
-     *     {@code after}
+     * @param tail number of lines to start with, from the end of the output, or of each stream if their common order
+     *     is unknown; negative for all. Ignored together with {@code after}
      * @param since earliest time of a line; {@link Instant#EPOCH} for no limit
      * @param until latest time of a line; {@link Instant#MAX} for no limit
      * @param after position after which to continue, without repeating or skipping a line; empty to start from the

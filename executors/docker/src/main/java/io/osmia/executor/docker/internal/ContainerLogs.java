@@ -6,6 +6,7 @@ import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.TaskOutput.OutputLine;
 import io.osmia.api.executor.TaskOutput.OutputRequest;
 import io.osmia.api.executor.TaskOutput.Sink;
+import io.osmia.executor.shared.Tail;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -29,20 +30,15 @@ final class ContainerLogs {
             throws ExecutorException, InterruptedException {
         Position position = Position.parse(request.after());
         try (ContainerEvents.Listener listener = host.containerEvents().listen(name)) {
-            Container container = look(name, taskId);
-            if (container.tty()) {
-                throw ExecutorException.permanent(
-                        "docker: task " + taskId + ": logs not supported on services with TTY");
-            }
-            Sink given = sink;
+            boolean tty = look(name, taskId).tty();
             if (request.tail() >= 0 && request.after().isEmpty()) {
                 Tail tail = new Tail(request.tail());
-                pass(name, request, false, position, tail);
+                pass(name, tty, request, false, position, tail);
                 if (!tail.give(sink)) {
                     return;
                 }
             } else if (!request.follow()) {
-                boolean ignored = pass(name, request, false, position, given);
+                boolean ignored = pass(name, tty, request, false, position, sink);
             }
             if (request.follow()) {
                 follow(name, taskId, request, position, sink, listener);
@@ -67,7 +63,7 @@ final class ContainerLogs {
             boolean over = request.until().isBefore(Instant.now());
             // When a container ends, the engine may close the stream before its last lines. So the output is read once
             // more after the end.
-            if (!pass(name, request, running && !over, position, sink) || !running || over) {
+            if (!pass(name, container.tty(), request, running && !over, position, sink) || !running || over) {
                 return;
             }
             listener.await(AGAIN);
@@ -84,7 +80,7 @@ final class ContainerLogs {
     }
 
     /** Delivers the output after the position; false when the sink has returned false. */
-    private boolean pass(String name, OutputRequest request, boolean follow, Position position, Sink sink)
+    private boolean pass(String name, boolean tty, OutputRequest request, boolean follow, Position position, Sink sink)
             throws EngineException, InterruptedException {
         position.rewind();
         Instant since = position.since().isAfter(request.since()) ? position.since() : request.since();
@@ -101,7 +97,7 @@ final class ContainerLogs {
         Duration bound = host.engine().settings().call();
         Response response =
                 host.engine().open(Request.Method.GET, path.toString(), Map.of(), bound, "tell the output of " + name);
-        try (LogStream messages = new LogStream(host.engine(), response, follow)) {
+        try (LogStream messages = new LogStream(host.engine(), response, tty, follow)) {
             while (true) {
                 Optional<LogStream.Message> next = messages.next(request.until());
                 if (next.isEmpty()) {

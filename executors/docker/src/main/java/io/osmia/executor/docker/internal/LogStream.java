@@ -26,16 +26,19 @@ final class LogStream implements AutoCloseable {
 
     private final Engine engine;
     private final Response response;
+    private final boolean tty;
     private final boolean follow;
     private final BlockingQueue<Item> items = new ArrayBlockingQueue<>(AHEAD);
     private final Thread reader;
 
     /**
+     * @param tty whether the container has a terminal
      * @param follow whether long pauses between two messages are normal
      */
-    LogStream(Engine engine, Response response, boolean follow) {
+    LogStream(Engine engine, Response response, boolean tty, boolean follow) {
         this.engine = engine;
         this.response = response;
+        this.tty = tty;
         this.follow = follow;
         this.reader = Thread.ofVirtual().name("docker-output").start(this::run);
     }
@@ -46,10 +49,15 @@ final class LogStream implements AutoCloseable {
     /** A message, the end (both null), or a failure. */
     private record Item(@Nullable Message message, @Nullable EngineException failure) {}
 
+    private interface FrameSource {
+        Optional<Frames.Frame> next() throws IOException;
+    }
+
     private void run() {
         try {
             try {
-                Frames frames = new Frames(response.getBody());
+                FrameSource frames =
+                        tty ? new TerminalLog(response.getBody())::next : new Frames(response.getBody())::next;
                 for (Optional<Frames.Frame> frame = frames.next(); frame.isPresent(); frame = frames.next()) {
                     items.put(item(frame.get()));
                 }

@@ -18,6 +18,7 @@ import io.osmia.api.executor.TaskOutput.OutputLine;
 import io.osmia.api.executor.TaskOutput.OutputRequest;
 import io.osmia.api.executor.TaskResources;
 import io.osmia.api.executor.TaskStatistics.Usage;
+import io.osmia.api.executor.Workload;
 import io.osmia.engines.InParallel;
 import io.osmia.engines.PrivateDocker;
 import io.osmia.executor.shared.Pause;
@@ -301,7 +302,7 @@ class DockerExecutorIT {
                 "1:o1", "1:o2", "1:o3", "1:o4", "1:o5", "1:end");
         assertThat(all).filteredOn(line -> line.startsWith("2:")).containsExactly(
                 "2:e1", "2:e2", "2:e3", "2:e4", "2:e5");
-        assertThat(output(task, OutputRequest.ALL.last(1))).containsExactlyInAnyOrder("1:end", "2:e5");
+        assertThat(output(task, OutputRequest.ALL.last(1))).containsExactly(all.getLast());
         assertThat(output(task, OutputRequest.ALL.following())).isEqualTo(all);
         List<OutputLine> lines = new ArrayList<>();
         executor.read(handle(task), OutputRequest.ALL, lines::add);
@@ -309,6 +310,15 @@ class DockerExecutorIT {
             assertThat(output(task, OutputRequest.ALL.goingOnAfter(lines.get(i).position())))
                     .isEqualTo(all.subList(i + 1, all.size()));
         }
+    }
+
+    @Test
+    void theOutputOfATerminalIsOneStream() throws Exception {
+        ExecutorTask task = Tasks.of(Workload.builder(PrivateDocker.IMAGE).tty(true)
+                .command(List.of("sh", "-c", "echo err >&2; printf '%020000d\\nend' 0")).build());
+        started(task).await();
+        assertThat(output(task, OutputRequest.ALL))
+                .containsExactly("1:err\r", "1:" + "0".repeat(16_384), "1:" + "0".repeat(3_616) + "\r", "1:end");
     }
 
     @Test

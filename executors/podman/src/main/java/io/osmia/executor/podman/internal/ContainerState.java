@@ -37,7 +37,6 @@ import java.util.TreeMap;
  * @param healthOutput output of the last health check that failed
  * @param memoryLimit in bytes; 0 for none
  * @param stopSignal number of the signal that asks it to stop
- * @param tty whether it has a terminal
  * @param ports host ports by {@code port/protocol}
  */
 record ContainerState(
@@ -56,7 +55,6 @@ record ContainerState(
         String healthOutput,
         long memoryLimit,
         int stopSignal,
-        boolean tty,
         Map<String, Set<Integer>> ports) {
 
     /** Phases in the life of a container. */
@@ -97,7 +95,6 @@ record ContainerState(
                 lastFailure(health),
                 Json.number(Json.object(inspect, "HostConfig"), "Memory"),
                 stopSignal(config),
-                Json.flag(config, "Tty"),
                 ports(Json.object(Json.object(inspect, "NetworkSettings"), "Ports")));
     }
 
@@ -105,7 +102,7 @@ record ContainerState(
     static ContainerState made(String id, String taskId, HealthSettings health) {
         return new ContainerState(
                 Phase.PREPARED, id, taskId, 0, 0, 0, false, "", Instant.EPOCH, Instant.EPOCH, health, "", "", 0,
-                SignalNumbers.TERM, false, Map.of());
+                SignalNumbers.TERM, Map.of());
     }
 
     private static String lastFailure(JsonObject health) {
@@ -213,7 +210,6 @@ record ContainerState(
                 healthOutput,
                 memoryLimit,
                 stopSignal,
-                tty,
                 ports);
     }
 

@@ -5,6 +5,7 @@ import io.osmia.api.executor.TaskOutput.OutputLine;
 import io.osmia.api.executor.TaskOutput.OutputRequest;
 import io.osmia.api.executor.TaskOutput.Sink;
 import io.osmia.executor.podman.internal.ContainerState.Phase;
+import io.osmia.executor.shared.Tail;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -13,10 +14,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import okhttp3.HttpUrl;
 import okhttp3.Request;
@@ -67,9 +64,6 @@ final class LogReader {
             ContainerState state = host.containers().inspect(name)
                     .filter(found -> found.taskId().equals(taskId))
                     .orElseThrow(() -> Refusals.never("container " + name + " does not exist"));
-            if (state.tty()) {
-                throw Refusals.never("logs not supported on services with TTY");
-            }
             boolean last = state.ended() || !request.follow() || Instant.now().isAfter(request.until());
             if (state.phase() == Phase.PREPARED) {
                 if (!request.follow()) {
@@ -92,28 +86,9 @@ final class LogReader {
         }
     }
 
-    /** Delivers the last lines of each stream in their common order. */
     private boolean lastLines(boolean ended) throws ExecutorException, InterruptedException {
-        record Numbered(long number, OutputLine line) {}
-        List<ArrayDeque<Numbered>> streams = List.of(new ArrayDeque<>(), new ArrayDeque<>());
-        long[] count = {0};
-        pass(ended, line -> {
-            ArrayDeque<Numbered> stream = streams.get(line.stderr() ? 1 : 0);
-            stream.add(new Numbered(count[0]++, line));
-            if (stream.size() > request.tail()) {
-                stream.remove();
-            }
-            return true;
-        });
-        List<Numbered> lines = new ArrayList<>();
-        streams.forEach(lines::addAll);
-        lines.sort(Comparator.comparingLong(Numbered::number));
-        for (Numbered line : lines) {
-            if (!sink.line(line.line())) {
-                return false;
-            }
-        }
-        return true;
+        Tail tail = new Tail(request.tail());
+        return pass(ended, tail) && tail.give(sink);
     }
 
     /** Makes one pass; returns whether the sink wants more. */

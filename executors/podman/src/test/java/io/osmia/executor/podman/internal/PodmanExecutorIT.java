@@ -27,7 +27,6 @@ import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -218,11 +217,11 @@ class PodmanExecutorIT {
     }
 
     @Test
-    @DisplayName("6.15.11: no logs of a terminal")
-    void theOutputOfATerminalIsRefused() throws Exception {
+    @DisplayName("6.15.11: logs of a terminal")
+    void theOutputOfATerminalIsRead() throws Exception {
         ExecutorTask task = Tasks.of(Tasks.shell("test -t 1 && echo tty").tty(true));
         assertThat(started(task).await().code()).hasValue(0);
-        assertThatThrownBy(() -> output(task)).hasMessageContaining("logs not supported on services with TTY");
+        assertThat(output(task)).containsExactly("tty\r");
     }
 
     @Test

@@ -190,7 +190,7 @@ class ScriptedPodmanTest {
         ContainerState made = ContainerState.made("c1", "t", health);
         return new ContainerState(
                 ContainerState.Phase.RUNNING, made.id(), made.taskId(), 5, 0, 0, false, "", Instant.parse(STARTED),
-                Instant.EPOCH, health, "starting", "", 0, 15, false, made.ports());
+                Instant.EPOCH, health, "starting", "", 0, 15, made.ports());
     }
 
     @Test

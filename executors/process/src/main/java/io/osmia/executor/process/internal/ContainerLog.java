@@ -76,20 +76,19 @@ final class ContainerLog implements AutoCloseable {
         entry.reset();
     }
 
-    /** Sets the position to the start of the last lines of each stream. */
+    /** Sets the position to the start of the last lines of the wanted streams. */
     private void seekTail(int lines) throws IOException {
-        Deque<Long> outs = new ArrayDeque<>();
-        Deque<Long> errs = new ArrayDeque<>();
+        record Line(boolean stderr, long begin) {}
+        Deque<Line> last = new ArrayDeque<>();
         long[] partial = {-1, -1};
         seek(0);
         eachEntry((begin, bytes) -> {
             int stream = isStderr(bytes) ? 1 : 0;
-            if (partial[stream] < 0) {
+            if (partial[stream] < 0 && (stream == 1 ? request.stderr() : request.stdout())) {
                 partial[stream] = begin;
-                Deque<Long> begins = stream == 1 ? errs : outs;
-                begins.addLast(begin);
-                if (begins.size() > lines) {
-                    begins.removeFirst();
+                last.addLast(new Line(stream == 1, begin));
+                if (last.size() > lines) {
+                    last.removeFirst();
                 }
             }
             if (isWhole(bytes)) {
@@ -97,8 +96,9 @@ final class ContainerLog implements AutoCloseable {
             }
             return true;
         });
-        position.set(false, outs.isEmpty() ? at : outs.getFirst());
-        position.set(true, errs.isEmpty() ? at : errs.getFirst());
+        position.set(false, at);
+        position.set(true, at);
+        last.reversed().forEach(line -> position.set(line.stderr(), line.begin()));
     }
 
     /** Receives the position of an entry; returns false to stop. */

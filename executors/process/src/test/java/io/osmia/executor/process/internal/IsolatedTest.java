@@ -13,6 +13,7 @@ import io.osmia.api.executor.TaskController;
 import io.osmia.api.executor.TaskExec.ExecRequest;
 import io.osmia.api.executor.TaskExit;
 import io.osmia.api.executor.TaskFile;
+import io.osmia.api.executor.TaskOutput.OutputRequest;
 import io.osmia.api.executor.Workload.Ulimit;
 import io.osmia.executor.shared.MountedFiles;
 import io.osmia.executor.shared.SignalNumbers;
@@ -285,6 +286,15 @@ class IsolatedTest {
         List<String> kept = output(task);
         assertThat(kept.getLast()).isEqualTo("line " + lines);
         assertThat(kept.getFirst()).isEqualTo("line " + (lines - kept.size() + 1));
+    }
+
+    @Test
+    void theTailCountsBothStreamsTogether() throws Exception {
+        ExecutorTask task = task("sh", "-c", "echo out; echo err >&2");
+        started(task).await();
+        List<Object> lines = new ArrayList<>();
+        executor.read(executor.handle(task, "digest"), OutputRequest.ALL.last(1), lines::add);
+        assertThat(lines).hasSize(1);
     }
 
     private TaskController controller(ExecutorTask task) throws Exception {
