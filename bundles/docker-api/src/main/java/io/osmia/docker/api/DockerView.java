@@ -29,13 +29,22 @@ final class DockerView {
         return shown.build();
     }
 
-    static ServiceSpec of(ServiceSpec spec) {
+    static ServiceSpec of(ServiceSpec stored) {
+        ServiceSpec spec =
+                stored.getAnnotations().containsLabels(ServiceSpecs.OLD_NETWORKS) ? withOldNetworks(stored) : stored;
         return spec.getTask().hasContainer() ? DockerSocket.unmark(spec)
                 : spec.toBuilder().setTask(withContainer(spec.getTask())).build();
     }
 
     static Task of(Task task) {
         return task.getSpec().hasContainer() ? task : task.toBuilder().setSpec(withContainer(task.getSpec())).build();
+    }
+
+    private static ServiceSpec withOldNetworks(ServiceSpec spec) {
+        ServiceSpec.Builder shown = spec.toBuilder().addAllNetworks(spec.getTask().getNetworksList());
+        shown.getTaskBuilder().clearNetworks();
+        shown.getAnnotationsBuilder().removeLabels(ServiceSpecs.OLD_NETWORKS);
+        return shown.build();
     }
 
     /** The docker command crashes on a spec without a container. Its image then names the executor. */

@@ -16,6 +16,9 @@ import java.util.concurrent.ThreadLocalRandom;
 /** The rules for reading the spec of a service that the table of shapes cannot express. */
 final class ServiceSpecs {
 
+    /** The hidden label of a service whose networks came in the member {@code Networks}, where its client looks for them. */
+    static final String OLD_NETWORKS = "osmia.docker-api.old-networks";
+
     private static final int LONGEST_NAME_STEM = 40;
 
     private ServiceSpecs() {}
@@ -35,7 +38,8 @@ final class ServiceSpecs {
             spec.getTaskBuilder().getRestartBuilder().setCondition(RestartPolicy.RestartCondition.ANY);
         }
         // The place of networks before API 1.25, which Python's client still uses.
-        if (spec.getTask().getNetworksCount() == 0) {
+        if (spec.getTask().getNetworksCount() == 0 && spec.getNetworksCount() > 0) {
+            spec.getAnnotationsBuilder().putLabels(OLD_NETWORKS, "true");
             spec.getTaskBuilder().addAllNetworks(spec.getNetworksList());
         }
         addModeDefaults(spec.clearNetworks(), Json.at(json, "Mode"));

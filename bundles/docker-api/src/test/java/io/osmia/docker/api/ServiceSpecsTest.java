@@ -53,6 +53,10 @@ class ServiceSpecsTest {
         ServiceSpec spec = read("'Networks':[{'Target':'back'}]", "");
         assertThat(spec.getNetworksList()).isEmpty();
         assertThat(spec.getTask().getNetworks(0).getTarget()).isEqualTo("back");
+        assertThat(DockerView.of(spec).getNetworksList()).isEqualTo(spec.getTask().getNetworksList());
+
+        ServiceSpec moved = ServiceSpecs.merge(spec, read("", "'Networks':[{'Target':'back'}]"), 44);
+        assertThat(DockerView.of(moved).getTask()).isEqualTo(spec.getTask());
     }
 
     @Test

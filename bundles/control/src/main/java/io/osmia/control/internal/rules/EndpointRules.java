@@ -37,6 +37,7 @@ final class EndpointRules {
                         .filter(network -> PredefinedNetworks.is(network.getTarget()))
                         .flatMap(network -> predefined(spec, network).stream())
                         .findFirst(),
+                () -> driverOptions(spec),
                 () -> dns(spec.getTask().getContainer().getDnsConfig()),
                 () -> Refusal.when(!listing.matches("(?i)true|false"),
                         "label " + NetworkLabels.LIST_STARTING + " is true or false, not '" + listing + "'"));
@@ -83,6 +84,15 @@ final class EndpointRules {
                         "tasks in " + name
                                 + " open their ports on the machine themselves; publish none, or each in mode host"
                                 + " with the number of its target"));
+    }
+
+    /** Docker's overlay driver reads no option of an attachment. Only the engine's own options have an effect there. */
+    private static Optional<Refusal> driverOptions(ServiceSpec spec) {
+        return NetworkUse.named(spec).stream()
+                .flatMap(network -> network.getDriverAttachmentOptsMap().keySet().stream())
+                .filter(option -> option.startsWith("com.docker.network.endpoint."))
+                .findFirst()
+                .map(option -> Refusal.notYet("the driver option " + option + " of a service's network"));
     }
 
     private static Optional<Refusal> dns(DNSConfig dns) {

@@ -125,14 +125,14 @@ class ServiceCallsTest {
     @Test
     void aBrokenRuleIsToldBeforeAMissingComponent() {
         ServiceSpec.Builder spec = spec("web");
-        spec.getTaskBuilder().addNetworksBuilder().putDriverAttachmentOpts("a", "b");
+        spec.addNetworksBuilder();
         spec.getAnnotationsBuilder().setName("-");
         assertThat(refusalOf(() -> create(spec)))
                 .isEqualTo("INVALID_ARGUMENT: name must be valid as a DNS name component");
         spec.getAnnotationsBuilder().setName("web");
         assertThat(refusalOf(() -> create(spec)))
-                .isEqualTo("UNIMPLEMENTED: spec.task.networks.driver_attachment_opts is not supported yet");
-        spec.getTaskBuilder().clearNetworks();
+                .isEqualTo("UNIMPLEMENTED: spec.networks is not supported yet");
+        spec.clearNetworks();
         create(spec);
     }
 
@@ -277,9 +277,10 @@ class ServiceCallsTest {
     void anUpdateToWhatNobodyHonoursIsRefused() {
         Service service = create(spec("web"));
         ServiceSpec.Builder spec = spec("web");
-        spec.getTaskBuilder().addNetworksBuilder().putDriverAttachmentOpts("a", "b");
+        spec.getTaskBuilder().addNetworksBuilder().putDriverAttachmentOpts("com.docker.network.endpoint.ifname", "b");
         assertThat(refusalOf(() -> update(service, spec)))
-                .isEqualTo("UNIMPLEMENTED: spec.task.networks.driver_attachment_opts is not supported yet");
+                .isEqualTo("UNIMPLEMENTED: the driver option com.docker.network.endpoint.ifname"
+                        + " of a service's network is not supported yet");
         assertThat(cluster.get(Table.SERVICES, service.getId())).isEqualTo(service);
     }
 

@@ -37,9 +37,6 @@ class UnsupportedFieldsTest {
         return Stream.of(
                 arguments("spec.networks", change(s -> s.addNetworksBuilder())),
                 arguments(
-                        "spec.task.networks.driver_attachment_opts",
-                        change(s -> s.getTaskBuilder().addNetworksBuilder().putDriverAttachmentOpts("a", "b"))),
-                arguments(
                         "spec.task.container.configs.runtime",
                         container(c -> c.addConfigsBuilder().getRuntimeBuilder())),
                 arguments("spec.task.container.mounts.type UNKNOWN_ENUM_VALUE_Type_9",
