@@ -40,6 +40,7 @@ class ClientRightsTest {
             "osmia.v1.Dashboards/CreateLink", "osmia.v1.Overviews/WatchSummary", "osmia.v1.Overviews/WatchNodes",
             "osmia.v1.Overviews/WatchServices", "osmia.v1.Overviews/WatchTasks", "osmia.v1.Overviews/WatchEvents",
             "osmia.v1.Overviews/ListConfigSummaries",
+            "osmia.v1.Overviews/ListChanges",
             "osmia.v1.Plans/GetPlan", "osmia.v1.Convergence/WatchConvergence");
 
     private static final List<String> CHANGES = List.of(

@@ -24,6 +24,9 @@ public interface Subscription extends AutoCloseable {
      */
     void wakeFor(Set<Table<?>> tables);
 
+    /** Lets a removal from one of these tables wake a waiting {@link #poll}, whatever {@link #wakeFor} says. */
+    void wakeForRemovals(Set<Table<?>> tables);
+
     /** Makes the current or the next {@link #poll} return at once. */
     void wake();
 

@@ -70,6 +70,17 @@ abstract class RequestCases {
     }
 
     @Test
+    void earlierEventsAreReplayedBetweenTwoTimes() throws Exception {
+        assertThat(osmia.sh("""
+                create() { echo x | docker config create $1 - >/dev/null; }
+                create early; since=$(date +%s.%N)
+                create between; docker config rm early >/dev/null; create late; until=$(date +%s.%N)
+                docker config rm between late >/dev/null
+                docker events --since $since --until $until -f type=config --format '{{.Action}} {{.Actor.Attributes.name}}'
+                """).lines()).containsExactly("create between", "remove early", "create late");
+    }
+
+    @Test
     void eventsArriveWhileTheStreamIsOpen() throws Exception {
         String filters = URLEncoder.encode("{\"service\":[\"watched\"]}", StandardCharsets.UTF_8);
         try (BufferedReader events = new BufferedReader(new InputStreamReader(

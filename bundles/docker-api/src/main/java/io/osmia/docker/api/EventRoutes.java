@@ -2,7 +2,12 @@ package io.osmia.docker.api;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.osmia.client.OsmiaClient;
 import io.osmia.docker.api.host.ContainerEvents;
+import io.osmia.wire.Times;
+import io.osmia.wire.osmia.ListChangesRequest;
+import io.osmia.wire.osmia.ListChangesResponse;
+import io.osmia.wire.osmia.OverviewsGrpc;
 import io.osmia.wire.swarmkit.WatchActionKind;
 import io.osmia.wire.swarmkit.WatchGrpc;
 import io.osmia.wire.swarmkit.WatchMessage;
@@ -14,6 +19,7 @@ import java.time.Instant;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** {@code GET /events}: the changes of a watch and the events of containers, one line for each. */
@@ -43,6 +49,7 @@ final class EventRoutes {
         }
         WatchRequest.Builder wanted = WatchRequest.newBuilder().setIncludeOldObject(true);
         TYPES.forEach(type -> wanted.addEntriesBuilder().setKind(type).setActionValue(ALL_ACTIONS));
+        List<Event> past = since.equals(Instant.MIN) ? List.of() : replay(request, wanted);
         Iterator<WatchMessage> messages = watch.watch(wanted.build());
         // The first message confirms the watch, so a client that has the headers misses no change.
         boolean open = hasNext(messages);
@@ -54,6 +61,12 @@ final class EventRoutes {
                 out.flush();
             }
         };
+        for (Event event : past) {
+            if (!event.time().isBefore(since) && !event.time().isAfter(until.orElse(Instant.MAX))
+                    && matches(filters, event)) {
+                lines.write(Response.line(event));
+            }
+        }
         try (ContainerEvents containers = new ContainerEvents(request, filters, start, lines)) {
             for (; open; open = hasNext(messages)) {
                 for (WatchMessage.Event change : messages.next().getEventsList()) {
@@ -67,6 +80,24 @@ final class EventRoutes {
                 }
             }
             containers.finish();
+        }
+    }
+
+    /** Returns the events that the manager remembers, and lets the watch begin after them. */
+    private static List<Event> replay(Request request, WatchRequest.Builder watch) throws IOException {
+        try {
+            ListChangesResponse past = OverviewsGrpc.newBlockingStub(request.client().channel())
+                    .withDeadlineAfter(OsmiaClient.CALL_TIMEOUT)
+                    .listChanges(ListChangesRequest.newBuilder().setWatch(watch).build());
+            watch.setResumeFrom(past.getVersion());
+            return past.getChangesList().stream()
+                    .map(change -> Event.of(change.getEvent(), Times.of(change.getRemovedAt()))).toList();
+        } catch (StatusRuntimeException e) {
+            // The socket of a task on a worker may lead to an older manager.
+            if (Set.of(Status.Code.UNIMPLEMENTED, Status.Code.PERMISSION_DENIED).contains(e.getStatus().getCode())) {
+                return List.of();
+            }
+            throw e;
         }
     }
 

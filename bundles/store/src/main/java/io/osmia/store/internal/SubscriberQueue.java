@@ -1,5 +1,6 @@
 package io.osmia.store.internal;
 
+import io.osmia.store.Change;
 import io.osmia.store.Commit;
 import io.osmia.store.Subscription;
 import io.osmia.store.Table;
@@ -31,6 +32,7 @@ final class SubscriberQueue implements Subscription {
     private final ArrayDeque<Commit> queue = new ArrayDeque<>();
     private @Nullable View resync;
     private Set<Table<?>> concerns = Set.copyOf(Table.ALL);
+    private Set<Table<?>> removals = Set.of();
     private boolean woken;
     private boolean closed;
 
@@ -66,7 +68,8 @@ final class SubscriberQueue implements Subscription {
     }
 
     private boolean concerns(Commit commit) {
-        return commit.changes().stream().anyMatch(change -> concerns.contains(change.table()));
+        return commit.changes().stream().anyMatch(change -> concerns.contains(change.table())
+                || (change.kind() == Change.Kind.REMOVE && removals.contains(change.table())));
     }
 
     @Override
@@ -74,6 +77,16 @@ final class SubscriberQueue implements Subscription {
         lock.lock();
         try {
             concerns = Set.copyOf(tables);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public void wakeForRemovals(Set<Table<?>> tables) {
+        lock.lock();
+        try {
+            removals = Set.copyOf(tables);
         } finally {
             lock.unlock();
         }

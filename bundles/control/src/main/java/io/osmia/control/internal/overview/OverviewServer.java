@@ -3,6 +3,7 @@ package io.osmia.control.internal.overview;
 import io.grpc.BindableService;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import io.osmia.control.internal.watch.ChangeLists;
 import io.osmia.control.internal.watch.RecentChanges;
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.roles.Clock;
@@ -16,6 +17,8 @@ import io.osmia.store.Table;
 import io.osmia.wire.osmia.ClusterEvents;
 import io.osmia.wire.osmia.ClusterSummary;
 import io.osmia.wire.osmia.ConfigSummaries;
+import io.osmia.wire.osmia.ListChangesRequest;
+import io.osmia.wire.osmia.ListChangesResponse;
 import io.osmia.wire.osmia.ListConfigSummariesRequest;
 import io.osmia.wire.osmia.NodeSummaries;
 import io.osmia.wire.osmia.OverviewsGrpc;
@@ -47,6 +50,7 @@ public final class OverviewServer extends OverviewsGrpc.OverviewsImplBase {
     private final Endpoints endpoints;
     private final Credentials credentials;
     private final RecentChanges recent;
+    private final ChangeLists changes;
     private final Clock clock;
 
     // both guarded by this
@@ -61,6 +65,7 @@ public final class OverviewServer extends OverviewsGrpc.OverviewsImplBase {
             @Reference Endpoints endpoints,
             @Reference Credentials credentials,
             @Reference RecentChanges recent,
+            @Reference ChangeLists changes,
             @Reference Clock clock) {
         this.store = store;
         this.placement = placement;
@@ -68,6 +73,7 @@ public final class OverviewServer extends OverviewsGrpc.OverviewsImplBase {
         this.endpoints = endpoints;
         this.credentials = credentials;
         this.recent = recent;
+        this.changes = changes;
         this.clock = clock;
     }
 
@@ -112,6 +118,12 @@ public final class OverviewServer extends OverviewsGrpc.OverviewsImplBase {
                     .getConfigBuilder().getSpecBuilder().clearData().getAnnotationsBuilder().clearLabels();
         }
         client.onNext(all.build());
+        client.onCompleted();
+    }
+
+    @Override
+    public void listChanges(ListChangesRequest request, StreamObserver<ListChangesResponse> client) {
+        client.onNext(changes.list(request.getWatch()));
         client.onCompleted();
     }
 

@@ -3,10 +3,10 @@ package io.osmia.control.internal.watch;
 import com.google.protobuf.Message;
 import io.osmia.store.Change;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
@@ -22,7 +22,7 @@ final class History {
     private static final int CHANGE = 512;
 
     /** A commit without the states before and after it, which would take much more memory. */
-    record Kept(long version, List<Change<?>> changes, long bytes) {}
+    record Kept(long version, List<Change<?>> changes, long bytes, Instant added) {}
 
     private final long capacity;
     private final ReentrantLock lock = new ReentrantLock();
@@ -44,7 +44,7 @@ final class History {
     }
 
     void add(long version, List<Change<?>> changes) {
-        Kept kept = new Kept(version, changes, changes.stream().mapToLong(History::size).sum());
+        Kept kept = new Kept(version, changes, changes.stream().mapToLong(History::size).sum(), Instant.now());
         lock.lock();
         try {
             commits.put(version, kept);
@@ -90,12 +90,11 @@ final class History {
         }
     }
 
-    SortedMap<Long, List<Change<?>>> upTo(long version) {
+    /** The commits up to this version, the oldest first. */
+    List<Kept> upTo(long version) {
         lock.lock();
         try {
-            SortedMap<Long, List<Change<?>>> copy = new TreeMap<>();
-            commits.headMap(version, true).forEach((key, kept) -> copy.put(key, kept.changes()));
-            return copy;
+            return List.copyOf(commits.headMap(version, true).values());
         } finally {
             lock.unlock();
         }

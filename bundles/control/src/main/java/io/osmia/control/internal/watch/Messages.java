@@ -3,6 +3,8 @@ package io.osmia.control.internal.watch;
 import com.google.protobuf.Message;
 import io.osmia.control.internal.calls.Redaction;
 import io.osmia.store.Change;
+import io.osmia.wire.Times;
+import io.osmia.wire.osmia.PastChange;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Config;
 import io.osmia.wire.swarmkit.Extension;
@@ -15,6 +17,7 @@ import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.Version;
 import io.osmia.wire.swarmkit.Volume;
+import io.osmia.wire.swarmkit.WatchActionKind;
 import io.osmia.wire.swarmkit.WatchMessage;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +31,9 @@ final class Messages {
      * small in the log, but not here, and clients take 4 MiB at most.
      */
     private static final int LARGE = 1 << 20;
+
+    private static final int LIST_CHANGES = 1_000;
+    private static final int LIST_BYTES = 3 << 20;
 
     private final WatchFilter wanted;
     private final boolean withOld;
@@ -66,6 +72,27 @@ final class Messages {
         }
         messages.replaceAll(redaction);
         return messages;
+    }
+
+    /** As many of the latest selected changes as fit into a list, the oldest first. */
+    List<PastChange> latest(List<History.Kept> commits) {
+        List<PastChange> newestFirst = new ArrayList<>();
+        int bytes = 0;
+        for (History.Kept commit : commits.reversed()) {
+            for (WatchMessage.Event event : of(commit).stream().flatMap(message -> message.getEventsList().stream())
+                    .toList().reversed()) {
+                bytes += event.getSerializedSize();
+                if (bytes > LIST_BYTES || newestFirst.size() == LIST_CHANGES) {
+                    return newestFirst.reversed();
+                }
+                PastChange.Builder change = PastChange.newBuilder().setEvent(event);
+                if (event.getAction() == WatchActionKind.WATCH_ACTION_REMOVE && !event.getObject().hasTask()) {
+                    change.setRemovedAt(Times.of(commit.added()));
+                }
+                newestFirst.add(change.build());
+            }
+        }
+        return newestFirst.reversed();
     }
 
     private WatchMessage.Event event(Change<?> change) {

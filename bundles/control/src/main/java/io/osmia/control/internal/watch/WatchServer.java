@@ -9,6 +9,8 @@ import io.osmia.store.Change;
 import io.osmia.store.Store;
 import io.osmia.store.Subscription;
 import io.osmia.store.Table;
+import io.osmia.wire.osmia.ListChangesResponse;
+import io.osmia.wire.swarmkit.Version;
 import io.osmia.wire.swarmkit.WatchGrpc;
 import io.osmia.wire.swarmkit.WatchMessage;
 import io.osmia.wire.swarmkit.WatchRequest;
@@ -17,14 +19,16 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
 /** {@code docker.swarmkit.v1.Watch} on every manager, from its own copy of the state (rule 9.2). */
-@Component(service = {BindableService.class, RecentChanges.class})
-public final class WatchServer extends WatchGrpc.WatchImplBase implements RecentChanges {
+@Component(service = {BindableService.class, RecentChanges.class, ChangeLists.class})
+public final class WatchServer extends WatchGrpc.WatchImplBase implements RecentChanges, ChangeLists {
 
     /** Capacity of the store subscription, in commits. Appending to the history is fast, so the queue stays short. */
     private static final int WAITING = 10_000;
@@ -59,6 +63,9 @@ public final class WatchServer extends WatchGrpc.WatchImplBase implements Recent
         this.commits = store.subscribe("watch", WAITING);
         this.history = new History(capacity, commits.start().version());
         commits.wakeFor(Set.of());
+        // A removed object does not record the time, so the history has to get the commit at once.
+        commits.wakeForRemovals(
+                Table.ALL.stream().filter(table -> !table.equals(Table.TASKS)).collect(Collectors.toSet()));
         Thread.ofVirtual().name("watch-history").start(this::follow);
     }
 
@@ -129,6 +136,26 @@ public final class WatchServer extends WatchGrpc.WatchImplBase implements Recent
 
     @Override
     public SortedMap<Long, List<Change<?>>> upTo(long version) {
+        SortedMap<Long, List<Change<?>>> changes = new TreeMap<>();
+        kept(version).forEach(commit -> changes.put(commit.version(), commit.changes()));
+        return changes;
+    }
+
+    @Override
+    public ListChangesResponse list(WatchRequest request) {
+        long version = store.view().version();
+        try {
+            Messages messages = new Messages(WatchFilter.of(request.getEntriesList()), request.getIncludeOldObject());
+            return ListChangesResponse.newBuilder()
+                    .addAllChanges(messages.latest(kept(version)))
+                    .setVersion(Version.newBuilder().setIndex(version))
+                    .build();
+        } catch (RefusedException e) {
+            throw e.refusal().status().withCause(e).asRuntimeException();
+        }
+    }
+
+    private List<History.Kept> kept(long version) {
         commits.wake();
         try {
             history.reaches(version, patience);

@@ -9,6 +9,7 @@ import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import io.osmia.control.internal.watch.WatchedStore.Manager;
 import io.osmia.store.Table;
+import io.osmia.wire.osmia.ListChangesResponse;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Config;
 import io.osmia.wire.swarmkit.Secret;
@@ -21,6 +22,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -252,5 +254,22 @@ class WatchServerTest {
             Thread.onSpinWait();
         }
         assertThat(manager.service().calls()).isZero();
+    }
+
+    @Test
+    @DisplayName("rule 9.2.10")
+    void aListHasTheLatestChangesThatFitAndAWatchContinuesIt() throws IOException {
+        WatchedStore.Manager manager = store.manager(1 << 30, Duration.ofSeconds(30));
+        for (String id : List.of("a", "b", "c", "d")) {
+            store.create(Table.CONFIGS, config(id, 900_000));
+        }
+        ListChangesResponse list = manager.service().list(WatchRequest.getDefaultInstance());
+        store.create(Table.CONFIGS, config("e", 1));
+
+        assertThat(list.getChangesList()).map(change -> change.getEvent().getObject().getConfig().getId())
+                .containsExactly("b", "c", "d");
+        assertThat(
+                manager.watch(from(list.getVersion().getIndex())).next().getEvents(0).getObject().getConfig().getId())
+                .isEqualTo("e");
     }
 }
