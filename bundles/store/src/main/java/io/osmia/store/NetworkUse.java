@@ -1,6 +1,7 @@
 package io.osmia.store;
 
 import io.osmia.wire.PredefinedNetworks;
+import io.osmia.wire.VxlanIds;
 import io.osmia.wire.swarmkit.Network;
 import io.osmia.wire.swarmkit.NetworkAttachmentConfig;
 import io.osmia.wire.swarmkit.PortConfig.PublishMode;
@@ -18,7 +19,7 @@ public final class NetworkUse {
     public static final String MTU = "com.docker.network.driver.mtu";
 
     /** Option of the driver as it is allocated: the number of the network's VXLAN. */
-    public static final String VNI = "com.docker.network.driver.overlay.vxlanid_list";
+    public static final String VNI = VxlanIds.OPTION;
 
     private static final String INGRESS = "ingress";
     private static final String INTERNAL = "com.docker.swarm.internal";

@@ -3,6 +3,7 @@ package io.osmia.allocator.internal;
 import io.osmia.store.NetworkUse;
 import io.osmia.wire.Rejections;
 import io.osmia.wire.Subnet;
+import io.osmia.wire.VxlanIds;
 import io.osmia.wire.swarmkit.Endpoint;
 import io.osmia.wire.swarmkit.Network;
 import io.osmia.wire.swarmkit.NetworkAttachment;
@@ -38,18 +39,13 @@ final class AllocationIndex {
 
     private static final int LAST_PORT = 32_767;
 
-    /** Range of VXLAN ids (rule 5.6.8). */
-    private static final int FIRST_VNI = 4_096;
-
-    private static final int LAST_VNI = (1 << 24) - 1;
-
     /** Final states that a node reports after the task has stopped. ORPHANED is only the manager's assumption. */
     private static final Set<TaskState> CLEANED_UP =
             EnumSet.of(TaskState.COMPLETE, TaskState.SHUTDOWN, TaskState.FAILED, TaskState.REJECTED);
 
     private final Map<String, AddressPool> pools = new HashMap<>();
     private final Map<String, Integer> vnis = new HashMap<>();
-    private final NumberPool vniNumbers = new NumberPool(FIRST_VNI, LAST_VNI);
+    private final NumberPool vniNumbers = new NumberPool(VxlanIds.FIRST, VxlanIds.LAST);
     private final Map<PortConfig.Protocol, NumberPool> ports = new EnumMap<>(PortConfig.Protocol.class);
 
     /** Networks in which an owner has an address. */

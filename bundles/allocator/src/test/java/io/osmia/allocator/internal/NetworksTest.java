@@ -40,7 +40,7 @@ class NetworksTest extends AllocatedCluster {
         assertThat(task("t").getEndpoint()).isEqualTo(service("web").getEndpoint());
         assertThat(addresses("t")).containsExactly("10.1.0.3/16", "10.0.0.3/24");
         assertThat(task("t").getNetworks(1).getNetwork().getDriverState().getOptionsMap())
-                .containsEntry("com.docker.network.driver.overlay.vxlanid_list", "4096");
+                .containsEntry("com.docker.network.driver.overlay.vxlanid_list", "8000000");
     }
 
     @Test

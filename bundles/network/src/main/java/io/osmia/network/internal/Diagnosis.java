@@ -49,11 +49,13 @@ public final class Diagnosis {
         firewall.input("udp", OverlaySwitches.PORT).ifPresent(findings::add);
         firewall.input("udp", tunnel).filter(any -> encrypts).ifPresent(findings::add);
         findings.addAll(firewall.forwarding(machine.succeeds("iptables", "--wait", "10", "-S", "FORWARD")));
-        if (KernelNames.namespaces(KernelNames.NETWORK).isEmpty()
+        Set<ListeningPort> listeners = ListeningPort.in(MachineFacts.NET);
+        findings.addAll(Collisions.of(facts, listeners));
+        // The kernel shares the port between the networks of a swarm and those of the node.
+        if (!Collisions.hasSwarm(listeners) && KernelNames.namespaces(KernelNames.NETWORK).isEmpty()
                 && !ListeningPort.isFree("udp", OverlaySwitches.PORT)) {
-            findings.add(new Finding("ports",
-                    "UDP port " + OverlaySwitches.PORT + " is in use, for example by the networks of a swarm",
-                    "docker swarm leave"));
+            findings.add(new Finding("ports", "another program has UDP port " + OverlaySwitches.PORT,
+                    "end it; 'ss -ulpn' and 'ip -d link show type vxlan' tell which"));
         }
         if (!machine.in(Gateway.NAMESPACE).shows("ip", "link", "show").contains(KernelNames.TUNNEL)
                 && !ListeningPort.isFree("udp", tunnel)) {
