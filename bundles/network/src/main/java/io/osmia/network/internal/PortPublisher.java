@@ -54,7 +54,8 @@ final class PortPublisher {
             throws IOException, InterruptedException {
         inGateway.keep(GatewayRules.table(networks, publications));
         List<PortPublication.Port> ports = publications.stream().flatMap(one -> one.ports().stream()).toList();
-        if (!ports.equals(opened)) {
+        // A port that another program has released is taken over with the next task, not only with the next audit.
+        if (!ports.equals(opened) || !conflicts.isEmpty()) {
             open(publications);
             opened = ports;
         }
