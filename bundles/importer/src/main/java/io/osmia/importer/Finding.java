@@ -20,7 +20,9 @@ public record Finding(String kind, String name, Outcome outcome, String detail) 
         /** The object cannot be imported. */
         REFUSED,
         /** The object is left out, and no service depends on that. */
-        SKIPPED;
+        SKIPPED,
+        /** The object needs attention while the swarm runs beside the cluster. */
+        WARNING;
 
         /** Whether the import is incomplete because of the object. */
         public boolean isProblem() {

@@ -4,14 +4,17 @@ import com.google.protobuf.Message;
 import io.grpc.Channel;
 import io.osmia.client.trial.Trial;
 import io.osmia.importer.internal.Change;
+import io.osmia.importer.internal.Coexistence;
 import io.osmia.importer.internal.Destination;
 import io.osmia.importer.internal.NodeLabels;
 import io.osmia.importer.internal.Planner;
+import io.osmia.importer.internal.StackSelection;
 import io.osmia.wire.swarmkit.StoreSnapshot;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The changes that import a swarm into a cluster. The leader has accepted all of them in a trial. Calls that fail throw
@@ -25,11 +28,12 @@ public final class ImportPlan {
     private final Map<String, String> ids;
     private int applied;
 
-    private ImportPlan(Destination cluster, NodeLabels nodes, Planner objects) {
+    private ImportPlan(Destination cluster, NodeLabels nodes, Planner objects, List<Finding> warnings) {
         this.cluster = cluster;
         this.ids = new HashMap<>(objects.existingIds());
         findings.addAll(nodes.findings());
         findings.addAll(objects.findings());
+        findings.addAll(warnings);
         // Labels come first, because they decide where the tasks of the new services are placed.
         changes.addAll(nodes.changes());
         changes.addAll(objects.changes());
@@ -38,20 +42,23 @@ public final class ImportPlan {
     /**
      * Compares the swarm with the cluster, and changes nothing.
      *
+     * @param stacks the stacks to import; empty for the whole swarm
      * @param channel to a manager; its reads should be linearizable
      * @param stopped whether services are created without tasks
      */
-    public static ImportPlan of(Swarm swarm, Channel channel, boolean stopped) {
+    public static ImportPlan of(Swarm swarm, Set<String> stacks, Channel channel, boolean stopped) {
         Destination cluster = new Destination(channel);
         StoreSnapshot existing = cluster.objects();
+        StoreSnapshot moved = stacks.isEmpty() ? swarm.objects() : StackSelection.of(swarm.objects(), stacks);
         try (Trial trial = new Trial(channel)) {
             return new ImportPlan(cluster,
                     new NodeLabels(swarm.objects().getNodesList(), existing.getNodesList()),
-                    new Planner(swarm.objects(), existing, trial, stopped));
+                    new Planner(moved, existing, trial, stopped),
+                    new Coexistence(swarm.objects(), moved, existing).findings());
         }
     }
 
-    /** One finding for each object, in the order of the changes. */
+    /** One finding for each object, in the order of the changes, and then the warnings. */
     public List<Finding> findings() {
         return List.copyOf(findings);
     }

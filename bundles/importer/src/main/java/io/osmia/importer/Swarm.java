@@ -3,6 +3,7 @@ package io.osmia.importer;
 import io.osmia.importer.internal.LogKeys;
 import io.osmia.importer.internal.Replay;
 import io.osmia.importer.internal.SnapshotFiles;
+import io.osmia.importer.internal.StackSelection;
 import io.osmia.importer.internal.WalFiles;
 import io.osmia.wire.swarmkit.StoreSnapshot;
 import java.io.IOException;
@@ -43,6 +44,11 @@ public record Swarm(StoreSnapshot objects, List<String> warnings) {
         SnapshotFiles.restoreNewest(state.resolve("raft/snap-v3-encrypted"), replay, warnings::add);
         WalFiles.replay(state.resolve("raft/wal-v3-encrypted"), replay, warnings::add);
         return new Swarm(replay.finish(), warnings);
+    }
+
+    /** The names of the stacks, sorted. */
+    public List<String> stacks() {
+        return StackSelection.names(objects);
     }
 
     /** Omits the objects, because they hold secrets. */

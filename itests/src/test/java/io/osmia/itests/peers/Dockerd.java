@@ -96,6 +96,14 @@ public final class Dockerd implements AutoCloseable {
         return run(Files.createDirectories(dir), command);
     }
 
+    /** Starts a daemon without a cluster on a test machine, with the default settings and this host name. */
+    static Dockerd on(List<String> machine, String hostName, Path dir) throws Exception {
+        List<String> command = new ArrayList<>(machine);
+        command.addAll(List.of("unshare", "--uts", "sh", "-c", "hostname $0 && exec \"$@\"", hostName));
+        command.addAll(command(dir, List.of()));
+        return run(Files.createDirectories(dir), command);
+    }
+
     private static Dockerd run(Path dir, List<String> command) throws Exception {
         Files.writeString(dir.resolve("daemon.json"), "{}");
         Dockerd dockerd = new Dockerd(dir, command);

@@ -138,7 +138,13 @@ class ImportIT {
         assertThat(results(logOnly, "--dry-run")).containsExactly(
                 "node n1 update", "network shop_backend create", "secret shop_password create",
                 "config shop_motd create", "service migrate create", "service shop_probe create",
-                "service shop_web create");
+                "service shop_web create", "port 8080/tcp warning");
+        assertThat(results(withSnapshot, "--dry-run", "--stack", "shop")).containsExactly(
+                "node n1 update", "network shop_backend create", "secret shop_password create",
+                "config shop_motd create", "service shop_probe create", "service shop_web create",
+                "port 8080/tcp warning");
+        assertThat(cluster.manager().cli("cluster", "import", "--stack", "shpo", logOnly.toString()).err())
+                .contains("no stack 'shpo'; it has shop");
     }
 
     @Test
@@ -159,9 +165,9 @@ class ImportIT {
     @Order(3)
     void aStoppedImportHasNoTasksAndASecondRunChangesNothing() throws Exception {
         String before = fingerprint(logOnly);
-        assertThat(results(logOnly, "--stopped")).hasSize(7).noneMatch(result -> result.endsWith("unchanged"));
+        assertThat(results(logOnly, "--stopped")).hasSize(8).noneMatch(result -> result.endsWith("unchanged"));
 
-        assertThat(results(logOnly, "--stopped")).hasSize(7).allMatch(result -> result.endsWith("unchanged"));
+        assertThat(results(logOnly, "--stopped")).filteredOn(result -> result.endsWith("unchanged")).hasSize(7);
         assertThat(cluster.manager().tasks()).isEmpty();
         assertThat(fingerprint(logOnly)).isEqualTo(before);
     }

@@ -106,7 +106,7 @@ public final class Planner {
                 && (spec.getIngress() || spec.getAnnotations().containsLabels("com.docker.swarm.internal"));
     }
 
-    private static boolean isEncrypted(NetworkSpec spec) {
+    static boolean isEncrypted(NetworkSpec spec) {
         return spec.getDriverConfig().containsOptions(ENCRYPTED);
     }
 
@@ -161,15 +161,17 @@ public final class Planner {
             return;
         }
         ServiceSpec withoutTasks = ServiceSpecs.stopped(portable);
-        ServiceSpec wanted = stopped || ServiceSpecs.isJob(portable) ? withoutTasks : portable;
+        ServiceSpec waiting = ServiceSpecs.isJob(portable) ? withoutTasks : ServiceSpecs.besideSwarm(withoutTasks);
+        ServiceSpec wanted = stopped || ServiceSpecs.isJob(portable) ? waiting : portable;
         if (existing == null) {
             attempt(source, Outcome.CREATE, String.join("; ", ServiceSpecs.notes(service, portable)),
                     ids -> CreateServiceRequest.newBuilder().setSpec(resolved(wanted, ids)).build());
             return;
         }
         List<String> differences = Differences.between(resolved(portable, trialIds), existing.getSpec());
-        boolean isStopped = Differences.between(resolved(withoutTasks, trialIds), existing.getSpec()).isEmpty();
-        if (differences.isEmpty() || (isStopped && wanted.equals(withoutTasks))) {
+        boolean isStopped = Stream.of(waiting, withoutTasks) // earlier versions kept all ports
+                .anyMatch(spec -> Differences.between(resolved(spec, trialIds), existing.getSpec()).isEmpty());
+        if (differences.isEmpty() || (isStopped && wanted.equals(waiting))) {
             report(source, Outcome.UNCHANGED, "");
         } else if (isStopped && !existing.hasPreviousSpec()) { // with a previous spec, a user has stopped it
             attempt(source, Outcome.UPDATE, "was imported stopped, and gets its tasks",

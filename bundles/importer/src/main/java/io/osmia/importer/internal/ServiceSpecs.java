@@ -19,6 +19,8 @@ final class ServiceSpecs {
     /** Keeps a global service from getting tasks, since no node has this id. */
     static final String STOPPED = "node.id==stopped";
 
+    private static final int FIRST_EPHEMERAL_PORT = 32_768;
+
     private static final Pattern NODE_ID =
             Pattern.compile("\\s*node\\.id\\s*([=!]=)\\s*(\\w+)\\s*", Pattern.CASE_INSENSITIVE);
 
@@ -81,6 +83,26 @@ final class ServiceSpecs {
             return id;
         });
         return ids;
+    }
+
+    /** The same for a service of the swarm, which may have its networks in their old place. */
+    static List<String> references(Service service) {
+        return references(portable(service.getSpec(), List.of()));
+    }
+
+    /** Whether nodes forward the port although a program listens there: they see no SCTP, and take high UDP ports for clients. */
+    static boolean isTakenAtOnce(PortConfig port) {
+        return port.getPublishMode() == PortConfig.PublishMode.INGRESS && (port
+                .getProtocol() == PortConfig.Protocol.SCTP
+                || (port.getProtocol() == PortConfig.Protocol.UDP && port.getPublishedPort() >= FIRST_EPHEMERAL_PORT));
+    }
+
+    /** The spec without the ports that it would take from a running swarm. */
+    static ServiceSpec besideSwarm(ServiceSpec spec) {
+        List<PortConfig> ports =
+                spec.getEndpoint().getPortsList().stream().filter(port -> !isTakenAtOnce(port)).toList();
+        return ports.size() == spec.getEndpoint().getPortsCount() ? spec
+                : spec.toBuilder().setEndpoint(spec.getEndpoint().toBuilder().clearPorts().addAllPorts(ports)).build();
     }
 
     /** The spec of a service that gets no tasks. */

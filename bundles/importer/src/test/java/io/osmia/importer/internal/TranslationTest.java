@@ -9,6 +9,7 @@ import io.osmia.wire.swarmkit.StoreSnapshot;
 import io.osmia.wire.swarmkit.UpdateNodeRequest;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class TranslationTest {
@@ -68,6 +69,40 @@ class TranslationTest {
         assertThat(Leftovers.of(swarm, store("clusters {}"))).map(TranslationTest::brief)
                 .containsExactly("default-addr-pool SKIPPED", "data REFUSED");
         assertThat(Leftovers.of(swarm, prepared)).map(TranslationTest::brief).containsExactly("data UNCHANGED");
+    }
+
+    @Test
+    void aStackBringsWhatItUsesAndTheNetworksThatNameTheirSubnet() throws Exception {
+        StoreSnapshot swarm = store("""
+                services { id: 'web' spec { annotations { labels { key: 'com.docker.stack.namespace' value: 'shop' } }
+                           networks { target: 'used' } task { container { secrets { secret_id: 'key' } } } } }
+                services { id: 'other' } secrets { id: 'key' } secrets { id: 'foreign' }
+                networks { id: 'used' } networks { id: 'unused' }
+                networks { id: 'fixed' spec { driver_config { name: 'overlay' } ipam { configs {} } } }""");
+
+        assertThat(StackSelection.of(swarm, Set.of("shop")))
+                .isEqualTo(swarm.toBuilder().removeServices(1).removeSecrets(1).removeNetworks(1).build());
+    }
+
+    @Test
+    void numbersAndPortsCollideOnlyOnTheSameMachines() throws Exception {
+        String both = """
+                nodes { description { hostname: '%s' } }
+                networks { spec { annotations { name: 'old' } }
+                           driver_state { options { key: 'com.docker.network.driver.overlay.vxlanid_list' value: '4096' } } }
+                services { spec { annotations { name: '%s' } } endpoint { ports { published_port: 30000 } } }""";
+        StoreSnapshot swarm = store(both.formatted("h1", "a"));
+
+        assertThat(new Coexistence(swarm, store(""), store(both.formatted("H1", "b"))).findings())
+                .map(TranslationTest::brief).containsExactly("old WARNING", "30000/tcp WARNING");
+        assertThat(new Coexistence(swarm, store(""), store(both.formatted("h2", "b"))).findings()).isEmpty();
+    }
+
+    @Test
+    void aStoppedServiceLacksThePortsThatItWouldTakeFromTheSwarm() throws Exception {
+        assertThat(ServiceSpecs.besideSwarm(
+                service("endpoint { ports { published_port: 51821 } ports { protocol: UDP published_port: 51821 } }")))
+                .isEqualTo(service("endpoint { ports { published_port: 51821 } }"));
     }
 
     private static String brief(Finding finding) {

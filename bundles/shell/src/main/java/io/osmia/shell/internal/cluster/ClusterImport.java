@@ -11,6 +11,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,6 +36,9 @@ final class ClusterImport extends SessionCommand {
     @Option(names = "--dry-run", description = "Check and list everything, and change nothing.")
     private boolean dryRun;
 
+    @Option(names = "--stack", paramLabel = "NAME", description = "Only this stack, with what its services use; can be repeated.")
+    private List<String> stacks = new ArrayList<>();
+
     @Option(names = "--stopped", description = "Create the services without tasks; a later import without this flag starts them.")
     private boolean stopped;
 
@@ -48,7 +54,7 @@ final class ClusterImport extends SessionCommand {
 
     @Override
     protected void run() {
-        new SwarmImport(session, output, dryRun, stopped).run(directory, key());
+        new SwarmImport(session, output, dryRun, stopped).run(directory, new TreeSet<>(stacks), key());
     }
 
     private byte @Nullable [] key() {

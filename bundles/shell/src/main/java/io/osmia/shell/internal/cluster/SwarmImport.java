@@ -19,15 +19,22 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Carries out {@code osmia cluster import}, and prints one row for each object of the swarm. */
 record SwarmImport(NodeConnection session, OutputOptions output, boolean dryRun, boolean stopped) {
 
-    void run(Path directory, byte @Nullable [] unlockKey) {
+    void run(Path directory, Set<String> stacks, byte @Nullable [] unlockKey) {
         Swarm swarm = read(directory, unlockKey);
         swarm.warnings().forEach(warning -> Warning.print(session, warning));
-        ImportPlan plan = ImportPlan.of(swarm, session.client().linearizable().channel(), stopped);
+        for (String stack : stacks) {
+            if (!swarm.stacks().contains(stack)) {
+                throw Failure.refused("nothing was imported: the swarm has no stack '" + stack + "'"
+                        + (swarm.stacks().isEmpty() ? "" : "; it has " + String.join(", ", swarm.stacks())));
+            }
+        }
+        ImportPlan plan = ImportPlan.of(swarm, stacks, session.client().linearizable().channel(), stopped);
         if (!dryRun) {
             apply(plan);
         }
