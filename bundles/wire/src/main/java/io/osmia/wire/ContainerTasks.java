@@ -33,6 +33,12 @@ public final class ContainerTasks {
     /** The label of a container from which the leader restores a lost task. */
     public static final String BACKUP_LABEL = "io.osmia.container.task";
 
+    /** The label of a container with those settings of its request that its engine would show in another form. */
+    public static final String REQUEST_LABEL = "io.osmia.container.request";
+
+    /** The label of a pause container with the id of its task. */
+    public static final String PAUSE_LABEL = "io.osmia.container.network";
+
     /** The engine label of a node that takes containers. Its value is the kind of the executor with the engine. */
     public static final String ENGINE_LABEL = "osmia.containers";
 
@@ -70,9 +76,9 @@ public final class ContainerTasks {
         return TaskFacts.isWanted(task) && containerId(task).isEmpty() && !record(task).getBody().isEmpty();
     }
 
-    /** Whether the node keeps interfaces or a pause container for the container. */
+    /** Whether the node keeps interfaces or a pause container for the container, or decides on its bridge. */
     public static boolean hasNetworks(Task task) {
-        return task.getNetworksCount() > 0 || record(task).getPause();
+        return task.getNetworksCount() > 0 || record(task).getPause() || record(task).hasBridge();
     }
 
     /** Whether the container was connected to a network in which it has no address yet. */

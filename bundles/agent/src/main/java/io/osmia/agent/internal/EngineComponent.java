@@ -22,8 +22,8 @@ public final class EngineComponent {
     public EngineComponent(@Reference AgentComponent agent, @Reference ExecutorRegistry executors,
             @Reference WorkerRole role, @Reference NodeSettings settings) {
         this.agent = agent;
-        calls = List.of(EngineServing.of(role.nodeId(), settings.hostname(), executors),
-                EngineServing.containers(role.nodeId(), settings.hostname(), executors));
+        EngineServing serving = new EngineServing(role.nodeId(), settings.hostname(), executors);
+        calls = List.of(serving.requests(), serving.containers());
         calls.forEach(agent.agent()::addLinkListener);
     }
 

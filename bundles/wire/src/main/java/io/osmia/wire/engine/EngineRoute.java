@@ -53,6 +53,7 @@ public record EngineRoute(String name, String argument, Set<Trait> traits) {
             entry("GET /version", READ),
             entry("GET /info", READ),
             entry("GET /events", READ),
+            entry("GET /system/df", READ),
             entry("GET /containers/json", READ),
             entry("POST /containers/create", JSON),
             entry("POST /containers/prune"),

@@ -2,6 +2,7 @@ package io.osmia.wire.engine;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import io.osmia.wire.ContainerTasks;
 import io.osmia.wire.PredefinedNetworks;
 import io.osmia.wire.Subnet;
 import io.osmia.wire.Times;
@@ -24,19 +25,28 @@ public final class TaskNetworksJson {
             JsonObject endpoint = new JsonObject();
             endpoint.addProperty("NetworkID", attachment.getNetwork().getId());
             endpoint.addProperty("EndpointID", task.getId());
-            endpoint.addProperty("Gateway", "");
-            endpoint.addProperty("MacAddress", "");
+            List.of("Gateway", "MacAddress", "GlobalIPv6Address", "IPv6Gateway")
+                    .forEach(key -> endpoint.addProperty(key, ""));
+            endpoint.addProperty("GlobalIPv6PrefixLen", 0);
             JsonArray aliases = new JsonArray();
             attachment.getAliasesList().forEach(aliases::add);
             endpoint.add("Aliases", aliases);
             attachment.getAddressesList().stream().findFirst().ifPresent(address -> {
                 endpoint.addProperty("IPAddress", Subnet.withoutBits(address));
                 endpoint.addProperty("IPPrefixLen", Integer.parseInt(address.substring(address.indexOf('/') + 1)));
-                endpoint.add("IPAMConfig", object(Map.of("IPv4Address", Subnet.withoutBits(address))));
+                if (!ContainerTasks.is(task) || hasFixedAddress(task, attachment.getNetwork())) {
+                    endpoint.add("IPAMConfig", object(Map.of("IPv4Address", Subnet.withoutBits(address))));
+                }
             });
             endpoints.add(attachment.getNetwork().getSpec().getAnnotations().getName(), endpoint);
         }
         return endpoints;
+    }
+
+    /** Tools that make a container anew ask for its {@code IPAMConfig} again. */
+    private static boolean hasFixedAddress(Task task, Network network) {
+        return task.getSpec().getNetworksList().stream()
+                .anyMatch(config -> config.getTarget().equals(network.getId()) && config.getAddressesCount() > 0);
     }
 
     /** The networks of these tasks, each once, as {@code GET /networks} has them. */

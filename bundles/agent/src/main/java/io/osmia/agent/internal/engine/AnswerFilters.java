@@ -12,7 +12,9 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Changes the engine's answers: removes hidden containers and the values that a viewer may not read, adds the networks of the
@@ -51,8 +53,9 @@ final class AnswerFilters {
             };
             case "GET /images/{image}/json" -> rights == Rights.VIEW ? AnswerFilters::hideEnvironment : null;
             case "GET /images/{image}/history" -> rights == Rights.VIEW ? AnswerFilters::hideBuildVariables : null;
+            case "GET /system/df" -> usage -> hideUsage(usage, node, rights);
             case "GET /networks/{}" -> network -> hideMembers(network, scope);
-            case "POST /containers/{}/wait" -> node.build().startsWith("podman") && awaitsRemoval(admitted.request())
+            case "POST /containers/{}/wait" -> node.isPodman() && awaitsRemoval(admitted.request())
                     ? exitCodeFromEvents(node.engine(), admitted.request().getPath().split("/", -1)[2])
                     : null;
             default -> null;
@@ -90,6 +93,20 @@ final class AnswerFilters {
                     members.remove(id);
                 }
             }
+        }
+        return true;
+    }
+
+    /** Podman leaves out the labels here. The description of a build step has the values of its arguments. */
+    private static boolean hideUsage(JsonElement usage, NodeEngine.Current node, Rights rights) throws IOException {
+        Set<String> visible = node.engine().containers("").stream()
+                .filter(container -> node.scope().shows(GoJson.member(container, "Labels")))
+                .map(container -> GoJson.text(container, "Id"))
+                .collect(Collectors.toSet());
+        GoJson.array(usage.getAsJsonObject(), "Containers").asList()
+                .removeIf(container -> !visible.contains(GoJson.text(container, "Id")));
+        if (rights == Rights.VIEW) {
+            GoJson.list(usage, "BuildCache").forEach(step -> step.getAsJsonObject().remove("Description"));
         }
         return true;
     }

@@ -70,9 +70,11 @@ public final class ContainerNetworks {
         long pid = GoJson.number(state, "Pid");
         PauseContainers pauses = new PauseContainers(node);
         Optional<JsonElement> pause = pauses.inspect(task.getId());
+        EngineBridge.keep(node, task, pause.orElse(container.get()));
         if (pause.isPresent()) {
             // If the pause container has ended, a running container is alone in the namespace.
             connect(task, pid == 0 ? pauses.hold(task.getId()) : pid);
+            pauses.updateOwnAddress(task);
             connected.put(task.getId(), new Connected(task, Set.of(id, GoJson.text(pause.get(), "Id"))));
             if (pid == 0 && GoJson.text(state, "Error").contains(NO_NAMESPACE) && restarts(container.get())) {
                 pauses.send(LocalEngine.request("POST", "/containers/" + id + "/start"));
@@ -106,10 +108,10 @@ public final class ContainerNetworks {
             throws IOException, ExecutorException, InterruptedException {
         TaskNetwork network = networks.get(task).of(task.getId());
         Optional<AttachedContainer> former = AttachedContainer.read(network);
-        if (former.isPresent() && former.get().pid() != pid) {
+        if (former.isPresent() && (former.get().pid() != pid || task.getNetworksCount() == 0)) {
             detach(task);
         }
-        if (pid != 0) {
+        if (pid != 0 && task.getNetworksCount() > 0) {
             if (AttachedContainer.isIn(pid, Path.of("/proc/self/ns/net"))) {
                 throw ExecutorException.permanent("it has the network of its machine (--network host)");
             }
@@ -150,12 +152,13 @@ public final class ContainerNetworks {
     /** Adds the networks of the cluster to the engine's inspection of a container. */
     JsonElement amend(NodeEngine.Current node, JsonElement inspection) throws IOException {
         JsonElement labels = GoJson.member(GoJson.member(inspection, "Config"), "Labels");
-        if (connected.get(GoJson.text(labels, ContainerTasks.TASK_LABEL)) instanceof Connected(Task task, _)
-                && inspection instanceof JsonObject container) {
+        JsonObject container = inspection.getAsJsonObject();
+        JsonObject endpoints = EngineBridge.endpoints(container);
+        if (connected.get(GoJson.text(labels, ContainerTasks.TASK_LABEL)) instanceof Connected(Task task, _)) {
             new PauseContainers(node).inspect(task.getId())
                     .ifPresent(pause -> PauseContainers.merge(container, pause.getAsJsonObject(), task));
-            GoJson.object(GoJson.object(container, "NetworkSettings"), "Networks").asMap()
-                    .putAll(TaskNetworksJson.endpoints(task).asMap());
+            EngineBridge.hideIfUnwanted(task, endpoints);
+            endpoints.asMap().putAll(TaskNetworksJson.endpoints(task).asMap());
         }
         return inspection;
     }

@@ -81,6 +81,7 @@ final class Inspections {
                 .setMountsJson(GoJson.member(inspection, "Mounts") instanceof JsonArray all ? all.toString() : "");
         if (GoJson.member(config, "Labels") instanceof JsonObject labels) {
             labels.asMap().forEach((key, value) -> container.putLabels(key, value.getAsString()));
+            container.removeLabels(ContainerTasks.REQUEST_LABEL);
             if (!ContainerScope.isMarked(labels)) { // a shared container may have inherited them from its image
                 container.removeLabels(ContainerTasks.TASK_LABEL).removeLabels(ContainerTasks.BACKUP_LABEL);
             }

@@ -26,7 +26,12 @@ public final class NodeEngine {
      * @param build kind and version of the engine
      */
     public record Current(LocalEngine engine, ContainerScope scope, List<String> permissions, String build,
-            ContainerNetworks networks) {}
+            ContainerNetworks networks) {
+
+        boolean isPodman() {
+            return build.startsWith("podman");
+        }
+    }
 
     private final String nodeId;
     private final String hostname;

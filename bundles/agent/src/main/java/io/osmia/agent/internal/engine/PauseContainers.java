@@ -1,5 +1,6 @@
 package io.osmia.agent.internal.engine;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
@@ -13,8 +14,11 @@ import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.osmia.EngineRequest;
 import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * The containers that hold the network namespaces of containers in the cluster's networks. One runs for as long as its
@@ -22,9 +26,10 @@ import java.util.Optional;
  */
 record PauseContainers(NodeEngine.Current node) {
 
-    /** Its value is the id of the task. */
-    private static final String LABEL = "io.osmia.container.network";
+    private static final String LABEL = ContainerTasks.PAUSE_LABEL;
     private static final String RESOLV_CONF = "/etc/resolv.conf";
+    /** In bytes; the container can write the file. */
+    private static final int LARGEST_HOSTS = 1 << 20;
     private static final List<String> HOST_SETTINGS = List.of("PortBindings", "PublishAllPorts", "ExtraHosts");
     private static final List<String> DNS_SETTINGS = List.of("Dns", "DnsSearch", "DnsOptions");
 
@@ -60,7 +65,7 @@ record PauseContainers(NodeEngine.Current node) {
         HOST_SETTINGS.forEach(key -> pauseHost.add(key, GoJson.remove(host, key)));
         DNS_SETTINGS.forEach(key -> GoJson.remove(host, key));
         GoJson.array(pauseHost, "ExtraHosts")
-                .add(hostname + ":" + Subnet.withoutBits(task.getNetworks(0).getAddresses(0)));
+                .add(hostname + ":" + ownAddress(task));
         pause.add("ExposedPorts", GoJson.remove(body, "ExposedPorts"));
         node.engine().get("/images/" + ContainerTasks.record(task).getImage() + "/json")
                 .map(image -> GoJson.object(GoJson.object(image.getAsJsonObject(), "Config"), "ExposedPorts"))
@@ -68,7 +73,8 @@ record PauseContainers(NodeEngine.Current node) {
         // Docker gives a container the host name of the namespace's owner, and refuses another one. Podman does neither.
         GoJson.remove(body, "Hostname");
         pause.addProperty("Hostname", hostname);
-        if (node.build().startsWith("podman")) {
+        pause.addProperty("Domainname", GoJson.text(body, "Domainname"));
+        if (node.isPodman()) {
             body.addProperty("Hostname", hostname);
         }
         host.addProperty("NetworkMode", "container:" + name(task.getId()));
@@ -79,6 +85,28 @@ record PauseContainers(NodeEngine.Current node) {
             importImage();
         }
         send(LocalEngine.request("POST", "/containers/create", "name", name(task.getId())).setJson(pause.toString()));
+    }
+
+    /** Points the host name in {@code /etc/hosts} to the present address, which changes when a client connects anew. */
+    void updateOwnAddress(Task task) throws IOException {
+        JsonElement pause = inspect(task.getId()).orElseGet(JsonObject::new);
+        String hostname = GoJson.text(GoJson.member(pause, "Config"), "Hostname");
+        Path hosts = Path.of(GoJson.text(pause, "HostsPath"));
+        boolean setByClient = GoJson.texts(GoJson.member(pause, "HostConfig"), "ExtraHosts").stream()
+                .filter(entry -> entry.startsWith(hostname + ":")).count() > 1;
+        if (task.getNetworksCount() > 0 && !setByClient && Files.isRegularFile(hosts)
+                && Files.size(hosts) < LARGEST_HOSTS) {
+            String former = Files.readString(hosts, ISO_8859_1);
+            String present =
+                    former.replaceFirst("(?m)^[\\d.]+(?=\t" + Pattern.quote(hostname) + "$)", ownAddress(task));
+            if (!present.equals(former)) {
+                Files.writeString(hosts, present, ISO_8859_1); // in place, since it is mounted
+            }
+        }
+    }
+
+    private static String ownAddress(Task task) {
+        return Subnet.withoutBits(task.getNetworks(0).getAddresses(0));
     }
 
     private static boolean mountsResolvConf(JsonObject host) {
@@ -136,8 +164,10 @@ record PauseContainers(NodeEngine.Current node) {
                 .removeIf(mount -> GoJson.text(mount, "Source").contains(task.getId()));
         boolean running = GoJson.flag(GoJson.member(container, "State"), "Running");
         network.add("Ports", running ? GoJson.object(pauseNetwork, "Ports") : new JsonObject());
-        network.add("Networks", GoJson.object(pauseNetwork, "Networks"));
-        network.getAsJsonObject("Networks").remove("none");
+        List.of("SandboxID", "SandboxKey").forEach(key -> network.add(key, GoJson.member(pauseNetwork, key)));
+        JsonObject endpoints = EngineBridge.endpoints(container);
+        endpoints.asMap().putAll(EngineBridge.endpoints(pause).asMap());
+        endpoints.remove("none");
     }
 
     private static JsonArray array(List<String> texts) {

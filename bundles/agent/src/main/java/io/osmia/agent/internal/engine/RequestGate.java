@@ -141,6 +141,13 @@ final class RequestGate {
             labels.addProperty(EngineLabels.CONTAINER, "true");
         }
         body.add(GoJson.key(body, "Labels").orElse("Labels"), labels);
+        if (node.isPodman()
+                && GoJson.member(GoJson.member(body, "HostConfig"), "PortBindings") instanceof JsonObject ports) {
+            // Netavark 1.4 takes this address literally, and forwards nothing.
+            ports.keySet().stream().flatMap(port -> GoJson.list(ports, port).stream())
+                    .filter(binding -> GoJson.text(binding, "HostIp").equals("0.0.0.0"))
+                    .forEach(binding -> GoJson.remove(binding.getAsJsonObject(), "HostIp"));
+        }
     }
 
     /** The containers whose volumes, addresses or namespaces a new container uses. */

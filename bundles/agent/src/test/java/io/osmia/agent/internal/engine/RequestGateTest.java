@@ -137,7 +137,7 @@ class RequestGateTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"POST /swarm/init", "POST /plugins/pull", "GET /libpod/containers/json", "GET /system/df",
+    @ValueSource(strings = {"POST /swarm/init", "POST /plugins/pull", "GET /libpod/containers/json", "GET /secrets",
         "GET /containers/own/../foreign/json", "GET /images/../containers/foreign/json", "GET /v1.41/info",
         "GET /containers/own/json?size=1", "GET /info HTTP/1.1\r\n"})
     void onlyKnownRoutesPass(String line) {

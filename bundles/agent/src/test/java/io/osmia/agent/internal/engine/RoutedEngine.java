@@ -53,7 +53,7 @@ final class RoutedEngine implements AutoCloseable {
     private final LocalStore store = new LocalStore(Instant::now);
     final EnginesComponent leader = new EnginesComponent(() -> TERM, store, () -> UUID.randomUUID().toString());
     private final Path socket;
-    private final SessionCall serving = EngineServing.of("n1", "alpha", executors);
+    private final SessionCall serving = new EngineServing("n1", "alpha", executors).requests();
     private final List<Runnable> ends = new ArrayList<>();
 
     RoutedEngine(Path dir) throws IOException {

@@ -1,5 +1,6 @@
 package io.osmia.control.internal.containers;
 
+import com.google.protobuf.BoolValue;
 import io.grpc.Status;
 import io.osmia.control.internal.calls.AttachmentCalls;
 import io.osmia.control.internal.calls.StoreAccess;
@@ -7,9 +8,11 @@ import io.osmia.control.internal.rules.Refusal;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.ContainerTasks;
+import io.osmia.wire.PredefinedNetworks;
 import io.osmia.wire.Subnet;
 import io.osmia.wire.osmia.ChangeNetworkRequest;
 import io.osmia.wire.osmia.ChangeNetworkResponse;
+import io.osmia.wire.osmia.ContainerRecord;
 import io.osmia.wire.osmia.EngineOutcome;
 import io.osmia.wire.swarmkit.Network;
 import io.osmia.wire.swarmkit.NetworkAttachmentConfig;
@@ -18,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /** The networks of containers. The allocator gives an address for each network in the spec, and the node follows the task. */
@@ -49,6 +53,9 @@ record NetworkMemberships(StoreAccess access, ContainerTracker tracker) {
 
     ChangeNetworkResponse connect(ChangeNetworkRequest request) {
         String id = request.getTaskId();
+        if (request.getNetwork().getTarget().equals(PredefinedNetworks.BRIDGE)) {
+            return changeBridge(id, true);
+        }
         return tracker.following(id, wait -> {
             String network = access.store().update(access.term(), tx -> {
                 Task task = ContainerWrites.existing(tx, id);
@@ -76,6 +83,9 @@ record NetworkMemberships(StoreAccess access, ContainerTracker tracker) {
     ChangeNetworkResponse disconnect(ChangeNetworkRequest request) {
         String id = request.getTaskId();
         String target = request.getNetwork().getTarget();
+        if (target.equals(PredefinedNetworks.BRIDGE)) {
+            return changeBridge(id, false);
+        }
         View view = access.store().view();
         Task task = ContainerWrites.existing(view, id);
         String network = AttachmentCalls.network(view, target).map(Network::getId).filter(found -> isIn(task, found))
@@ -88,6 +98,37 @@ record NetworkMemberships(StoreAccess access, ContainerTracker tracker) {
                         .exception();
             });
             return ChangeNetworkResponse.getDefaultInstance();
+        });
+    }
+
+    /** The bridge is the engine's, so only the node knows whether the container is on it. Tools know both refusals by their text. */
+    private ChangeNetworkResponse changeBridge(String id, boolean member) {
+        return tracker.following(id, wait -> {
+            View view = access.store().view();
+            Task task = ContainerWrites.existing(view, id);
+            String name = ContainerTasks.name(task);
+            if (isReportedIn(view, task, PredefinedNetworks.BRIDGE).equals(Optional.of(member))) {
+                throw (member ? Refusal.denied("endpoint with name " + name + " already exists in network bridge")
+                        : Refusal.precondition("container " + name + " is not connected to the network bridge"))
+                        .exception();
+            }
+            Refusal.raise(AttachmentCalls.lack(view, task.getNodeId()));
+            change(id, record -> record.setBridge(BoolValue.of(member)));
+            await(id, PredefinedNetworks.BRIDGE, member, wait).ifPresent(why -> {
+                ContainerRecord former = ContainerTasks.record(task);
+                change(id, record -> former.hasBridge() ? record.setBridge(former.getBridge()) : record.clearBridge());
+                throw Refusal.precondition("the container was not " + (member ? "connected: " : "disconnected: ") + why)
+                        .exception();
+            });
+            return ChangeNetworkResponse.getDefaultInstance();
+        });
+    }
+
+    private void change(String id, UnaryOperator<ContainerRecord.Builder> change) {
+        access.store().update(access.term(), tx -> {
+            Task.Builder changed = ContainerTasks.with(ContainerWrites.existing(tx, id), change).toBuilder();
+            changed.getStatusBuilder().clearErr();
+            return tx.update(Table.TASKS, changed.build());
         });
     }
 
@@ -107,6 +148,14 @@ record NetworkMemberships(StoreAccess access, ContainerTracker tracker) {
         });
     }
 
+    /** Empty while the node does not report. The bridge is found by its name, which is a key; other networks by their ids. */
+    private Optional<Boolean> isReportedIn(View view, Task task, String network) {
+        String text = "\"" + network + (network.equals(PredefinedNetworks.BRIDGE) ? "\":" : "\"");
+        return tracker.containers(view.get(Table.NODES, task.getNodeId()))
+                .map(all -> all.get(ContainerTasks.containerId(task)))
+                .map(container -> container.getNetworksJson().contains(text));
+    }
+
     /** Waits until the node reports the container with or without the network; returns the reason if it does not. */
     private Optional<String> await(String id, String network, boolean member, TaskWait wait) {
         for (Instant end = access.clock().now().plus(PATIENCE); access.clock().now().isBefore(end); wait.pause()) {
@@ -116,9 +165,7 @@ record NetworkMemberships(StoreAccess access, ContainerTracker tracker) {
             if (!task.getStatus().getErr().isEmpty() || ContainerTasks.isRefusal(outcome)) {
                 return Optional.of(task.getStatus().getErr() + outcome.getMessage());
             }
-            Optional<Boolean> reported = tracker.containers(view.get(Table.NODES, task.getNodeId()))
-                    .map(all -> all.get(ContainerTasks.containerId(task)))
-                    .map(container -> container.getNetworksJson().contains("\"" + network + "\""));
+            Optional<Boolean> reported = isReportedIn(view, task, network);
             if (reported.isEmpty()) {
                 break;
             } else if (reported.get() == member) {
