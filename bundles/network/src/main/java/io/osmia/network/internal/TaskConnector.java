@@ -8,6 +8,7 @@ import io.osmia.network.internal.TaskNamespace.Link;
 import io.osmia.wire.ContainerTasks;
 import io.osmia.wire.PredefinedNetworks;
 import io.osmia.wire.Subnet;
+import io.osmia.wire.osmia.ContainerRecord;
 import io.osmia.wire.osmia.NetworkEndpoint;
 import io.osmia.wire.osmia.TaskHostPorts;
 import io.osmia.wire.swarmkit.ContainerSpec.DNSConfig;
@@ -111,7 +112,8 @@ final class TaskConnector implements AutoCloseable {
                 kernel.forget(task.getId());
             }
             if (ContainerTasks.is(task)) {
-                namespace.keep(links);
+                ContainerRecord record = ContainerTasks.record(task);
+                namespace.keep(links, record.hasBridge() && !record.getPause());
             } else if (task.getSpec().hasAttachment()) {
                 namespace.join(links.getFirst());
             } else {

@@ -74,8 +74,10 @@ final class TaskNamespace {
     /**
      * Gives a container of {@code docker run} exactly these interfaces, beside those of its engine. Each one that is not
      * internal gets a default route, so that another takes over when the container leaves a network.
+     *
+     * @param bridgeMayReturn whether the engine may need the name eth0 later
      */
-    void keep(List<Link> links) throws IOException, InterruptedException {
+    void keep(List<Link> links, boolean bridgeMayReturn) throws IOException, InterruptedException {
         String present = inside.run("ip", "-o", "link", "show");
         Map<Link, String> names = new HashMap<>();
         for (MatchResult one : INTERFACE.matcher(present).results().toList()) {
@@ -88,7 +90,7 @@ final class TaskNamespace {
             }
         }
         boolean bridged = present.lines().anyMatch(line -> line.contains(": eth") && !INTERFACE.matcher(line).find());
-        String prefix = bridged ? KernelNames.INTERFACE : "eth";
+        String prefix = bridged || bridgeMayReturn ? KernelNames.INTERFACE : "eth";
         inside.run("ip", "link", "set", "lo", "up");
         for (Link link : links) {
             String name = names.computeIfAbsent(link, _ -> IntStream.iterate(0, i -> i + 1).mapToObj(i -> prefix + i)
