@@ -226,7 +226,7 @@
       <dependency><groupId>org.jline</groupId><artifactId>jline</artifactId><version>${jline.version}</version></dependency>
       <dependency><groupId>org.apache.sshd</groupId><artifactId>sshd-osgi</artifactId><version>${sshd.version}</version></dependency>
 
-      <!-- inside strategies/expression -->
+      <!-- inside strategies/expression and bundles/docker-api -->
       <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>${re2j.version}</version></dependency>
       <!-- inside bundles/stack -->
       <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><version>${snakeyaml-engine.version}</version></dependency>

@@ -8,11 +8,15 @@ import com.google.protobuf.Descriptors.EnumDescriptor;
 import io.osmia.docker.api.json.EnumWords;
 import io.osmia.docker.api.json.Json;
 import io.osmia.listener.http.HttpException;
+import io.osmia.wire.GoDuration;
+import io.osmia.wire.Times;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /** The parameter {@code filters}. All keys must hold; the values of a key are alternatives, except for labels. */
@@ -67,9 +71,29 @@ public record Filters(Map<String, List<String>> values) {
                 pair -> pair.length == 2 ? pair[1].equals(labels.get(pair[0])) : labels.containsKey(pair[0]));
     }
 
-    /** Docker takes a regular expression here. Scripts use its anchors, and so these are supported; the rest is literal. */
-    public boolean matchesPart(String key, String text) {
-        return matches(key, part -> ("^" + text + "$").contains(part));
+    /** The test of a key whose values are regular expressions. Every text passes if the key is not given. */
+    public Predicate<String> pattern(String key) throws HttpException {
+        try {
+            return get(key).isEmpty() ? _ -> true : GoPatterns.anyOf(get(key));
+        } catch (IllegalArgumentException e) {
+            throw new HttpException(400, "invalid filter '" + key + "': " + e.getMessage());
+        }
+    }
+
+    /** The test of a prune, by the keys {@code label}, {@code label!} and {@code until}, for labels and a time of creation. */
+    public BiPredicate<Map<String, String>, Instant> pruned() throws HttpException {
+        Instant until = get("until").isEmpty() ? Instant.MAX : until(get("until").getFirst());
+        return (labels, created) -> !created.isAfter(until) && matchesLabels("label", labels)
+                && (get("label!").isEmpty() || !matchesLabels("label!", labels));
+    }
+
+    /** Unlike the parameters of other routes, this filter may be a duration before now. */
+    private static Instant until(String text) throws HttpException {
+        try {
+            return Instant.now().minus(Times.of(GoDuration.parse(text)));
+        } catch (IllegalArgumentException notADuration) {
+            return Request.parseTime("until", text);
+        }
     }
 
     public boolean matchesFlag(String key, boolean actual) throws HttpException {

@@ -10,7 +10,6 @@ import io.osmia.docker.api.host.ContainerNetworks;
 import io.osmia.docker.api.json.DockerJson;
 import io.osmia.docker.api.json.Json;
 import io.osmia.listener.http.HttpException;
-import io.osmia.wire.GoDuration;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.CreateNetworkRequest;
@@ -23,8 +22,12 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The networks of the cluster. The local networks of the nodes' engines are not among them, and none can be made here. */
 final class NetworkRoutes {
@@ -52,37 +55,45 @@ final class NetworkRoutes {
 
     private static void list(Request request) throws IOException {
         Filters filters = request.filters("id", "name", "label", "driver", "scope", "type", "dangling");
-        Set<String> used = filters.get("dangling").isEmpty() ? Set.of() : usedByServices(request);
+        Set<String> used = filters.get("dangling").isEmpty() ? Set.of() : used(request);
+        Predicate<String> ids = filters.pattern("id");
+        Predicate<String> names = filters.pattern("name");
         List<Network> shown = new ArrayList<>();
-        for (Network network : request.client().networks().list()) {
+        for (Network stored : request.client().networks().list()) {
+            Network network = view(stored);
             Annotations annotations = network.getSpec().getAnnotations();
             if (filters.matchesFlag("dangling", !used.contains(network.getId()) && !network.getSpec().getIngress())
-                    && filters.matchesPart("id", network.getId())
-                    && filters.matchesPart("name", annotations.getName())
+                    && ids.test(network.getId())
+                    && names.test(annotations.getName())
                     && filters.matchesLabels("label", annotations.getLabelsMap())
-                    && filters.matches("driver", OVERLAY::equals)
+                    && filters.matches("driver", network.getDriverState().getName()::equals)
                     && filters.matches("scope", SCOPE::equals)
                     && filters.matches("type", "custom"::equals)) {
-                shown.add(DockerView.of(network));
+                shown.add(network);
             }
         }
         request.response().list(shown);
     }
 
-    private static Set<String> usedByServices(Request request) throws HttpException {
-        return request.client().services().list().stream()
+    private static Network view(Network network) {
+        return BridgeNetworks.asMade(DockerView.of(network));
+    }
+
+    private static Set<String> used(Request request) throws HttpException {
+        Stream<String> byServices = request.client().services().list().stream()
                 .flatMap(service -> service.getSpec().getTask().getNetworksList().stream())
-                .map(NetworkAttachmentConfig::getTarget)
-                .collect(Collectors.toSet());
+                .map(NetworkAttachmentConfig::getTarget);
+        return Stream.concat(byServices, ContainerNetworks.used(request)).collect(Collectors.toSet());
     }
 
     private static void inspect(Request request) throws IOException {
         if (!Set.of("", SCOPE).contains(request.parameter("scope"))) {
             throw new HttpException(404, "network " + request.argument() + " not found");
         }
-        Network network = DockerView.of(request.object(OsmiaClient::networks));
+        Network network = request.object(OsmiaClient::networks);
         JsonObject shown =
-                Json.parse(new String(Response.line(out -> DockerJson.write(out, network)), StandardCharsets.UTF_8));
+                Json.parse(
+                        new String(Response.line(out -> DockerJson.write(out, view(network))), StandardCharsets.UTF_8));
         if (network.getSpec().getAttachable() && !request.exchange().isFromTask()) {
             shown.add("Containers", ContainerNetworks.members(request, network.getId()));
         }
@@ -96,10 +107,7 @@ final class NetworkRoutes {
         if (RESERVED_NAMES.contains(name)) {
             throw new HttpException(403, name + " is a pre-defined network and cannot be created");
         }
-        // On one engine this is a network for containers, which find each other on it.
-        if (Set.of("", "bridge").contains(spec.getDriverConfig().getName())) {
-            spec.setAttachable(true).getDriverConfigBuilder().setName(OVERLAY);
-        }
+        BridgeNetworks.convert(spec);
         if (!spec.getDriverConfig().getName().equals(OVERLAY) || Json.textAt(body, "Scope").equals("local")
                 || Json.at(body, "ConfigOnly").equals(new JsonPrimitive(true))) {
             throw new HttpException(400, "network " + name + " would be local to one engine, and this socket serves"
@@ -127,29 +135,17 @@ final class NetworkRoutes {
     }
 
     private static void prune(Request request) throws IOException {
-        Filters filters = request.filters("label", "label!", "until");
-        Instant until = filters.get("until").isEmpty() ? Instant.MAX : until(filters.get("until").getFirst());
+        BiPredicate<Map<String, String>, Instant> pruned = request.filters("label", "label!", "until").pruned();
         JsonArray removed = new JsonArray();
         for (Network network : request.client().networks().list()) {
             Annotations annotations = network.getSpec().getAnnotations();
             if (!network.getSpec().getIngress()
-                    && !Times.of(network.getMeta().getCreatedAt()).isAfter(until)
-                    && filters.matchesLabels("label", annotations.getLabelsMap())
-                    && (filters.get("label!").isEmpty() || !filters.matchesLabels("label!", annotations.getLabelsMap()))
+                    && pruned.test(annotations.getLabelsMap(), Times.of(network.getMeta().getCreatedAt()))
                     && removeIfUnused(request, network)) {
                 removed.add(annotations.getName());
             }
         }
         request.response().json("{\"NetworksDeleted\":" + removed + "}");
-    }
-
-    /** Unlike the parameters of other routes, this filter may be a duration before now. */
-    private static Instant until(String text) throws HttpException {
-        try {
-            return Instant.now().minus(Times.of(GoDuration.parse(text)));
-        } catch (IllegalArgumentException notADuration) {
-            return Request.parseTime("until", text);
-        }
     }
 
     private static boolean removeIfUnused(Request request, Network network) throws HttpException {

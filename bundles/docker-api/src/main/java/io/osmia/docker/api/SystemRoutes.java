@@ -2,6 +2,7 @@ package io.osmia.docker.api;
 
 import com.google.gson.stream.JsonWriter;
 import io.osmia.docker.api.host.ClusterStatus;
+import io.osmia.docker.api.host.ImageCount;
 import io.osmia.listener.http.HttpExchange;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Node;
@@ -27,10 +28,11 @@ record SystemRoutes(String release, String hostname, Supplier<Optional<String>> 
     private static final String DOCKER_RELEASE = "25.0.0";
 
     void addTo(Routes routes) {
+        ImageCount images = new ImageCount();
         routes.add("GET /_ping", this::ping)
                 .add("HEAD /_ping", this::ping)
                 .add("GET /version", request -> request.response().json(200, this::version))
-                .add("GET /info", this::info);
+                .add("GET /info", request -> info(request, images));
     }
 
     private void ping(Request request) throws IOException {
@@ -63,7 +65,7 @@ record SystemRoutes(String release, String hostname, Supplier<Optional<String>> 
         out.name("KernelVersion").value(System.getProperty("os.version"));
     }
 
-    private void info(Request request) throws IOException {
+    private void info(Request request, ImageCount images) throws IOException {
         boolean manager = request.exchange().api().isPresent();
         List<Node> nodes = manager ? request.client().nodes().list() : List.of();
         Optional<Cluster> cluster =
@@ -71,7 +73,7 @@ record SystemRoutes(String release, String hostname, Supplier<Optional<String>> 
         String id = nodeId.get().orElse("");
         Node self =
                 nodes.stream().filter(node -> node.getId().equals(id)).findFirst().orElse(Node.getDefaultInstance());
-        ClusterStatus status = new ClusterStatus(request, nodes, cluster.orElse(Cluster.getDefaultInstance()));
+        ClusterStatus status = new ClusterStatus(request, nodes, cluster.orElse(Cluster.getDefaultInstance()), images);
         request.response().json(200, out -> {
             status.writeTo(out.beginObject().name("ID").value(id));
             machine(out, self.getDescription());
@@ -89,7 +91,6 @@ record SystemRoutes(String release, String hostname, Supplier<Optional<String>> 
 
     private void machine(JsonWriter out, NodeDescription node) throws IOException {
         out.name("Name").value(hostname).name("ServerVersion").value(engineVersion());
-        out.name("Images").value(0);
         // The docker command warns of each of these that is missing.
         for (String ability : List.of("MemoryLimit", "SwapLimit", "CpuCfsPeriod", "CpuCfsQuota", "CPUShares", "CPUSet",
                 "PidsLimit", "OomKillDisable", "IPv4Forwarding", "BridgeNfIptables", "BridgeNfIp6tables")) {

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** The volumes of the cluster, and after them those of the nodes' engines. The socket of a task has its own engine's. */
 final class VolumeRoutes {
@@ -37,11 +38,12 @@ final class VolumeRoutes {
 
     private static void list(Request request) throws IOException {
         Filters filters = request.filters("name", "label", "driver", "dangling");
+        Predicate<String> names = filters.pattern("name");
         List<Volume> shown = new ArrayList<>();
         for (Volume volume : request.client().volumes().list()) {
             Annotations annotations = volume.getSpec().getAnnotations();
             if (filters.matchesFlag("dangling", volume.getPublishStatusCount() == 0)
-                    && filters.matchesPart("name", annotations.getName())
+                    && names.test(annotations.getName())
                     && filters.matchesLabels("label", annotations.getLabelsMap())
                     && filters.matches("driver", volume.getSpec().getDriver().getName()::equals)) {
                 shown.add(volume);

@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 
-/** The members of {@code GET /info} that describe the cluster as one host: its containers, and classic Swarm's list of nodes. */
+/** The members of {@code GET /info} that describe the cluster as one host: its containers and images, and classic Swarm's list of nodes. */
 public final class ClusterStatus {
 
     /** Clients ask for the information before many commands that work without a leader. */
@@ -35,14 +35,16 @@ public final class ClusterStatus {
     private final List<Node> nodes;
     private final String strategy;
     private final Map<String, NodeLoad> loads;
+    private final long images;
 
     /** @param nodes empty on a worker */
-    public ClusterStatus(Request request, List<Node> nodes, Cluster cluster) throws HttpException {
+    public ClusterStatus(Request request, List<Node> nodes, Cluster cluster, ImageCount imageCount) throws IOException {
         this.nodes = request.exchange().isFromTask()
                 ? List.of()
                 : nodes.stream().sorted(Comparator.comparing(NodeName::of)).toList();
         strategy = cluster.getSpec().getAnnotations().getLabelsOrDefault("osmia.strategy", "spread");
         loads = this.nodes.isEmpty() ? Map.of() : loads(request);
+        images = loads.isEmpty() ? 0 : imageCount.get(request, nodes);
     }
 
     private static Map<String, NodeLoad> loads(Request request) throws HttpException {
@@ -55,6 +57,7 @@ public final class ClusterStatus {
     }
 
     public void writeTo(JsonWriter out) throws IOException {
+        out.name("Images").value(images);
         out.name("Containers").value(sum(ClusterStatus::total));
         out.name("ContainersRunning").value(sum(NodeLoad::getRunning));
         out.name("ContainersPaused").value(sum(NodeLoad::getPaused));

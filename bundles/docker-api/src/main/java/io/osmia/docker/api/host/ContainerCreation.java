@@ -5,6 +5,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.osmia.docker.api.Request;
 import io.osmia.listener.http.HttpException;
+import io.osmia.wire.ContainerTasks;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.engine.HostAccessRequest;
 import io.osmia.wire.osmia.Container;
@@ -14,7 +15,7 @@ import java.io.IOException;
 import java.util.List;
 
 /** One {@code POST /containers/create}. It reads the needs of the container from the body, which goes on to the engine. */
-final class ContainerCreation {
+public final class ContainerCreation {
 
     private static final String CONTAINER_MODE = "container:";
 
@@ -27,11 +28,17 @@ final class ContainerCreation {
     private final JsonObject body;
     private final CreateContainerRequest.Builder wanted = CreateContainerRequest.newBuilder();
 
-    ContainerCreation(Request request) throws IOException {
+    public ContainerCreation(Request request) throws IOException {
         this.request = request;
         containers = new ClusterContainers(request);
         images = new ImagePlacement(request, containers);
         body = request.body();
+    }
+
+    /** For the socket of a task, whose further requests go to the engine of its own node. */
+    public void answerOn(String nodeId) throws IOException {
+        wanted.addConstraints("constraint:node.id==" + nodeId);
+        answer();
     }
 
     void answer() throws IOException {
@@ -68,6 +75,7 @@ final class ContainerCreation {
         labels.asMap().forEach(
                 (key, value) -> wanted.putLabels(key, value instanceof JsonPrimitive text ? text.getAsString() : ""));
         wanted.setName(request.parameter("name").replaceFirst("^/", "")).addAllConstraints(rules.constraints());
+        labels.addProperty(ContainerTasks.REQUEST_LABEL, RequestedSettings.label(body));
         ContainerNetworks.take(request, body, wanted);
         replace(GoJson.text(labels, REPLACES));
         for (JsonElement host : HostAccessRequest.hostConfigs(body)) {

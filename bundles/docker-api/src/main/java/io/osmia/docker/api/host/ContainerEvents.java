@@ -166,6 +166,7 @@ public final class ContainerEvents implements AutoCloseable {
             event.addProperty("id", GoJson.text(actor, "ID"));
             event.addProperty("from", GoJson.text(attributes, "image"));
             attributes.remove(ContainerTasks.BACKUP_LABEL);
+            attributes.remove(ContainerTasks.REQUEST_LABEL);
             attributes.addProperty("node.id", node.getId());
             attributes.addProperty("node.name", NodeName.of(node));
             attributes.addProperty("node.addr", node.getStatus().getAddr());

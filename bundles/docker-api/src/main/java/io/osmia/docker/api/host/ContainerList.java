@@ -54,10 +54,11 @@ final class ContainerList {
         Instant since = created(containers, filters.get("since")).orElse(Instant.MIN);
         boolean tasks = filters.matchesFlag("is-task", true);
         boolean others = filters.matchesFlag("is-task", false);
+        Predicate<String> names = filters.pattern("name");
         List<Container> found = containers.list(all).stream()
                 .filter(container -> (container.getServiceId().isEmpty() ? others : tasks)
                         && created(container).isBefore(before) && created(container).isAfter(since)
-                        && matches(filters, container))
+                        && matches(filters, names, container))
                 .limit(limit > 0 ? limit : Long.MAX_VALUE)
                 .toList();
         Instant now = Instant.now();
@@ -86,11 +87,11 @@ final class ContainerList {
         return Times.of(container.getEngine().getCreatedAt());
     }
 
-    private static boolean matches(Filters filters, Container container) {
+    private static boolean matches(Filters filters, Predicate<String> names, Container container) {
         EngineContainer engine = container.getEngine();
         return filters.matchesLabels("label", engine.getLabelsMap())
                 && filters.matches("id", engine.getId()::startsWith)
-                && (filters.matchesPart("name", engine.getName()) || filters.matchesPart("name", "/" + engine.getName())
+                && (names.test(engine.getName()) || names.test("/" + engine.getName())
                         || filters.get("name").contains(container.getNodeName() + "/" + engine.getName()))
                 && filters.matches("node",
                         node -> node.equals(container.getNodeName()) || node.equals(container.getNodeId()))

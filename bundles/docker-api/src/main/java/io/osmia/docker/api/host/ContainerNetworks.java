@@ -3,6 +3,7 @@ package io.osmia.docker.api.host;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import com.google.protobuf.BoolValue;
 import io.osmia.client.OsmiaClient;
 import io.osmia.docker.api.Request;
 import io.osmia.listener.http.HttpException;
@@ -12,6 +13,7 @@ import io.osmia.wire.osmia.Container;
 import io.osmia.wire.osmia.CreateContainerRequest;
 import io.osmia.wire.swarmkit.Network;
 import io.osmia.wire.swarmkit.NetworkAttachmentConfig;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,9 +25,10 @@ import java.util.stream.Stream;
 public final class ContainerNetworks {
 
     private static final String BRIDGE = "bridge";
-    /** The modes that engines have themselves; the last three are Podman's. */
-    private static final Pattern ENGINE_MODE =
-            Pattern.compile("|default|bridge|host|none|container:.*|ns:.*|private|slirp4netns.*");
+    /** The modes that engines have themselves. */
+    private static final Pattern ENGINE_MODE = Pattern.compile("|default|bridge|host|none|(container|ns):.*");
+    /** Podman's further modes; a network of the cluster with such a name comes first. */
+    private static final Pattern PODMAN_MODE = Pattern.compile("private|(slirp4netns|pasta)(:.*)?");
 
     private ContainerNetworks() {}
 
@@ -39,7 +42,13 @@ public final class ContainerNetworks {
         if (GoJson.member(GoJson.member(body, "NetworkingConfig"), "EndpointsConfig") instanceof JsonObject given) {
             endpoints.putAll(given.asMap());
         }
-        List<String> modes = endpoints.keySet().stream().filter(ENGINE_MODE.asMatchPredicate()).toList();
+        List<String> modes = new ArrayList<>();
+        for (String name : endpoints.keySet()) {
+            if (ENGINE_MODE.matcher(name).matches() || (PODMAN_MODE.matcher(name).matches()
+                    && request.client().linearizable().networks().find(name).isEmpty())) {
+                modes.add(name);
+            }
+        }
         if (modes.size() == endpoints.size()) {
             return;
         }
@@ -67,6 +76,7 @@ public final class ContainerNetworks {
         GoJson.remove(body, "NetworkingConfig");
         GoJson.remove(host, "NetworkMode");
         host.addProperty("NetworkMode", publishes || modes.contains(BRIDGE) ? BRIDGE : "none");
+        wanted.getRecordBuilder().setBridge(BoolValue.of(modes.contains(BRIDGE)));
         wanted.getRecordBuilder().setHostname(GoJson.text(body, "Hostname")).getDnsBuilder()
                 .addAllNameservers(GoJson.texts(host, "Dns"))
                 .addAllSearch(GoJson.texts(host, "DnsSearch"))
@@ -126,6 +136,15 @@ public final class ContainerNetworks {
                 : Optional.empty();
     }
 
+    /** The ids of the networks that have a container, running or not. */
+    public static Stream<String> used(Request request) throws HttpException {
+        return new ClusterContainers(request).list(true).stream()
+                .map(container -> JsonParser.parseString(container.getEngine().getNetworksJson()))
+                .filter(JsonElement::isJsonObject)
+                .flatMap(endpoints -> endpoints.getAsJsonObject().asMap().values().stream())
+                .map(endpoint -> GoJson.text(endpoint, "NetworkID"));
+    }
+
     /** The member {@code Containers} of a network: the running ones on all nodes. */
     public static JsonObject members(Request request, String networkId) throws HttpException {
         JsonObject members = new JsonObject();
@@ -182,6 +201,10 @@ public final class ContainerNetworks {
         try {
             ChangeNetworkRequest change = ChangeNetworkRequest.newBuilder().setTaskId(container.getTaskId())
                     .setNetwork(config(network.getSpec().getAnnotations().getName(), endpoint)).build();
+            if (network.getId().equals(BRIDGE)
+                    && change.getNetwork().getAliasesCount() + change.getNetwork().getAddressesCount() > 0) {
+                throw new HttpException(400, "aliases and fixed addresses are supported on user defined networks only");
+            }
             containers.call(leader -> connect ? leader.connectNetwork(change) : leader.disconnectNetwork(change));
         } catch (IllegalArgumentException e) {
             throw new HttpException(400, String.valueOf(e.getMessage()));

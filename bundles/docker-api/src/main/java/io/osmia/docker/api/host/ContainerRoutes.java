@@ -14,7 +14,6 @@ import io.osmia.wire.osmia.EngineRequest;
 import io.osmia.wire.swarmkit.Node;
 import java.io.IOException;
 import java.util.List;
-import java.util.Set;
 
 /** The routes of one existing container, which the engine of its node answers. */
 final class ContainerRoutes {
@@ -26,7 +25,7 @@ final class ContainerRoutes {
     /** After these, the container has another state. */
     private static final List<String> CHANGES = List.of("start", "stop", "restart", "kill", "pause", "unpause", "wait");
 
-    private static final Set<String> ANY_ADDRESS = Set.of("", "0.0.0.0");
+    private static final String ANY_ADDRESS = "0.0.0.0";
 
     private ContainerRoutes() {}
 
@@ -72,21 +71,29 @@ final class ContainerRoutes {
         JsonObject container = EngineRelay.fetch(request, passed(request, found, "/json"));
         Node node = request.client().nodes().get(found.getNodeId());
         container.add("Node", describe(node));
+        if (ClusterContainers.isOwn(found)) {
+            RequestedSettings.restore(container);
+        }
         if (!found.getServiceId().isEmpty()) { // the engine does not know the networks of a task
             JsonObject networks = GoJson.object(GoJson.object(container, "NetworkSettings"), "Networks");
             request.client().tasks().find(found.getTaskId())
                     .ifPresent(task -> networks.asMap().putAll(TaskNetworksJson.endpoints(task).asMap()));
         }
         if (GoJson.member(GoJson.member(container, "NetworkSettings"), "Ports") instanceof JsonObject ports) {
-            ports.keySet().forEach(port -> GoJson.list(ports, port).forEach(binding -> publishAt(node, binding)));
+            JsonElement requested = GoJson.member(GoJson.member(container, "HostConfig"), "PortBindings");
+            ports.keySet().forEach(port -> publishAt(node, GoJson.list(ports, port), GoJson.list(requested, port)));
         }
         request.response().json(container.toString());
     }
 
-    /** A port on all addresses of the node gets the address that clients of the cluster can use. */
-    private static void publishAt(Node node, JsonElement binding) {
-        if (binding instanceof JsonObject object && ANY_ADDRESS.contains(GoJson.text(object, "HostIp"))) {
-            object.addProperty("HostIp", node.getStatus().getAddr());
+    /** A port for which the client has named no address gets the one that clients of the cluster can use. */
+    private static void publishAt(Node node, List<JsonElement> bindings, List<JsonElement> requested) {
+        boolean named = requested.stream().anyMatch(binding -> GoJson.text(binding, "HostIp").equals(ANY_ADDRESS));
+        for (JsonElement binding : bindings) {
+            if (binding instanceof JsonObject object
+                    && List.of("", ANY_ADDRESS).contains(GoJson.text(object, "HostIp"))) {
+                object.addProperty("HostIp", named ? ANY_ADDRESS : node.getStatus().getAddr());
+            }
         }
     }
 

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** A container as an element of Docker's list, with its node in the name and in the addresses of its ports. */
+/** A container as an element of Docker's list, with its node in a second name and in the addresses of its ports. */
 record ContainerSummary(Container container, Instant now) implements Response.Content {
 
     private static final Set<String> ANY_ADDRESS = Set.of("", "0.0.0.0", "::");
@@ -21,15 +21,20 @@ record ContainerSummary(Container container, Instant now) implements Response.Co
     @Override
     public void writeTo(JsonWriter out) throws IOException {
         EngineContainer engine = container.getEngine();
-        String node = container.getNodeName().isEmpty() ? "" : "/" + container.getNodeName();
         out.beginObject().name("Id").value(engine.getId());
-        out.name("Names").beginArray().value(node + "/" + engine.getName()).endArray();
+        out.name("Names").beginArray().value("/" + engine.getName());
+        if (!container.getNodeName().isEmpty()) {
+            out.value("/" + container.getNodeName() + "/" + engine.getName());
+        }
+        out.endArray();
         out.name("Image").value(engine.getImage()).name("ImageID").value(engine.getImageId());
         out.name("Command").value(engine.getCommand()).name("Created").value(engine.getCreatedAt().getSeconds());
         ports(out.name("Ports"));
         out.name("Labels").beginObject();
         for (Map.Entry<String, String> label : engine.getLabelsMap().entrySet()) {
-            out.name(label.getKey()).value(label.getValue());
+            if (!RequestedSettings.isInternalLabel(label.getKey())) {
+                out.name(label.getKey()).value(label.getValue());
+            }
         }
         out.endObject().name("State").value(engine.getState()).name("Status").value(status());
         out.name("HostConfig").beginObject().name("NetworkMode").value(engine.getNetworkMode()).endObject();

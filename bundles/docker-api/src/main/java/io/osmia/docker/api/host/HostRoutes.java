@@ -15,6 +15,7 @@ public final class HostRoutes {
         ImageRoutes.addTo(routes);
         ImageTransfers.addTo(routes);
         BuildKitRoutes.addTo(routes);
+        routes.add("GET /system/df", DiskUsage::answer);
         routes.add("POST /volumes/prune", Routes.refusal(501, "this would delete the volumes of stopped tasks on every"
                 + " node; remove volumes by name, as 'docker volume ls --filter dangling=true' lists them"));
     }

@@ -1,8 +1,11 @@
 package io.osmia.docker.api.host;
 
 import com.google.gson.JsonElement;
+import io.osmia.docker.api.GoPatterns;
+import io.osmia.wire.ImageReference;
 import io.osmia.wire.engine.GoJson;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -29,46 +32,30 @@ final class ImageNames {
      * @param value a name, an id, a glob, or a regular expression between slashes
      */
     static Predicate<JsonElement> pattern(String value) {
-        Pattern pattern = Pattern.compile(value.matches("/.+/")
+        Predicate<String> pattern = GoPatterns.anyOf(List.of(value.matches("/.+/")
                 ? value.substring(1, value.length() - 1)
-                : Stream.of(value.split("\\*", -1)).map(Pattern::quote).collect(Collectors.joining(".*", "^", "$")));
+                : Stream.of(value.split("\\*", -1)).map(Pattern::quote).collect(Collectors.joining(".*", "^", "$"))));
         return image -> matches(value, GoJson.text(image, "Id"), List.of())
                 || Stream.of("RepoTags", "RepoDigests").flatMap(key -> GoJson.texts(image, key).stream())
-                        .flatMap(ImageNames::forms).anyMatch(name -> pattern.matcher(new Budget(name)).find());
+                        .flatMap(ImageNames::forms).anyMatch(pattern);
     }
 
-    /** A text that limits the steps of a match, since Java's regular expressions may backtrack without end. */
-    private static final class Budget implements CharSequence {
+    /** A test for the elements of an engine's list of images: whether one has the id, tag or digest of one of these references. */
+    static Predicate<JsonElement> anyOf(List<String> references) {
+        Set<String> keys = references.stream().flatMap(ImageNames::keys).collect(Collectors.toSet());
+        List<String> ids = references.stream().filter(ID.asMatchPredicate()).toList();
+        return image -> ids.stream().anyMatch(id -> matches(id, GoJson.text(image, "Id"), List.of()))
+                || Stream.of("RepoTags", "RepoDigests").flatMap(key -> GoJson.texts(image, key).stream())
+                        .flatMap(ImageNames::keys).anyMatch(keys::contains);
+    }
 
-        private final String text;
-        private int steps = 1_000_000;
-
-        Budget(String text) {
-            this.text = text;
-        }
-
-        @Override
-        public char charAt(int index) {
-            if (--steps < 0) {
-                throw new IllegalArgumentException("the pattern of affinity:image takes too long; simplify it");
-            }
-            return text.charAt(index);
-        }
-
-        @Override
-        public int length() {
-            return text.length();
-        }
-
-        @Override
-        public CharSequence subSequence(int start, int end) {
-            return text.subSequence(start, end);
-        }
-
-        @Override
-        public String toString() {
-            return text;
-        }
+    /** The full name with its tag, and the digest. Podman finds {@code localhost/NAME} under NAME too. */
+    private static Stream<String> keys(String reference) {
+        return ImageReference.parse(reference.replaceFirst("^localhost/", "")).stream().flatMap(image -> {
+            String tagged = image.repository() + ":" + (image.tag().isEmpty() ? "latest" : image.tag());
+            return image.digest().isEmpty() ? Stream.of(tagged)
+                    : image.tag().isEmpty() ? Stream.of(image.digest()) : Stream.of(tagged, image.digest());
+        });
     }
 
     /** The name with and without its tag, and with and without the prefixes that engines add. */

@@ -43,8 +43,8 @@ final class ImageRoutes {
                 .add("DELETE /images/{}", request -> request.response().json(distinct(
                         onAll(request, path(request.argument(), "")).stream().flatMap(ImageRoutes::elements))
                         .toString()))
-                .add("POST /images/prune", request -> prune(request, "/images/prune", "ImagesDeleted"))
-                .add("POST /build/prune", request -> prune(request, "/build/prune", "CachesDeleted"));
+                .add("POST /images/prune", ImagePrune::answer)
+                .add("POST /build/prune", ImageRoutes::pruneBuilds);
     }
 
     /** @throws HttpException 404 for a name that no image can have, since 'docker inspect' tries any name here */
@@ -55,7 +55,7 @@ final class ImageRoutes {
         return "/images/" + image + action;
     }
 
-    private static Stream<JsonElement> elements(EngineReply reply) {
+    static Stream<JsonElement> elements(EngineReply reply) {
         return reply.json() instanceof JsonArray array ? array.asList().stream() : Stream.empty();
     }
 
@@ -138,10 +138,11 @@ final class ImageRoutes {
         EngineRelay.pass(request, EngineRelay.request(request, nodes.getFirst(), path));
     }
 
-    private static void prune(Request request, String path, String deleted) throws IOException {
+    private static void pruneBuilds(Request request) throws IOException {
+        String deleted = "CachesDeleted";
         // Podman has no route for the cache of builds, and answers 404.
         List<EngineReply> replies =
-                NodeEngines.of(request.client()).ask(EngineRelay.request(request, "", path)).stream()
+                NodeEngines.of(request.client()).ask(EngineRelay.request(request, "", "/build/prune")).stream()
                         .filter(reply -> reply.status() != 404 && reply.status() != EngineReply.UNREACHABLE)
                         .toList();
         List<JsonElement> answers =

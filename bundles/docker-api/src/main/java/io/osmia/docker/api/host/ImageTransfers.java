@@ -17,7 +17,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** One request that brings an image to all nodes (pull, import, load, build), with the progress of each node. */
@@ -38,9 +40,42 @@ final class ImageTransfers {
     }
 
     static void addTo(Routes routes) {
-        routes.add("POST /images/create", request -> new ImageTransfers(request).toAll("/images/create"))
+        routes.add("POST /images/create", request -> new ImageTransfers(request).create())
                 .add("POST /images/load", request -> new ImageTransfers(request).toAll("/images/load"))
                 .add("POST /build", request -> new ImageTransfers(request).build());
+    }
+
+    private void create() throws IOException {
+        if (request.parameter("fromImage").isEmpty()) {
+            importImage();
+        } else {
+            toAll("/images/create");
+        }
+    }
+
+    /** Each engine would give the image another id, so one imports it. Clients take the last message for the id. */
+    private void importImage() throws IOException {
+        BuildNode importer = BuildNode.of(engines, "");
+        AtomicReference<JsonObject> last = new AtomicReference<>(new JsonObject());
+        EngineReplies.successes(engines.only(importer.node()::equals).stream(
+                EngineRelay.request(request, "", "/images/create"), request.exchange().body(),
+                (_, message) -> last.set(message)));
+        String id = GoJson.text(Objects.requireNonNull(last.get()), "status");
+        String repository = request.parameter("repo");
+        String tag = request.parameter("tag");
+        for (ImageCopy.Outcome outcome : importer.distribute(repository.isEmpty() ? id
+                : tag.isEmpty() ? tagged(repository) : repository.replaceFirst(":[^/]*$", "") + ":" + tag)) {
+            if (outcome.result() == ImageCopy.Result.SKIPPED) {
+                status(outcome.node(), "skipped: " + outcome.reason());
+            }
+        }
+        JsonObject message = new JsonObject();
+        message.addProperty("status", id);
+        send(message);
+    }
+
+    private static String tagged(String name) {
+        return name.matches(".*:[^/]*") ? name : name + ":latest";
     }
 
     private void toAll(String path) throws IOException {
@@ -94,7 +129,7 @@ final class ImageTransfers {
             return;
         }
         for (String name : request.exchange().query().getOrDefault("t", List.of())) {
-            String tagged = name.matches(".*:[^/]*") ? name : name + ":latest";
+            String tagged = tagged(name);
             try {
                 for (ImageCopy.Outcome outcome : builder.distribute(tagged)) {
                     if (!request.flag("q")) {

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.Lock;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -129,7 +130,8 @@ public final class LocalVolumes {
                 }
             }
         });
-        return shown.stream().filter(volume -> filters.matchesPart("name", GoJson.text(volume, "Name"))
+        Predicate<String> names = filters.pattern("name");
+        return shown.stream().filter(volume -> names.test(GoJson.text(volume, "Name"))
                 && filters.matches("driver", GoJson.text(volume, "Driver")::equals)
                 && filters.matchesLabels("label",
                         Maps.transformValues(GoJson.object(volume, "Labels").asMap(), JsonElement::getAsString)))
@@ -169,6 +171,7 @@ public final class LocalVolumes {
             if (!listing.named(name).isEmpty()) {
                 return listing.named(name).getFirst().shown();
             }
+            requireDriver(name, GoJson.text(body, "Driver"));
             Node node = engines.nodes().stream().filter(one -> !listing.unreachable().contains(NodeName.of(one)))
                     .findFirst()
                     .orElseThrow(() -> new HttpException(400, "volume " + name + " would be local to one engine, and no"
@@ -178,6 +181,17 @@ public final class LocalVolumes {
             return new Copy(node, created.json().getAsJsonObject()).shown();
         } finally {
             turn.unlock();
+        }
+    }
+
+    /** No engine sees the request until a container uses the volume. */
+    private void requireDriver(String volume, String driver) throws HttpException {
+        if (!List.of("", "local").contains(driver) && engines.nodes().stream()
+                .flatMap(node -> node.getDescription().getEngine().getPluginsList().stream())
+                .noneMatch(plugin -> plugin.getType().equals("Volume")
+                        && List.of(driver, driver + ":latest").contains(plugin.getName()))) {
+            throw new HttpException(404, "create " + volume + ": error looking up volume plugin " + driver
+                    + ": plugin \"" + driver + "\" not found on any node");
         }
     }
 

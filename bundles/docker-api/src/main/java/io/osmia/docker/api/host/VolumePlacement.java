@@ -35,7 +35,7 @@ final class VolumePlacement {
             Creation creation) throws IOException {
         GoJson.remove(body, ContainerTasks.NEW_VOLUMES);
         List<String> names = names(GoJson.member(body, "HostConfig"));
-        if (names.isEmpty()) {
+        if (names.isEmpty() || request.exchange().isFromTask()) { // a task means the volumes of its own node
             return creation.create();
         }
         List<Lock> turns = ImmutableList.copyOf(LocalVolumes.TURNS.bulkGet(names));

@@ -24,9 +24,13 @@ class ImageNamesTest {
     }
 
     @Test
-    void aPatternThatBacktracksIsRefused() {
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> ImageNames.pattern("*a".repeat(20) + "c").test(image("a".repeat(60))))
-                .withMessageContaining("takes too long");
+    void aPatternDoesNotBacktrack() {
+        assertThat(ImageNames.pattern("*a".repeat(20) + "c").test(image("a".repeat(60)))).isFalse();
+    }
+
+    @Test
+    void aPatternThatWouldFillTheMemoryIsRefused() {
+        assertThatIllegalArgumentException().isThrownBy(() -> ImageNames.pattern("/((a{999}){1,999}){999,}/"))
+                .withMessageContaining("too large");
     }
 }
