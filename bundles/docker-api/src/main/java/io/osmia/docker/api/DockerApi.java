@@ -53,7 +53,8 @@ public final class DockerApi implements HttpFront {
         ServiceRoutes.addTo(routes);
         TaskRoutes.addTo(routes);
         NetworkRoutes.addTo(routes);
-        new MemberRoutes(() -> Optional.ofNullable(attachments)).addTo(routes);
+        new MemberRoutes(() -> Optional.ofNullable(attachments),
+                () -> Optional.ofNullable(credentials).map(Credentials::nodeId)).addTo(routes);
         SecretRoutes.addTo(routes);
         ConfigRoutes.addTo(routes);
         VolumeRoutes.addTo(routes);

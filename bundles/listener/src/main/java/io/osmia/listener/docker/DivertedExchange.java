@@ -20,10 +20,16 @@ final class DivertedExchange implements HttpExchange {
 
     private final HttpExchange request;
     private final Destination destination;
+    private final boolean fromTask;
 
     DivertedExchange(HttpExchange request, Destination destination) {
+        this(request, destination, request.isFromTask());
+    }
+
+    DivertedExchange(HttpExchange request, Destination destination, boolean fromTask) {
         this.request = request;
         this.destination = destination;
+        this.fromTask = fromTask;
     }
 
     @Override
@@ -88,6 +94,6 @@ final class DivertedExchange implements HttpExchange {
 
     @Override
     public boolean isFromTask() {
-        return request.isFromTask();
+        return fromTask;
     }
 }

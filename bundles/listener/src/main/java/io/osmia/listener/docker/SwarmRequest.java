@@ -28,6 +28,7 @@ final class SwarmRequest {
     private final ApiPath path;
     private final Engine engine;
     private final TaskContainers containers;
+    private final ClusterMembers members;
 
     /** Path and query as the client has encoded them, without the version. */
     private final String target;
@@ -41,6 +42,7 @@ final class SwarmRequest {
         this.path = ApiPath.of(exchange.path());
         this.engine = new Engine(node, task, version);
         this.containers = new TaskContainers(engine, node, task);
+        this.members = new ClusterMembers(exchange, front, engine, node, manager);
         this.target = exchange.target().substring(version.length());
     }
 
@@ -66,10 +68,10 @@ final class SwarmRequest {
     }
 
     /** The engine's answer with these members of the front's. */
-    private void replacing(String... members) throws IOException, InterruptedException {
+    private void replacing(String... keys) throws IOException, InterruptedException {
         Reply cluster = Reply.of(front, exchange);
         if (local().orElse(null) instanceof JsonObject merged) {
-            List.of(members).forEach(member -> merged.add(member, cluster.json().getAsJsonObject().get(member)));
+            List.of(keys).forEach(member -> merged.add(member, cluster.json().getAsJsonObject().get(member)));
             Reply.of(merged).send(exchange);
         } else {
             cluster.send(exchange);
@@ -85,12 +87,14 @@ final class SwarmRequest {
         }
     }
 
-    private void container() throws IOException {
+    private void container() throws IOException, InterruptedException {
         String query = target.contains("?") ? target.substring(target.indexOf('?')) : "";
         if (isGet() && path.is("containers", "json")) {
-            containers.list(query).send(exchange);
+            members.described(containers.list(query)).send(exchange);
         } else if (isGet() && path.is("containers", ApiPath.ANY, "json")) {
-            containers.inspect(path.part(1), query).send(exchange);
+            members.described(containers.inspect(path.part(1), query)).send(exchange);
+        } else if (path.is("containers", "create")) {
+            either(members.createsMember());
         } else {
             String name = path.parts().size() > 1 ? path.part(1) : "";
             engine.relay(exchange, target.replace("/containers/" + name, "/containers/" + containers.resolve(name)));
@@ -108,6 +112,8 @@ final class SwarmRequest {
             concatenated();
         } else if (path.is("networks") && isGet()) {
             listNetworksOfWorker();
+        } else if (path.is("networks", ApiPath.ANY, ApiPath.ANY) && !isGet() && !isLocal()) {
+            members.changeNetwork();
         } else if (!path.is(ApiPath.ANY, ApiPath.ANY) || path.part(1).equals("prune") || isLocal()) {
             either(false);
         } else if (!manager && path.part(0).equals("networks") && isGet()) {

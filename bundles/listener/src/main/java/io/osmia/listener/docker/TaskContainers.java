@@ -4,6 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.osmia.roles.DockerSockets;
+import io.osmia.wire.ContainerTasks;
 import io.osmia.wire.PredefinedNetworks;
 import io.osmia.wire.engine.TaskNetworksJson;
 import io.osmia.wire.swarmkit.Task;
@@ -58,7 +59,8 @@ final class TaskContainers {
         Map<String, Task> tasks = tasks();
         JsonArray shown = new JsonArray();
         for (JsonElement container : reply.json().getAsJsonArray()) {
-            if (label(container.getAsJsonObject(), PAUSES_FOR).isEmpty()) {
+            if (label(container.getAsJsonObject(), PAUSES_FOR).isEmpty()
+                    && label(container.getAsJsonObject(), ContainerTasks.PAUSE_LABEL).isEmpty()) {
                 shown.add(withNetworks(container.getAsJsonObject(), tasks));
             }
         }
@@ -95,7 +97,7 @@ final class TaskContainers {
     }
 
     /** An inspection has the labels under {@code Config}, an entry of a list has them itself. */
-    private static String label(JsonObject container, String name) {
+    static String label(JsonObject container, String name) {
         JsonObject holder = container.get("Config") instanceof JsonObject config ? config : container;
         return holder.get("Labels") instanceof JsonObject labels && labels.has(name) ? labels.get(name).getAsString()
                 : "";
