@@ -24,10 +24,11 @@ import java.util.stream.Stream;
 final class Comparison {
 
     private static final Pattern ID = Pattern.compile("\\b([0-9a-z]{25}|[0-9a-f]{64})\\b");
-    private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z");
-    /** Values that depend on the history of a cluster or on its keys; only their presence is compared. */
+    private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+(Z|[+-][\\d:]+)");
+    /** Values that depend on the history of a cluster, its keys or its folders; only their presence is compared. */
     private static final Pattern INCIDENTAL = Pattern.compile(
-            ".*(\\.Index|\\.PID|TLSInfo\\.\\w+|JoinTokens\\.\\w+|Addr|Addresses\\.\\d|vxlanid_list)");
+            ".*(\\.Index|\\.PID|TLSInfo\\.\\w+|JoinTokens\\.\\w+|Addr|Addresses\\.\\d|vxlanid_list"
+                    + "|\\.Pid|\\d\\.(Created|Status)|\\wPath|SandboxKey)");
 
     private final DockerHost dockerd;
     private final DockerHost osmia;
@@ -98,7 +99,8 @@ final class Comparison {
         String prefix = path.isEmpty() ? "" : path + ".";
         switch (json) {
             case JsonObject object when !object.isEmpty() ->
-                object.asMap().forEach((key, value) -> flatten(prefix + key, value, values));
+                object.asMap()
+                        .forEach((key, value) -> flatten(prefix + ID.matcher(key).replaceAll("ID"), value, values));
             case JsonArray array when !array.isEmpty() ->
                 IntStream.range(0, array.size()).forEach(i -> flatten(prefix + i, array.get(i), values));
             case JsonPrimitive value -> values.put(path, INCIDENTAL.matcher(path).matches() ? "any"

@@ -25,6 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The ways to the Docker API, with a manager on Docker and a worker on Podman. The {@code docker} command of this machine uses
@@ -58,7 +60,7 @@ class DockerSocketsIT {
                 .with(WORKER, "io.osmia.node.cfg", "executor = podman\n")
                 .start(JoinTokens::getWorker);
         cluster.osmia("cluster", "update", "--heartbeat-period", "40s");
-        ok(local(MANAGER), "docker network create -d overlay back");
+        ok(local(MANAGER), "docker network create -d overlay --attachable back");
         create("admin", MANAGER, "--read-only");
         create("agent", WORKER, "");
         create("reader", WORKER, "--label osmia.docker-socket=viewer");
@@ -138,6 +140,29 @@ class DockerSocketsIT {
     }
 
     @Test
+    void aTaskOnAManagerRunsAContainerInANetworkOfTheCluster() throws Exception {
+        String socket = inside("admin");
+        assertThat(ok(socket,
+                "docker run --name member --network back " + docker.image() + " nslookup -type=a tasks.agent."))
+                .contains(HostCluster.address(task("agent")));
+        assertThat(ok(socket, "docker inspect -f '{{.Node.Name}} {{.NetworkSettings.Networks.back.IPAddress}}' member"))
+                .startsWith("n1 10.");
+        String list = "docker ps -a --format '{{.Names}} {{.Networks}}'";
+        assertThat(ok(socket, list)).contains("member back").doesNotContain(".network");
+        assertThat(ok(socket, "docker network disconnect back member && " + list)).doesNotContain("member back");
+        ok(socket, "docker rm member");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"admin", "agent"})
+    void aTaskConnectsAContainerOfItsEngine(String service) throws Exception {
+        assertThat(ok(inside(service), "docker run -d --name guest --stop-signal KILL " + docker.image()
+                + " sleep 100000"
+                + " && docker network connect back guest && docker exec guest ip -o addr && docker rm -f guest"))
+                .contains("osm0");
+    }
+
+    @Test
     void aTaskOnAManagerGetsTheEventsOfBoth() throws Exception {
         Path seen = dir.resolve("events");
         Process events =
@@ -164,6 +189,8 @@ class DockerSocketsIT {
         assertThat(ok(socket, "docker network inspect back --format '{{.Scope}} {{.Ingress}}'"))
                 .isEqualTo("swarm false");
         assertThat(ok(socket, "docker network ls --format {{.Name}}").lines()).contains("back");
+        assertThat(run(socket, "docker create --network back " + docker.image()).err())
+                .contains("from a worker", "docker network connect");
         assertOwnContainer("agent");
         assertEngineRoutes("agent");
     }

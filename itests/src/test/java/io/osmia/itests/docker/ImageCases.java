@@ -61,6 +61,34 @@ abstract class ImageCases {
         assertThat(manager.cli("image", "push", "--engine", engine, "shop:3").err()).contains("has the image shop:3");
     }
 
+    @Test
+    void importedImagesAreCountedAndPrunedUnlessAServiceOrAContainerNeedsThem() throws Exception {
+        String importing = "tar cC /etc passwd | docker import -c 'LABEL pruned=1' - ";
+        String listing = "docker images --filter label=pruned --format {{.Tag}} | sort";
+        String id = docker.sh(importing + "old:idle");
+        assertThat(host.engine(OneHost.PODMAN).sh("docker inspect -f {{.Id}} old:idle")).isEqualTo(id);
+        docker.sh(importing + "old:former; " + importing + "old:used; " + importing + """
+                ; docker tag old:idle old:idle2; docker tag old:used old:used2
+                docker service create -d --no-resolve-image --replicas 0 --name rolled old:former
+                docker service update -d --no-resolve-image --image old:next rolled
+                """);
+        host.engine(OneHost.PODMAN).sh("docker create --name unshared old:used true");
+
+        await("the images are counted", () -> docker.sh("docker info -f {{.Images}}")
+                .equals(docker.sh("docker images -q | sort -u | wc -l")));
+        assertThat(docker.sh("docker system df")).containsPattern("Images +[1-9]\\d* +[1-9]\\d* +[\\d.]+MB");
+        assertThat(docker.sh("docker system df -v")).containsPattern("old +former").doesNotContain("unshared");
+        assertThat(docker.sh("docker image prune -f --filter label=pruned >&2; " + listing).lines())
+                .containsExactly("former", "idle", "idle2", "used", "used2");
+        assertThat(docker.sh("docker image prune -af --filter label=pruned")).contains("deleted: " + id);
+        assertThat(docker.sh(listing).lines()).containsExactly("former", "used", "used2");
+        awaitNodes("old:former", "[n1,n2]");
+        awaitNodes("old:used", "[n2]");
+
+        host.engine(OneHost.PODMAN).sh("docker rm unshared");
+        docker.sh("docker service rm rolled");
+    }
+
     /** The docker command uses buildx from version 23 on, and a session beside the classic route before. */
     @Test
     void theResultOfBuildKitIsOnEveryNodeWhenTheCommandEnds() throws Exception {

@@ -2,9 +2,11 @@ package io.osmia.itests.docker;
 
 import static io.osmia.itests.network.HostCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.itests.network.Hosts;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Containers in networks of the cluster, and their named volumes. */
@@ -58,6 +60,7 @@ abstract class NetworkCases {
         docker.sh("docker run -d --name guest -e constraint:node==n1" + SERVER);
         awaitAnswer("db", "api", "api-task");
         awaitAnswer("db", "db", "db-host");
+        assertThat(docker.sh("docker port db 80")).startsWith(host.cluster().hosts().address(OneHost.PODMAN) + ":8088");
         assertThat(docker.sh("docker exec guest nc $(docker port db 80 | head -1 | tr : ' ')")).isEqualTo("db-host");
         assertThat(docker.sh("docker ps --filter name=db --format '{{.Networks}} {{.Ports}}'"))
                 .contains("back", ":8088->80/tcp");
@@ -85,10 +88,64 @@ abstract class NetworkCases {
         }
     }
 
+    private String networksOf(String container) throws Exception {
+        return docker.sh(
+                "docker inspect -f '{{range $name, $_ := .NetworkSettings.Networks}}{{$name}} {{end}}' " + container);
+    }
+
+    /** The networks have names that Podman takes for modes. */
+    @ParameterizedTest
+    @CsvSource({"1, private", "2, slirp4netns"})
+    void aContainerIsReadBackAsItWasMade(int node, String network) throws Exception {
+        String address = "10.6" + node + ".1.50";
+        docker.sh("docker network create --subnet 10.6" + node + ".1.0/24 " + network
+                + "; docker run -d --name read-back"
+                + " -h read --stop-signal KILL --network " + network + " --network-alias other --ip " + address
+                + " -p 0.0.0.0:8089:80 --add-host far:10.1.1.1 --cap-drop CHOWN -e constraint:node==n" + node + SERVER);
+
+        assertThat(docker.sh("docker inspect -f '{{range .NetworkSettings.Networks}}{{.IPAddress}} {{.Aliases}}{{end}}"
+                + " {{with .HostConfig}}{{.NetworkMode}} {{.ExtraHosts}} {{len .CapDrop}}{{end}}' read-back"))
+                .isEqualTo(address + " [other] " + network + " [far:10.1.1.1] 1");
+        assertThat(docker.sh("docker port read-back 80")).startsWith("0.0.0.0:8089");
+        assertThat(docker.sh("docker ps --filter 'name=^/?(red|read)-[a-z]{4}$' --format '{{.Names}} {{.Networks}}'"))
+                .isEqualTo("read-back " + network);
+        assertThat(docker.sh("docker network ls --filter dangling=false --filter driver=bridge")).contains(network);
+
+        docker.sh("docker network disconnect " + network + " read-back; docker network connect " + network
+                + " read-back");
+        assertThat(docker.sh("docker exec read-back cat /etc/hosts")).contains("10.6" + node + ".1.")
+                .doesNotContain(address);
+        Hosts hosts = host.cluster().hosts();
+        await("the port is still open",
+                () -> hosts.ask(hosts.client(), hosts.address(node) + ":8089").equals("read\n"));
+        docker.sh("docker rm -f read-back; docker network rm " + network);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {OneHost.DOCKER, OneHost.PODMAN})
+    void aContainerLeavesTheBridgeForAnInternalNetworkAndReturns(int node) throws Exception {
+        String name = "inner" + node;
+        docker.sh("docker network create --internal " + name + "; docker create --stop-signal KILL --name " + name
+                + " -e constraint:node==n" + node + SERVER);
+        docker.sh("c=" + name + "; docker network disconnect bridge $c; docker network connect $c $c; docker start $c");
+
+        assertThat(networksOf(name)).isEqualTo(name);
+        await("it has the one route of its network",
+                () -> docker.sh("docker exec " + name + " ip route").matches("10\\.\\S+/24 .*"));
+        assertThat(docker.failure("docker network disconnect bridge " + name))
+                .contains("is not connected to the network bridge");
+
+        docker.sh("docker network connect bridge " + name);
+        assertThat(networksOf(name)).isEqualTo("bridge " + name);
+        assertThat(docker.sh("docker exec " + name + " ip route")).contains("default via");
+        docker.sh("docker rm -f " + name + "; docker network rm " + name);
+    }
+
     @Test
     void containersLandOnTheNodeOfTheirVolume() throws Exception {
         String run = "docker run --rm --network none -v notes:/data ";
         String inspect = "docker volume inspect -f '{{.Labels.owner}} {{.Status.Node}}' notes";
+        assertThat(docker.failure("docker volume create -d absent notes")).contains("plugin \"absent\" not found");
         docker.sh("docker volume create --label owner=anna notes");
         assertThat(docker.sh(inspect)).isEqualTo("anna");
         docker.sh(run + "-e constraint:node==n2 " + OneHost.IMAGE + " sh -c 'echo kept > /data/note'");

@@ -22,6 +22,9 @@ record OneHost(HostCluster cluster, Path dir, List<PrivateEngine> engines) {
     /** Both engines have this image of busybox. */
     static final String IMAGE = PrivateDocker.IMAGE;
 
+    /** The end of a {@code docker ps} that prints {@code NODE/NAME STATE}. */
+    static final String PLACES = " --no-trunc --format '{{.Names}} {{.State}}' | cut -d, -f2";
+
     /** Starts engines and nodes on a cluster of two machines. Only the worker allows access to its machine. */
     static OneHost start(HostCluster cluster, Path dir) throws Exception {
         PrivateDocker docker = cluster.own(PrivateDocker.startOn(cluster.hosts().node(DOCKER)));

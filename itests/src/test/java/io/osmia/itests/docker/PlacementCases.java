@@ -29,7 +29,7 @@ abstract class PlacementCases {
     }
 
     private String names(String filter) throws Exception {
-        return docker.sh("docker ps -a --format '{{.Names}}' --filter " + filter + " | sort");
+        return docker.sh("docker ps -a --filter " + filter + OneHost.PLACES + " | cut -d' ' -f1 | sort");
     }
 
     @ParameterizedTest
@@ -37,7 +37,7 @@ abstract class PlacementCases {
     void theListShowsTheEffectOfEachCommandAtOnce(int node) throws Exception {
         String on = " -e constraint:node==n" + node;
         String name = "life" + node;
-        String state = "; docker ps -a --filter label=" + name + " --format '{{.Names}} {{.State}}'";
+        String state = "; docker ps -a --filter label=" + name + OneHost.PLACES;
         String listed = "n" + node + "/" + name;
         assertThat(docker.sh("docker create --name " + name + " -l " + name + on + SLEEP + " >/dev/null" + state))
                 .isEqualTo(listed + " created");
@@ -122,7 +122,7 @@ abstract class PlacementCases {
             Files.writeString(settings, before);
         }
         HostCluster.await("the container is hidden", () -> docker
-                .sh("docker ps -a --filter label=native --format '{{.Names}} {{.State}}'").equals("n1/guest created"));
+                .sh("docker ps -a --filter label=native" + OneHost.PLACES).equals("n1/guest created"));
         docker.sh("docker rm guest");
         host.engine(OneHost.DOCKER).sh("docker rm native");
     }

@@ -39,7 +39,7 @@ abstract class RecoveryCases {
 
     private void awaitList(String... expected) {
         HostCluster.await("the list is " + List.of(expected), () -> docker
-                .attempt("docker ps -a --filter label=recovered --format '{{.Names}} {{.State}}' | sort").lines()
+                .attempt("docker ps -a --filter label=recovered" + OneHost.PLACES + " | sort").lines()
                 .equals(List.of(expected)));
     }
 

@@ -3,6 +3,7 @@ package io.osmia.itests.docker;
 import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import io.osmia.engines.PrivateDocker;
+import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.network.HostCluster;
 import io.osmia.itests.peers.Dockerd;
 import io.osmia.itests.peers.Namespace;
@@ -12,6 +13,7 @@ import java.io.InputStreamReader;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +33,8 @@ abstract class RequestCases {
     void answersAgreeWithThoseOfDockerdApartFromTheListedDifferences(@TempDir Path dir) throws Exception {
         try (Namespace network = Namespace.open(); Dockerd dockerd = Dockerd.start(dir, network.apart())) {
             dockerd.importBusybox(PrivateDocker.IMAGE);
+            // Otherwise dockerd answers each new container with a warning.
+            Distribution.run(Map.of(), network.command("sh", "-c", "echo 1 > /proc/sys/net/ipv4/ip_forward"));
             assertThat(new Comparison(new DockerHost(dir.resolve("docker.sock")), osmia)
                     .surprises(Path.of("src/test/resources/docker-api.txt"))).isEmpty();
         }

@@ -126,7 +126,7 @@ class ThreeHostsIT {
         assertThat(atTerminal("docker run --rm -it --network backend -e affinity:container==db " + REDIS
                 + " redis-cli -h db ping")).contains("PONG");
         cluster.awaitRunning("web", 3);
-        assertThat(docker.sh("docker ps")).contains("n2/db", "/web.1.", "/web.2.", "/web.3.");
+        assertThat(docker.sh("docker ps --no-trunc")).contains("n2/db", "/web.1.", "/web.2.", "/web.3.");
         assertThat(atTerminal("docker exec -it web.3 sh -c \"tty; hostname; ping -c 1 db\""))
                 .contains("/dev/pts/", "web-3", "1 packets received");
         docker.sh("docker rm -f db; docker service rm web");

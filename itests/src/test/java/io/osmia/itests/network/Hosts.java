@@ -150,7 +150,7 @@ public final class Hosts implements AutoCloseable {
     }
 
     /** What a server answers to a client on the machine, before it closes the connection. */
-    String ask(int host, String server) throws IOException, InterruptedException {
+    public String ask(int host, String server) throws IOException, InterruptedException {
         return Perl.ask(node(host), server);
     }
 

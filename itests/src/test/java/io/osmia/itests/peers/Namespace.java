@@ -39,7 +39,7 @@ public final class Namespace implements AutoCloseable {
     }
 
     /** The command line that runs this command in the namespace. */
-    List<String> command(String... words) {
+    public List<String> command(String... words) {
         return Stream.concat(Stream.of("nsenter", "--net=/proc/" + holder.pid() + "/ns/net"), Stream.of(words))
                 .toList();
     }
