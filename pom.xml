@@ -118,7 +118,6 @@
     <!-- Other libraries. The three Bouncy Castle jars always move together. -->
     <bouncycastle.version>1.86</bouncycastle.version>
     <corretto.version>2.5.0</corretto.version>
-    <cron-utils.version>9.2.1</cron-utils.version>
     <docker-java.version>3.7.1</docker-java.version>
     <htm.version>3.1.1</htm.version>
     <jline.version>3.30.16</jline.version>
@@ -231,7 +230,6 @@
       <!-- inside bundles/stack -->
       <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><version>${snakeyaml-engine.version}</version></dependency>
       <!-- inside bundles/orchestrator -->
-      <dependency><groupId>com.cronutils</groupId><artifactId>cron-utils</artifactId><version>${cron-utils.version}</version></dependency>
 
       <!-- inside bundles/metrics -->
       <dependency><groupId>org.mvnpm</groupId><artifactId>htm</artifactId><version>${htm.version}</version></dependency>

@@ -1,11 +1,8 @@
 package io.osmia.orchestrator.periodic;
 
-import com.cronutils.model.CronType;
-import com.cronutils.model.definition.CronDefinitionBuilder;
-import com.cronutils.model.time.ExecutionTime;
-import com.cronutils.parser.CronParser;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -14,18 +11,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Due at times of day in a zone. The library only matches local times: it would drop the runs of an hour that daylight
- * saving time leaves out.
+ * Due at times of day in a zone, also where daylight saving time leaves out or repeats an hour.
  *
  * @param everyHour whether the hour field is a star; such a schedule also runs in both passes of a repeated hour
  */
-record Cron(ExecutionTime fields, boolean everyHour, ZoneId zone) implements DueTimes {
+record Cron(CronFields fields, boolean everyHour, ZoneId zone) implements DueTimes {
 
     private static final String EXAMPLES =
             "write it like '30 2 * * mon-fri' (minute, hour, day of month, month, day of week), '@daily' or"
                     + " '@every 90s'";
-    private static final CronParser PARSER =
-            new CronParser(CronDefinitionBuilder.instanceDefinitionFor(CronType.UNIX));
     private static final Map<String, String> NAMED = Map.of(
             "@hourly", "0 * * * *", "@daily", "0 0 * * *", "@midnight", "0 0 * * *", "@weekly", "0 0 * * 0",
             "@monthly", "0 0 1 * *", "@yearly", "0 0 1 1 *", "@annually", "0 0 1 1 *");
@@ -38,18 +32,17 @@ record Cron(ExecutionTime fields, boolean everyHour, ZoneId zone) implements Due
             throw new IllegalArgumentException("a schedule has five fields" + seconds + "; " + EXAMPLES);
         }
         Cron cron = new Cron(fields(words), words.get(1).equals("*"), zone);
-        if (cron.fields.nextExecution(Instant.EPOCH.atZone(ZoneOffset.UTC)).isEmpty()) {
+        if (cron.fields.next(LocalDate.EPOCH.atStartOfDay()).isEmpty()) {
             throw new IllegalArgumentException("no year has this date; " + EXAMPLES);
         }
         return cron;
     }
 
-    private static ExecutionTime fields(List<String> words) {
+    private static CronFields fields(List<String> words) {
         try {
-            return ExecutionTime.forCron(PARSER.parse(String.join(" ", words)).validate());
-        } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
-            String cause = String.valueOf(e.getMessage()).replace("Failed to parse cron expression. ", "");
-            throw new IllegalArgumentException(cause.strip() + "; " + EXAMPLES, e);
+            return new CronFields(words);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(e.getMessage() + "; " + EXAMPLES, e);
         }
     }
 
@@ -83,7 +76,7 @@ record Cron(ExecutionTime fields, boolean everyHour, ZoneId zone) implements Due
     }
 
     private LocalDateTime following(LocalDateTime local) {
-        return fields.nextExecution(local.atZone(ZoneOffset.UTC)).orElseThrow().toLocalDateTime();
+        return fields.next(local).orElseThrow();
     }
 
     /** Bisects, because the clock may have been set past years of due times. */

@@ -37,6 +37,12 @@ class ScheduleTest {
             0 * 1 11 *      | 10-20T00:00 | 10-31T23:00 11-01T00:00 11-01T01:00
             @Daily          | 01-01T00:00 | 01-01T23:00 01-02T23:00 01-03T23:00
             0  9 * * FRI-SUN | 01-01T00:00 | 01-02T08:00 01-03T08:00 01-04T08:00
+            30 2 */2 * 1    | 01-01T00:00 | 01-05T01:30 01-19T01:30 02-09T01:30
+            30 2 1-31/2 * 1 | 01-10T00:00 | 01-11T01:30 01-12T01:30 01-13T01:30
+            0 9 1 * */7     | 01-01T00:00 | 02-01T08:00 03-01T08:00 11-01T08:00
+            0 9 * * sun-thu | 01-01T00:00 | 01-01T08:00 01-04T08:00 01-05T08:00
+            */60 */24 * * * | 01-01T00:00 | 01-01T23:00 01-02T23:00 01-03T23:00
+            5/30 9 * feb 7  | 01-01T00:00 | 02-01T08:05 02-01T08:35 02-08T08:05
             @every 2h       | 03-28T22:07 | 03-29T00:07 03-29T02:07 03-29T04:07
             """)
     void dueTimesFollowTheZone(String schedule, String after, String expected) {
@@ -62,7 +68,10 @@ class ScheduleTest {
     @CsvSource(delimiter = '|', textBlock = """
             osmia.schedule           | 0 0 30 2 *    | no year has this date; write it like
             osmia.schedule           | 0 */5 * * * * | no field for seconds
-            osmia.schedule           | 61 * * * *    | Value 61 not in range [0, 59]
+            osmia.schedule           | 61 * * * *    | the minute '61' is no number from 0 to 59
+            osmia.schedule           | */0 * * * *   | has a step of 0
+            osmia.schedule           | 0 22-2 * * *  | the hour '22-2' ends before it begins
+            osmia.schedule           | 0 0 * mon *   | no name such as jan
             osmia.schedule           | 1- * * * *    | write it like
             osmia.schedule           | ''            | a schedule has five fields
             osmia.schedule           | @reboot       | a schedule has five fields
