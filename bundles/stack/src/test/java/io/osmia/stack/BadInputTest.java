@@ -93,6 +93,8 @@ class BadInputTest {
             hostname: ${NAME:?set it}                  | the variable NAME needs a value: set it
             volumes: [data:/data]                      | 'data' is not defined; add it to the top-level 'volumes'
             volumes: ['/a:b']                          | has to be an absolute path
+            volumes: [{type: image, source: a, target: /a, image: {subpath: b}}] | a service cannot mount an image
+            configs: [{source: a, mode: '288'}]        | 'mode' is an octal number
             networks: [back]                           | 'back' is not defined
             env_file: none.env                         | there is no file none.env
             healthcheck: {test: [curl, localhost]}     | begins with CMD

@@ -3,6 +3,7 @@ package io.osmia.stack;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.wire.RolloutLabels;
 import io.osmia.wire.swarmkit.ContainerSpec;
+import io.osmia.wire.swarmkit.ServiceSpec;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,7 @@ class ComposeTest {
             ${NONE:-${EMPTY:-$SET}}!  | x!
             ${NONE:-{{.Task.Slot}}}   | {{.Task.Slot}}
             ${SET:-${NONE:?unused}}   | x
+            ${NONE:-$SET/a$$b}        | x/a$b
             """)
     void variablesAreExpanded(String written, String expanded) {
         assertThat(folder.container("user: '" + written + "'").getUser()).isEqualTo(expanded);
@@ -157,5 +159,57 @@ class ComposeTest {
 
         assertThat(folder.read(folder.write("b.yml", stack.toYaml())).services()).isEqualTo(stack.services());
         assertThat(folder.warnings).isEmpty();
+    }
+
+    @Test
+    void aPasswordHashInADefaultStays() {
+        assertThat(folder.container("user: ${NONE:-$2y$05$abc.D/e}${NONE:-$NONE}").getUser()).isEqualTo("$2y$05$abc.D/e");
+        assertThat(folder.warnings).hasSize(2).noneMatch(warning -> warning.contains("abc"));
+    }
+
+    private ServiceSpec web(String base, String web) {
+        return folder.read(folder.write("a.yml", """
+                services: {base: {image: app, %s}, web: {image: app, %s}}
+                configs: {c: {external: true}, d: {external: true}}
+                """.formatted(base, web))).services().getLast();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            configs: [c]                 | configs: [{source: c, target: /b}]  | configs: [c, {source: c, target: /b}]
+            configs: [c]                 | configs: [{source: d, target: /c}]  | configs: [{source: d, target: /c}]
+            configs: [c]                 | configs: [{source: c, mode: '400'}] | configs: [{source: c, mode: 0400}]
+            environment: [A=base]        | env_file: a.env                     | environment: [A=base, B=file]
+            env_file: a.env              | env_file: !reset []                 | environment: []
+            environment: [A=base]        | environment: {A: null}              | environment: [A]
+            command: a                   | command: null                       | command: []
+            healthcheck: {test: a}       | healthcheck: {disable: true}        | healthcheck: {test: [NONE]}
+            dns_opt: [a, b]              | dns_opt: [c, a]                     | dns_opt: [a, b, c]
+            pull_refresh_after: 1h       | deploy: {replicas: '010'}           | deploy: {replicas: 10}
+            """)
+    void anExtensionFollowsTheRulesOfCompose(String base, String own, String flat) {
+        folder.write("a.env", "A=file\nB=file");
+
+        assertThat(web(base, "extends: base, " + own)).isEqualTo(web(base, flat));
+    }
+
+    @Test
+    void aLaterFileWinsWithItsEnvFileAndLeavesBothTargetsOfAConfig() {
+        folder.write("a.env", "A=file");
+        Stack stack = folder.read(folder.write("a.yml", StackFolder.service("""
+                environment: [A=first, B=first]
+                configs: [c, {source: c, target: /b}]
+                """) + "configs: {c: {external: true}}"),
+                folder.write("b.yml", StackFolder.service("env_file: a.env\nenvironment: [B]")));
+
+        ContainerSpec container = stack.services().getFirst().getTask().getContainer();
+        assertThat(container.getEnvList()).containsExactly("A=file", "B=first");
+        assertThat(container.getConfigsList()).hasSize(2);
+    }
+
+    @Test
+    void aMountLabelsItsVolume() {
+        assertThat(folder.container("volumes: [{type: volume, target: /a, volume: {labels: [a=b]}}]").getMounts(0)
+                .getVolumeOptions().getLabelsMap()).isEqualTo(Map.of("a", "b"));
     }
 }

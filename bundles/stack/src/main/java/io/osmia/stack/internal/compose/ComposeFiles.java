@@ -50,7 +50,7 @@ public final class ComposeFiles {
                 .map(file -> longForm(source(file, input.folder().toAbsolutePath(), "")))
                 .reduce(Merge::documents)
                 .orElseThrow()
-                .change("services", this::ofActiveProfiles);
+                .change("services", services -> ofActiveProfiles(services).changeEach(Merge::withEnvFiles));
         if (merged.get("services").map().isEmpty()) {
             throw merged.problem("there are no services; a stack file has them below 'services:'");
         }
@@ -108,7 +108,7 @@ public final class ComposeFiles {
         if (!found.isSet()) {
             throw base.problem("there is no service '" + name + "' in " + other.document().file());
         }
-        return service.with(Merge
+        return service.with(Merge.EXTENSION
                 .services(service(found, other, depth + 1), source.forms().service(service.without("extends"))).map());
     }
 

@@ -34,7 +34,7 @@ final class Keys {
             Map.entry(SERVICE + ".networks.*", "aliases driver_opts"),
             Map.entry(SERVICE + ".volumes", "type source target read_only bind volume tmpfs"),
             Map.entry(SERVICE + ".volumes.bind", "propagation"),
-            Map.entry(SERVICE + ".volumes.volume", "nocopy subpath"),
+            Map.entry(SERVICE + ".volumes.volume", "nocopy subpath labels"),
             Map.entry(SERVICE + ".volumes.tmpfs", "size mode"),
             Map.entry(SERVICE + ".secrets", REFERENCE),
             Map.entry(SERVICE + ".configs", REFERENCE),
@@ -69,12 +69,12 @@ final class Keys {
                             + " cpu_percent cpu_period cpu_quota cpu_rt_period cpu_rt_runtime cpu_shares cpus cpuset credential_spec"
                             + " develop device_cgroup_rules devices domainname expose external_links gpus ipc label_file"
                             + " links mac_address mem_limit mem_reservation mem_swappiness memswap_limit models network_mode"
-                            + " oom_kill_disable pid pids_limit platform post_start pre_stop privileged provider pull_policy runtime"
-                            + " scale security_opt shm_size storage_opt tmpfs use_api_socket userns_mode uts volume_driver volumes_from"),
+                            + " oom_kill_disable pid pids_limit platform post_start pre_start pre_stop privileged provider pull_policy runtime"
+                            + " pull_refresh_after scale security_opt shm_size storage_opt tmpfs use_api_socket userns_mode uts volume_driver volumes_from"),
             Map.entry(SERVICE + ".depends_on.*", "restart"),
             Map.entry(SERVICE + ".env_file", "format"),
             Map.entry(SERVICE + ".ports", "host_ip app_protocol"),
-            Map.entry(SERVICE + ".volumes", "consistency"),
+            Map.entry(SERVICE + ".volumes", "consistency image"),
             Map.entry(SERVICE + ".networks.*",
                     "ipv4_address ipv6_address link_local_ips mac_address priority gw_priority interface_name"),
             Map.entry(SERVICE + ".volumes.bind", "create_host_path selinux recursive"),

@@ -14,13 +14,15 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Rewrites the short forms of one file, makes its paths absolute and reads its env files, so that later steps see one form. */
 final class LongForms {
+
+    /** The key of the variables in an entry of {@code env_file}. */
+    static final String FILE_VARIABLES = "variables";
 
     private static final int MOST_PORTS = 20_000;
     private static final Pattern PORT_WITH_ADDRESS = Pattern.compile("(\\[.*]|[^:]*):([^:]*):([^:]*)");
@@ -38,7 +40,9 @@ final class LongForms {
     }
 
     Value service(Value service) {
-        Value result = environment(service)
+        Value result = service
+                .change("environment", written -> pairs(written).changeEach(this::inherited))
+                .change("env_file", files -> asList(files).changeEach(this::envFile))
                 .change("command", LongForms::words)
                 .change("entrypoint", LongForms::words)
                 .change("labels", this::pairs)
@@ -57,7 +61,7 @@ final class LongForms {
         }
         for (String key : List.of("secrets", "configs")) {
             result = result.change(key, list -> list.with(list.list().stream()
-                    .map(item -> item.isText() ? item.with(null).put("source", item.text()) : item).toList()));
+                    .map(item -> item.isText() ? item.with(null).put("source", item.text()) : item.change("mode", LongForms::mode)).toList()));
         }
         return result;
     }
@@ -85,6 +89,17 @@ final class LongForms {
 
     private static Value asList(Value value) {
         return value.isText() ? value.with(List.of(value)) : value;
+    }
+
+    /** Permissions in quotes or from a variable are octal, as for chmod. */
+    private static Value mode(Value mode) {
+        if (mode.style() == Style.PLAIN) {
+            return mode;
+        }
+        if (!mode.text().matches("(0o)?[0-7]+")) {
+            throw mode.problem("'mode' is an octal number such as 0440, not '" + mode.text() + "'");
+        }
+        return new Value(mode.file(), mode.line(), mode.key(), mode.text().replaceFirst("^(0o?)?", "0"), Style.PLAIN);
     }
 
     private static Value words(Value command) {
@@ -137,23 +152,17 @@ final class LongForms {
         return value.with(read);
     }
 
-    private Value environment(Value service) {
-        Value written = service.get("environment");
-        if (!written.isSet() && !service.has("env_file")) {
-            return service;
+    /** The entry with the variables of its file, which {@link Merge#withEnvFiles} moves into the environment. */
+    private Value envFile(Value file) {
+        Path path = path(file.isMap() ? file.get("path") : file);
+        Map<String, Value> entries = new LinkedHashMap<>();
+        if (!file.isMap() || !file.has("required") || file.get("required").isTrue() || Files.exists(path)) {
+            pairsIn(path, file).forEach(pair -> put(entries, file, pair));
         }
-        Map<String, Value> entries = new TreeMap<>();
-        for (Value file : asList(service.get("env_file")).list()) {
-            Path path = path(file.isMap() ? file.get("path") : file);
-            if (!file.isMap() || !file.has("required") || file.get("required").isTrue() || Files.exists(path)) {
-                envFile(path, file).forEach(pair -> put(entries, file, pair));
-            }
-        }
-        entries.putAll(pairs(written).map());
-        return service.without("env_file").put(written.with(entries).changeEach(this::inherited));
+        return file.with(null).put("path", path.toString()).put(file.child(FILE_VARIABLES, entries).changeEach(this::inherited));
     }
 
-    private List<String> envFile(Path path, Value at) {
+    private List<String> pairsIn(Path path, Value at) {
         byte[] content = InputFiles.bytes(path, at.position() + ": ");
         try {
             return EnvFile.variables(path.toString(), InputFiles.lines(path.toString(), content, findings), variables,
@@ -203,7 +212,9 @@ final class LongForms {
     }
 
     private Value mount(Value written) {
-        Value mount = written.isMap() ? written : shortMount(written);
+        Value mount = (written.isMap() ? written : shortMount(written))
+                .change("volume", volume -> volume.change("labels", this::pairs))
+                .change("tmpfs", tmpfs -> tmpfs.change("mode", LongForms::mode));
         return mount.get("type").text("").equals("bind")
                 ? mount.change("source",
                         source -> source.text().isEmpty() || source.text().startsWith("/") ? source

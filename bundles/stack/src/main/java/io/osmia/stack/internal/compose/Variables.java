@@ -38,10 +38,11 @@ public final class Variables {
         if (!value.isText()) {
             return value.changeEach(this::expand);
         }
-        return value.text().contains("$") ? value.with(expand(value.text(), value, 0)) : value;
+        return value.text().contains("$") ? value.with(expand(value.text(), value, 0, false)) : value;
     }
 
-    private String expand(String text, Value at, int depth) {
+    /** @param keepsUnset whether {@code $NAME} stays as it is written if there is no such variable */
+    private String expand(String text, Value at, int depth, boolean keepsUnset) {
         StringBuilder result = new StringBuilder();
         Matcher name = NAME.matcher(text);
         int next = 0;
@@ -52,7 +53,7 @@ public final class Variables {
                 result.append(braced(text.substring(dollar + 2, next - 1), at, depth));
             } else if (name.region(dollar + 1, text.length()).lookingAt()) {
                 next = name.end();
-                result.append(value(name.group(), at));
+                result.append(keepsUnset && !values.containsKey(name.group()) ? kept(name.group(), at) : value(name.group(), at));
             } else {
                 next = dollar + (text.startsWith("$$", dollar) ? 2 : 1);
                 result.append('$');
@@ -88,13 +89,20 @@ public final class Variables {
         }
         boolean set = values.containsKey(name) && (form.group(2).isEmpty() || !values.get(name).isEmpty());
         if (form.group(3).equals("+")) {
-            return set ? expand(form.group(4), at, depth + 1) : "";
+            return set ? expand(form.group(4), at, depth + 1, false) : "";
         }
-        String result = set ? value(name, at) : expand(form.group(4), at, depth + 1);
+        // Docker expands nothing in a default, so its files have password hashes there. Compose's files have variables.
+        String result = set ? value(name, at) : expand(form.group(4), at, depth + 1, !form.group(4).matches("\\$" + NAME));
         if (!set && form.group(3).equals("?")) {
             throw at.problem("the variable " + name + " needs a value" + (result.isEmpty() ? "" : ": " + result));
         }
         return result;
+    }
+
+    /** The warning leaves the name out, since it may be part of a password. */
+    private String kept(String name, Value at) {
+        findings.warn(at, "a '$' in a default names no variable that is set, and stays; write ${NAME} for a variable");
+        return "$" + name;
     }
 
     private String value(String name, Value at) {

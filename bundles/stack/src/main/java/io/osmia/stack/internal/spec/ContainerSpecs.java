@@ -111,9 +111,6 @@ final class ContainerSpecs {
     private static HealthConfig health(Value health) {
         boolean disabled = health.get("disable").isTrue();
         List<String> test = health.get("test").texts();
-        if (disabled && !test.isEmpty()) {
-            throw health.get("disable").problem("a health check has either 'test' or 'disable'");
-        }
         if (!test.isEmpty() && !List.of("CMD", "CMD-SHELL", "NONE").contains(test.getFirst())) {
             throw health.get("test").problem("a list for 'test' begins with CMD, CMD-SHELL or NONE");
         }
@@ -183,6 +180,9 @@ final class ContainerSpecs {
     }
 
     private Mount mount(Value mount) {
+        if (mount.get("type").text("").equals("image")) {
+            throw mount.problem("a service cannot mount an image; copy its files into a volume or into the service's image");
+        }
         Mount.Type type = mount.get("type").oneOf(Mount.Type.VOLUME);
         String source = mount.get("source").text("");
         Stream.of("bind", "volume", "tmpfs").filter(key -> mount.has(key) && !key.equals(Value.word(type)))
@@ -214,6 +214,7 @@ final class ContainerSpecs {
         } else if (type == Mount.Type.CLUSTER && !source.startsWith("group:")) {
             spec.setSource(namespace.nameOf(definitions.use("volumes", source, mount)));
         }
+        mount.get("volume").get("labels").textMap().forEach((key, value) -> spec.getVolumeOptionsBuilder().putLabels(key, value));
         return spec.build();
     }
 

@@ -121,7 +121,8 @@ public final class Exporter {
                 .put("bind", new Section().putUnlessFirst("propagation", mount.getBindOptions().getPropagation()))
                 .put("volume",
                         new Section().put("nocopy", mount.getVolumeOptions().getNocopy()).put("subpath",
-                                mount.getVolumeOptions().getSubpath()))
+                                mount.getVolumeOptions().getSubpath())
+                                .put("labels", mount.getSource().isEmpty() ? mount.getVolumeOptions().getLabelsMap() : Map.of()))
                 .put("tmpfs", new Section().put("size", mount.getTmpfsOptions().getSizeBytes()).put("mode",
                         mount.getTmpfsOptions().getMode()));
     }

@@ -144,11 +144,12 @@ public record Value(String file, int line, String key, @Nullable Object content,
         };
     }
 
+    /** A leading zero means octal only without quotes; a text or the value of a variable is decimal. */
     public long number(long least, long most, long otherwise) {
         if (content == null) {
             return otherwise;
         }
-        return YamlNumbers.integer(text())
+        return YamlNumbers.integer(style == Style.PLAIN ? text() : text().replaceFirst("^0+(?=[0-9])", ""))
                 .filter(number -> number >= least && number <= most)
                 .orElseThrow(() -> problem(
                         "'" + key + "' is a whole number from " + least + " to " + most + ", not '" + text() + "'"));

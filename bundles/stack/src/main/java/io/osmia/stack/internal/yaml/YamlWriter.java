@@ -50,7 +50,7 @@ public final class YamlWriter {
         return switch (content) {
             case null -> new ScalarNode(Tag.NULL, "null", ScalarStyle.PLAIN);
             case Value value when isPlain(value, "true|false") -> node(value.isTrue());
-            case Value value when isPlain(value, value.key().equals("mode") ? "[0-9]+" : "0|-?[1-9][0-9]*") ->
+            case Value value when isPlain(value, "0[0-7]*|-?[1-9][0-9]*") ->
                 new ScalarNode(Tag.INT, value.text(), ScalarStyle.PLAIN);
             case Value value -> node(value.content());
             case Map<?, ?> map -> new MappingNode(Tag.MAP, map.entrySet().stream()
