@@ -11,6 +11,8 @@ services:
       - "7000-7002:8000-8002"
       - "127.0.0.1:8181:8181"
       - target: 8443
+    deploy:
+      labels: {osmia.port-addresses: "127.0.0.1:8181"} # docker drops the address of the port
   peers:
     image: example/peer
     deploy:

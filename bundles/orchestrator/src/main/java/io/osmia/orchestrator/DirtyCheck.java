@@ -1,11 +1,16 @@
 package io.osmia.orchestrator;
 
+import io.osmia.store.Feature;
 import io.osmia.wire.DockerSocket;
+import io.osmia.wire.EndpointSpecs;
+import io.osmia.wire.FeatureLevel;
+import io.osmia.wire.PortAddresses;
 import io.osmia.wire.Rebalance;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Placement;
 import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskSpec;
 import io.osmia.wire.swarmkit.TaskState;
@@ -47,6 +52,9 @@ public final class DirtyCheck {
         }
         if (DockerSocket.of(service.getSpec()) != DockerSocket.of(task)) {
             return true; // a label of the service decides the source of this mount
+        }
+        if (lacksPortAddresses(service.getSpec(), task, place)) {
+            return true;
         }
         TaskSpec wanted = service.getSpec().getTask();
         TaskSpec actual = task.getSpec();
@@ -92,6 +100,13 @@ public final class DirtyCheck {
     /** Whether the endpoint spec has changed. An absent spec equals an empty one. */
     private static boolean endpointChanged(Service service, Task task) {
         return task.hasEndpoint()
-                && !task.getEndpoint().getSpec().equals(service.getSpec().getEndpoint());
+                && !EndpointSpecs.same(task.getEndpoint().getSpec(), service.getSpec().getEndpoint());
+    }
+
+    /** Addresses of ports in mode ingress change under a running task, unless its node is too old to let such ports in. */
+    private static boolean lacksPortAddresses(ServiceSpec spec, Task task, Supplier<@Nullable Node> place) {
+        return !EndpointSpecs.sameHostAddresses(spec, task.getServiceAnnotations())
+                || (spec.getAnnotations().containsLabels(PortAddresses.LABEL) && place.get() instanceof Node node
+                        && FeatureLevel.isBelow(node, Feature.PORT_ADDRESS.level()));
     }
 }

@@ -2,6 +2,8 @@ package io.osmia.orchestrator;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.osmia.wire.Autoscale;
+import io.osmia.wire.EndpointSpecs;
+import io.osmia.wire.PortAddresses;
 import io.osmia.wire.osmia.StagedUpdate;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
@@ -53,7 +55,7 @@ public final class Revision {
 
     /** Whether both specs describe the same tasks; the number of replicas may differ. */
     public static boolean sameTasks(ServiceSpec one, ServiceSpec other) {
-        return one.getTask().equals(other.getTask()) && one.getEndpoint().equals(other.getEndpoint());
+        return one.getTask().equals(other.getTask()) && EndpointSpecs.sameForTasks(one, other);
     }
 
     /** Whether a paused update resumes: it does when the same spec is submitted again, or other update settings. */
@@ -79,6 +81,10 @@ public final class Revision {
             } else if (stored.getAllFields().containsKey(field)) {
                 carried.clearField(field);
             }
+        }
+        if (!EndpointSpecs.sameForTasks(former, stored)) {
+            carried.setEndpoint(former.getEndpoint())
+                    .setAnnotations(PortAddresses.copied(former.getAnnotations(), carried.getAnnotations()));
         }
         return Autoscale.bounded((former.hasTask() ? carried.setTask(former.getTask()) : carried).build());
     }

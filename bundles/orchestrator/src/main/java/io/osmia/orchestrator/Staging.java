@@ -5,6 +5,7 @@ import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.wire.DockerSocket;
+import io.osmia.wire.EndpointSpecs;
 import io.osmia.wire.StagingLabels;
 import io.osmia.wire.TaskFacts;
 import io.osmia.wire.TaskRole;
@@ -38,7 +39,7 @@ public final class Staging {
     /** Whether tasks of one spec are outdated for the other. New credentials for a registry outdate no task. */
     public static boolean differ(ServiceSpec one, ServiceSpec other) {
         return !DirtyCheck.withoutPullOptions(one.getTask()).equals(DirtyCheck.withoutPullOptions(other.getTask()))
-                || !one.getEndpoint().equals(other.getEndpoint())
+                || !EndpointSpecs.sameForTasks(one, other)
                 || DockerSocket.of(one) != DockerSocket.of(other);
     }
 

@@ -38,13 +38,13 @@ class StateDirectoryTest {
 
     @Test
     void aNewerFormatIsRefusedWithBothNumbersAndChangesNothing() throws IOException {
-        Files.writeString(parent.resolve("format"), "4\n");
+        Files.writeString(parent.resolve("format"), "99\n");
         assertThatThrownBy(() -> StateDirectory.open(parent))
                 .isInstanceOf(StateException.class)
-                .hasMessageContaining("format 4")
-                .hasMessageContaining("up to 3");
+                .hasMessageContaining("format 99")
+                .hasMessageContaining("up to " + FeatureLevel.CURRENT);
         assertThat(parent).isDirectoryNotContaining("glob:**node.lock");
-        assertThat(parent.resolve("format")).hasContent("4");
+        assertThat(parent.resolve("format")).hasContent("99");
     }
 
     @Test
@@ -53,7 +53,7 @@ class StateDirectoryTest {
         try (StateDirectory held = StateDirectory.open(parent)) {
             assertThat(parent.resolve("format")).hasContent("1");
             held.raiseFormat();
-            assertThat(parent.resolve("format")).hasContent("3");
+            assertThat(parent.resolve("format")).hasContent(Integer.toString(FeatureLevel.CURRENT));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.osmia.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.wire.PortAddresses;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
 import io.osmia.wire.swarmkit.EndpointSpec;
 import io.osmia.wire.swarmkit.EndpointSpec.ResolutionMode;
@@ -136,7 +137,7 @@ class EndpointFlagsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', value = {
-        "--publish | 127.0.0.1:80:80 | malformed port '127.0.0.1:80:80', write it as 8080:80, 80 or 53:53/udp, or as",
+        "--publish | 1:80:80 | malformed port '1:80:80', write it as 8080:80, 80, 53:53/udp or 127.0.0.1:8080:80, or as",
         "--publish | 80: | malformed port '80:': '' is no number from 1 to 65535",
         "--publish | 0 | malformed port '0': '0' is no number from 1 to 65535",
         "--publish | 65536:80 | malformed port '65536:80': '65536' is no number from 0 to 65535",
@@ -276,5 +277,24 @@ class EndpointFlagsTest {
         assertThat(List.of(dns.getNameservers(0), dns.getSearch(0), dns.getOptions(0))).containsExactly("10.0.0.2",
                 "a.test", "ndots:2");
         assertThat(spec.getAnnotations().getLabelsMap()).containsEntry("osmia.list-starting-tasks", "true");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            --publish-add 10.0.0.0/8:8080:80            | 10.0.0.0/8:8080,127.0.0.1::443
+            --publish-add 0.0.0.0:8080:80               | 127.0.0.1::443
+            --publish-rm 443                            | 127.0.0.1:8080
+            --publish 8080:81                           | 127.0.0.1:8080
+            --publish target=1,address=10.0.0.1         | 10.0.0.1::1
+            --publish 90:90                             |
+            """)
+    void theLabelWithAddressesFollowsThePorts(String flags, String label) {
+        Service.Builder web = web();
+        web.getSpecBuilder().getAnnotationsBuilder().putLabels(PortAddresses.LABEL, "127.0.0.1:8080,127.0.0.1::443");
+        cli.control.services.add(web.build());
+
+        assertThat(cli.run("service", "inspect", "web").out()).contains("127.0.0.1:8080->80/tcp",
+                "127.0.0.1:30000->443/tcp");
+        assertThat(updated(flags.split(" ")).getAnnotations().getLabelsMap().get(PortAddresses.LABEL)).isEqualTo(label);
     }
 }

@@ -81,6 +81,8 @@ class BadInputTest {
             stop_grace_period: 10                      | invalid duration '10'
             read_only: maybe                           | true or false, not 'maybe'
             ports: 80:80                               | 'ports' needs a list
+            ports: ['[::1]:80:80']                     | '[::1]' is no IPv4 address or subnet
+            ports: [{target: 80, host_ip: localhost}]  | 'localhost' is no IPv4 address or subnet
             ports: ['80:99999']                        | no number from 1 to 65535
             ports: ['1-65535:1-65535']                 | more than 20000 ports
             environment: [A: b]                        | put a text that contains ': '
@@ -136,7 +138,7 @@ class BadInputTest {
                   b:
                     <<: *base
                     restart: "no"
-                    ports: ["127.0.0.1:80:80"]
+                    ports: [{target: 80, app_protocol: http}]
                     volumes: ["/a:/b:z"]
                 volumes:
                   unused:

@@ -1,8 +1,10 @@
 package io.osmia.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.wire.PortAddresses;
 import io.osmia.wire.RolloutLabels;
 import io.osmia.wire.swarmkit.ContainerSpec;
+import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.nio.file.Path;
 import java.util.List;
@@ -163,7 +165,8 @@ class ComposeTest {
 
     @Test
     void aPasswordHashInADefaultStays() {
-        assertThat(folder.container("user: ${NONE:-$2y$05$abc.D/e}${NONE:-$NONE}").getUser()).isEqualTo("$2y$05$abc.D/e");
+        assertThat(folder.container("user: ${NONE:-$2y$05$abc.D/e}${NONE:-$NONE}").getUser())
+                .isEqualTo("$2y$05$abc.D/e");
         assertThat(folder.warnings).hasSize(2).noneMatch(warning -> warning.contains("abc"));
     }
 
@@ -211,5 +214,19 @@ class ComposeTest {
     void aMountLabelsItsVolume() {
         assertThat(folder.container("volumes: [{type: volume, target: /a, volume: {labels: [a=b]}}]").getMounts(0)
                 .getVolumeOptions().getLabelsMap()).isEqualTo(Map.of("a", "b"));
+    }
+
+    @Test
+    void addressesOfPortsBecomeALabel() {
+        ServiceSpec spec = folder.spec("""
+                ports: ["127.0.0.1:53:53/udp", "10.0.0.0/24:53:53/udp", "0.0.0.0:80:80", "127.0.0.1::81",
+                  {host_ip: 127.0.0.1, published: 90-91, target: 90}]
+                """);
+
+        assertThat(spec.getEndpoint().getPortsList()).map(PortConfig::getPublishedPort).containsExactly(0, 53, 80, 90,
+                91);
+        assertThat(spec.getAnnotations().getLabelsMap()).containsEntry(PortAddresses.LABEL,
+                "127.0.0.1:90-91,127.0.0.1::81,10.0.0.0/24:53/udp,127.0.0.1:53/udp");
+        assertThat(folder.warnings).isEmpty();
     }
 }

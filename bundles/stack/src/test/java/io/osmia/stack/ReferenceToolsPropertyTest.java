@@ -72,6 +72,8 @@ class ReferenceToolsPropertyTest {
             secrets | [{source: two, target: /run/secrets/one, mode: 0o400}]
             healthcheck | {disable: false} | {test: a} | {test: [CMD, b]}
             pull_refresh_after | 1h
+            deploy | {placement: {constraints: [node.role==worker], preferences: [{spread: node.id}]}}
+            group_add | [a] | [b, a]
             """;
 
     private static final String FOR_DOCKER = """
@@ -114,11 +116,13 @@ class ReferenceToolsPropertyTest {
         String choices = FOR_BOTH + FOR_COMPOSE;
         Path base = file("common/base.yml", services(random, FOR_BOTH + "healthcheck | {test: c}", "a", "image: app"));
         // Compose 5 misses an entry that returns to the value which it had two levels below.
-        String thirdLevel = choices.replaceAll("(?m)^(environment|labels|sysctls|deploy|configs|secrets|volumes) .*\n", "");
+        String thirdLevel =
+                choices.replaceAll("(?m)^(environment|labels|sysctls|deploy|configs|secrets|volumes) .*\n", "");
         Path file = file("a.yml", services(random, choices, "b", "extends: {file: common/base.yml, service: a#}")
                 + services(random, thirdLevel, "c", "extends: b#"));
 
-        compare(seed, folder.read(file), run(System.getProperty("osmia.compose"), "-p", "s", "-f", "a.yml", "config"), base, file);
+        compare(seed, folder.read(file), run(System.getProperty("osmia.compose"), "-p", "s", "-f", "a.yml", "config"),
+                base, file);
     }
 
     @ParameterizedTest(name = "seed {0}")
@@ -159,7 +163,8 @@ class ReferenceToolsPropertyTest {
             String number = spec.getAnnotations().getName().replaceAll("\\D", "");
             assertThat(NormalForm.differences(comparable(spec), comparable(expected.get(i))))
                     .as("-Dosmia.seed=%d%n%s%nread:%n%s%nthe tool:%n%s", seed,
-                            written.lines().filter(line -> line.startsWith(number + ":", "  a".length())).collect(Collectors.joining("\n")),
+                            written.lines().filter(line -> line.startsWith(number + ":", "  a".length()))
+                                    .collect(Collectors.joining("\n")),
                             spec, expected.get(i))
                     .isEmpty();
         }
@@ -170,7 +175,8 @@ class ReferenceToolsPropertyTest {
         ServiceSpec.Builder plain = spec.toBuilder();
         ContainerSpec.Builder container = plain.getTaskBuilder().getContainerBuilder();
         container.getSecretsBuilderList()
-                .forEach(secret -> secret.getFileBuilder().setName(secret.getFile().getName().replace("/run/secrets/", "")));
+                .forEach(secret -> secret.getFileBuilder()
+                        .setName(secret.getFile().getName().replace("/run/secrets/", "")));
         container.clearHosts().addAllHosts(new TreeSet<>(spec.getTask().getContainer().getHostsList()));
         return plain.build();
     }

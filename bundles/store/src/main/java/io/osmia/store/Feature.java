@@ -6,6 +6,7 @@ import io.osmia.wire.DockerSocket;
 import io.osmia.wire.HostAccessLabels;
 import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.NodeLossPolicy;
+import io.osmia.wire.PortAddresses;
 import io.osmia.wire.PredefinedNetworks;
 import io.osmia.wire.RegistryAuth;
 import io.osmia.wire.RolloutLabels;
@@ -29,6 +30,7 @@ import java.util.Set;
  * nodes are too old.
  */
 public enum Feature {
+    PORT_ADDRESS(4, "a port with an address"),
     DOCKER_SOCKET(3, "a Docker socket with swarm routes in a task"),
     CONTAINERS(3, "a container without a service"),
     HOST_ACCESS(3, "a device or privilege of the machine"),
@@ -69,6 +71,9 @@ public enum Feature {
     /** The features that the managers need for a service. */
     public static Set<Feature> of(ServiceSpec spec) {
         Set<Feature> used = EnumSet.noneOf(Feature.class);
+        if (spec.getAnnotations().containsLabels(PortAddresses.LABEL)) {
+            used.add(PORT_ADDRESS);
+        }
         if (DockerSocket.of(spec).isServed()) {
             used.add(DOCKER_SOCKET);
         }
@@ -113,6 +118,9 @@ public enum Feature {
      */
     public static Set<Feature> of(Task task) {
         Set<Feature> used = EnumSet.noneOf(Feature.class);
+        if (task.getServiceAnnotations().containsLabels(PortAddresses.LABEL)) {
+            used.add(PORT_ADDRESS);
+        }
         if (ContainerTasks.is(task)) {
             used.add(CONTAINERS);
         }

@@ -7,8 +7,8 @@ import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.harness.Services;
-import io.osmia.wire.DockerSocket;
 import io.osmia.wire.FeatureLevel;
+import io.osmia.wire.PortAddresses;
 import io.osmia.wire.swarmkit.Task;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The upgrade of three managers and a worker under load (rule 8.9). On demand: it needs a released build of level 1. */
+/** The upgrade of three managers and a worker under load (rule 8.9). On demand: it needs a released build of a lower level. */
 @EnabledIfSystemProperty(named = "osmia.released", matches = ".+")
 @ExtendWith(NodeLogs.class)
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
@@ -51,8 +51,8 @@ class RollingUpgradeIT {
                 assertThat(cluster.leader()).as("the leader is not upgraded yet").isNotSameAs(first);
                 assertThat(first.cli("node", "ls").out())
                         .containsPattern("m1 .*\\(level " + FeatureLevel.CURRENT + "\\)")
-                        .containsPattern("m2 .*\\(level [12]\\)");
-                assertThat(useFeature(first).err()).contains("needs feature level 3", "m2 (", "m3 (")
+                        .containsPattern("m2 .*\\(level [123]\\)");
+                assertThat(useFeature(first).err()).contains("needs feature level 4", "m2 (", "m3 (")
                         .doesNotContain("m1 (");
                 upgrade(cluster, managers.get(1), writes);
                 upgrade(cluster, managers.get(2), writes);
@@ -101,8 +101,7 @@ class RollingUpgradeIT {
      */
     private static Distribution.Result useFeature(Node manager) throws Exception {
         return manager.cli("service", "create", "--name", "listed", "--image", "osmia/host", "--command", "true",
-                "--replicas", "0", "--label", DockerSocket.LABEL + "=viewer",
-                "--mount", "type=bind,source=" + DockerSocket.PATH + ",target=/s");
+                "--replicas", "0", "--label", PortAddresses.LABEL + "=127.0.0.1");
     }
 
     private void theReleasedBuildRefuses(Node node) throws Exception {

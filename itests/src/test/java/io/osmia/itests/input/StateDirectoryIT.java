@@ -7,6 +7,7 @@ import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.harness.Services;
 import io.osmia.itests.harness.Wanted;
+import io.osmia.wire.FeatureLevel;
 import io.osmia.wire.swarmkit.ListServicesRequest;
 import io.osmia.wire.swarmkit.RemoveServiceRequest;
 import java.nio.file.Files;
@@ -56,8 +57,9 @@ class StateDirectoryIT {
     @Test
     void oneOfANewerFormatIsRefusedWithBothNumbers() throws Exception {
         Path state = copy("newer", false);
-        Files.writeString(state.resolve("format"), "4\n");
-        assertThat(refusal(state)).contains(state.resolve("format").toString(), "of format 4,", "up to 3;");
+        Files.writeString(state.resolve("format"), "99\n");
+        assertThat(refusal(state)).contains(state.resolve("format").toString(), "of format 99,",
+                "up to " + FeatureLevel.CURRENT + ";");
     }
 
     @Test

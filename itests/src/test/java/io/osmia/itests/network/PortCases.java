@@ -3,6 +3,7 @@ package io.osmia.itests.network;
 import static io.osmia.itests.network.HostCluster.await;
 import static io.osmia.itests.network.HostCluster.inside;
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.wire.PortAddresses;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import java.util.Set;
@@ -113,5 +114,32 @@ abstract class PortCases {
                 () -> cluster.manager().tasks().stream()
                         .anyMatch(task -> task.getStatus().getState() == TaskState.FAILED
                                 && task.getStatus().getErr().contains("port 53/tcp is in use")));
+    }
+
+    @Test
+    void aPortWithAnAddressIsOpenThereAlone() throws Exception {
+        hosts.dnsmasq(2, "--port=8063", "--bind-interfaces", "--listen-address=127.0.0.1");
+        Task task = cluster.task("bound", 2, Perl.GREETER, "-p", "127.0.0.1:8060:80", "-p", "10.0.5.2/31:8061:80",
+                "-p", "published=8062,target=80,mode=host", "-p", "published=8063,target=80,mode=host,address=10.0.5.2",
+                "--label", PortAddresses.LABEL + "=127.0.0.1");
+        await("loopback answers", () -> hosts.ask(1, "127.0.0.1:8060").startsWith(task.getId()));
+        await("the subnet answers", () -> hosts.ask(hosts.client(), "10.0.5.3:8061").startsWith(task.getId()));
+        assertThat(hosts.ask(2, "127.0.0.1:8062")).startsWith(task.getId());
+
+        // The client sends its packets for 127.0.0.1:8060 to the first machine.
+        hosts.sh(hosts.client(), """
+                nft 'table ip neighbour {
+                  chain c_out { type filter hook postrouting priority 200; ip daddr 10.0.5.1 tcp dport 8060 ip daddr set 127.0.0.1; }
+                  chain c_in { type filter hook prerouting priority -400; tcp sport 8060 ip saddr 127.0.0.1 ip saddr set 10.0.5.1; }
+                }'
+                """);
+        assertThat(Perl.reachable(hosts.node(hosts.client()), "10.0.5.1:8060", "10.0.5.2:8060", "10.0.5.1:8061",
+                "10.0.5.2:8062", "10.0.5.2:8063")).containsExactly("10.0.5.2:8063");
+
+        cluster.osmia("service", "update", "bound", "--publish-rm", "8060:80", "--publish-add", "0.0.0.0:8060:80");
+        await("the same task answers on all addresses",
+                () -> hosts.ask(hosts.client(), "10.0.5.3:8060").startsWith(task.getId()));
+        assertThat(cluster.manager().tasks()).filteredOn(one -> one.getServiceId().equals(task.getServiceId()))
+                .hasSize(1);
     }
 }

@@ -3,6 +3,7 @@ package io.osmia.allocator.internal;
 import io.osmia.store.NetworkUse;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.wire.PortAddresses;
 import io.osmia.wire.PredefinedNetworks;
 import io.osmia.wire.swarmkit.Network;
 import io.osmia.wire.swarmkit.NetworkAttachment;
@@ -40,7 +41,8 @@ final class AddressAllocation {
                 wanted.addFirst(NetworkAttachmentConfig.newBuilder().setTarget(ingress).build());
             }
             if (service.hasEndpoint()) {
-                given.setEndpoint(service.getEndpoint());
+                given.setEndpoint(service.getEndpoint()).setServiceAnnotations(
+                        PortAddresses.copied(service.getSpec().getAnnotations(), task.getServiceAnnotations()));
             }
         }
         for (NetworkAttachmentConfig config : wanted) {

@@ -75,7 +75,7 @@ final class AllocationEdits {
             if (stored != null && stored.getStatus().getState() == TaskState.NEW) {
                 Task.Builder pending = stored.toBuilder().clearNetworks().addAllNetworks(given.getNetworksList());
                 if (given.hasEndpoint()) {
-                    pending.setEndpoint(given.getEndpoint());
+                    pending.setEndpoint(given.getEndpoint()).setServiceAnnotations(given.getServiceAnnotations());
                 }
                 pending.getStatusBuilder()
                         .setState(TaskState.PENDING)

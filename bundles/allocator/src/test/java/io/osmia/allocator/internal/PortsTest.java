@@ -2,6 +2,7 @@ package io.osmia.allocator.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.store.Table;
+import io.osmia.wire.PortAddresses;
 import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.PortConfig.PublishMode;
 import io.osmia.wire.swarmkit.ServiceSpec;
@@ -103,5 +104,17 @@ class PortsTest extends AllocatedCluster {
         assertThat(ports("web")).containsExactly(0, 30_000, 30_001);
         change("web", publishing(8080));
         assertThat(ports("web")).containsExactly(8080);
+    }
+
+    @Test
+    void aTaskOfAnOlderSpecGetsTheAddressesWithThePorts() {
+        start();
+        network("ingress", "");
+        service("one", publishing(80)
+                .andThen(spec -> spec.getAnnotationsBuilder().putLabels(PortAddresses.LABEL, "127.0.0.1")));
+        task("t", "one");
+        simulation.settle();
+
+        assertThat(task("t").getServiceAnnotations().getLabelsMap()).containsEntry(PortAddresses.LABEL, "127.0.0.1");
     }
 }

@@ -1,7 +1,10 @@
 package io.osmia.client.text;
 
 import io.osmia.client.text.Pairs.Pair;
+import io.osmia.wire.PortAddresses;
+import io.osmia.wire.PortAddresses.Binding;
 import io.osmia.wire.PortNames;
+import io.osmia.wire.Subnet;
 import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.PortConfig.Protocol;
 import io.osmia.wire.swarmkit.PortConfig.PublishMode;
@@ -10,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -17,9 +22,12 @@ import java.util.stream.Stream;
 public final class PortText {
 
     private static final String FIELDS = "published=8080,target=80,protocol=tcp,mode=host";
-    private static final String FORMS = "8080:80, 80 or 53:53/udp, or as " + FIELDS;
+    private static final String FORMS = "8080:80, 80, 53:53/udp or 127.0.0.1:8080:80, or as " + FIELDS;
     private static final String NAMED_FORMS = "web:80, web:80/tcp or web:80:8080";
     private static final int HIGHEST = 65_535;
+
+    /** A first part without a dot or a bracket is no address. */
+    private static final Pattern WITH_ADDRESS = Pattern.compile("(\\[.*]|[^:.]*\\.[^:]*):(?::([^:]*)|([^:]+:[^:]*))");
 
     private PortText() {}
 
@@ -42,12 +50,22 @@ public final class PortText {
 
     /**
      * {@code 8080:80}, {@code 80}, {@code 53:53/udp} or {@code 8000-8009:9000-9009}; or the same and more in fields, such as {@code
-     * target=80,mode=host}. A range gives a port for each number.
+     * target=80,mode=host}. A range gives a port for each number. An address or a subnet stands in front, as in {@code
+     * 127.0.0.1:8080:80} and {@code 10.0.0.0/24::80}, or in the field {@code address}.
      */
-    public static Stream<PortConfig> parse(String text) {
+    public static Stream<Binding> parse(String text) {
         if (text.contains("=")) {
             return fields(text);
         }
+        Matcher form = WITH_ADDRESS.matcher(text);
+        if (!form.matches()) {
+            return numbers(text).map(port -> new Binding(port, List.of()));
+        }
+        List<Subnet> address = List.of(PortAddresses.address(form.group(1)));
+        return numbers(form.group(form.group(2) == null ? 3 : 2)).map(port -> new Binding(port, address));
+    }
+
+    private static Stream<PortConfig> numbers(String text) {
         String[] ports = withoutProtocol(text).split(":", -1);
         if (ports.length > 2) {
             throw malformed(text, FORMS);
@@ -73,7 +91,8 @@ public final class PortText {
                 .build());
     }
 
-    private static Stream<PortConfig> fields(String text) {
+    private static Stream<Binding> fields(String text) {
+        List<Subnet> addresses = new ArrayList<>();
         PortConfig.Builder port = PortConfig.newBuilder();
         Range published = Range.ANY;
         Range target = Range.ANY;
@@ -86,6 +105,7 @@ public final class PortText {
             switch (pair.key()) {
                 case "target" -> target = Range.parse(1, pair.value(), text);
                 case "published" -> published = Range.parse(0, pair.value(), text);
+                case "address" -> addresses.add(PortAddresses.address(pair.value()));
                 case "protocol" -> port.setProtocol(protocol(pair.value(), text));
                 case "mode" -> port.setPublishMode(mode(pair.value(), text));
                 default -> throw malformed(text, FIELDS);
@@ -100,7 +120,7 @@ public final class PortText {
                     "malformed port '" + text + "': in mode host tasks see the address of the"
                             + " client anyway, leave " + PortNames.PRESERVE_SOURCE + " out");
         }
-        return each(port, published, target, text);
+        return each(port, published, target, text).map(one -> new Binding(one, List.copyOf(addresses)));
     }
 
     /** Parses the form of {@code swarmctl}, {@code name:target} or {@code name:target:published}, which publishes in host mode. */
@@ -165,37 +185,45 @@ public final class PortText {
     }
 
     /** The allocated ports of the service; the ports of its spec until they are allocated. */
-    public static List<PortConfig> of(Service service) {
-        boolean given = service.getEndpoint().getSpec().equals(service.getSpec().getEndpoint());
-        return given
-                ? service.getEndpoint().getPortsList()
-                : service.getSpec().getEndpoint().getPortsList();
+    public static List<Binding> of(Service service) {
+        if (service.getEndpoint().getSpec().equals(service.getSpec().getEndpoint())) {
+            return PortAddresses.allocated(service);
+        }
+        PortAddresses addresses = PortAddresses.in(service.getSpec().getAnnotations());
+        return service.getSpec().getEndpoint().getPortsList().stream()
+                .map(port -> new Binding(port, addresses.of(port))).toList();
     }
 
     /**
      * Groups consecutive ports into ranges, and returns the text and the first port of each range: {@code *:8080->80/tcp} in
-     * ingress mode, {@code 8080->80/tcp} in host mode, {@code *:8000-8009->9000-9009/tcp} for several ports.
+     * ingress mode, {@code 8080->80/tcp} in host mode, {@code *:8000-8009->9000-9009/tcp} for several ports. A range with
+     * addresses appears once for each.
      */
-    public static List<Map.Entry<String, PortConfig>> shown(List<PortConfig> ports) {
+    public static List<Map.Entry<String, PortConfig>> shown(List<Binding> ports) {
         List<Map.Entry<String, PortConfig>> shown = new ArrayList<>();
         int start = 0;
         for (int i = 1; i <= ports.size(); i++) {
-            PortConfig last = ports.get(i - 1);
+            PortConfig last = ports.get(i - 1).port();
             PortConfig following = last.toBuilder()
                     .setPublishedPort(last.getPublishedPort() == 0 ? 0 : last.getPublishedPort() + 1)
                     .setTargetPort(last.getTargetPort() + 1)
                     .build();
-            if (i == ports.size() || !ports.get(i).equals(following)) {
-                shown.add(Map.entry(text(ports.get(start), last), ports.get(start)));
+            if (i == ports.size() || !ports.get(i).equals(new Binding(following, ports.get(start).addresses()))) {
+                PortConfig first = ports.get(start).port();
+                prefixes(ports.get(start)).forEach(prefix -> shown.add(Map.entry(prefix + text(first, last), first)));
                 start = i;
             }
         }
         return shown;
     }
 
+    private static Stream<String> prefixes(Binding one) {
+        return one.addresses().isEmpty() ? Stream.of(one.port().getPublishMode() == PublishMode.INGRESS ? "*:" : "")
+                : one.addresses().stream().map(address -> PortAddresses.text(address) + ":");
+    }
+
     private static String text(PortConfig first, PortConfig last) {
-        return (first.getPublishMode() == PublishMode.INGRESS ? "*:" : "")
-                + (first.getPublishedPort() == 0 ? "?" : new Range(first.getPublishedPort(), last.getPublishedPort()))
+        return (first.getPublishedPort() == 0 ? "?" : new Range(first.getPublishedPort(), last.getPublishedPort()))
                 + "->" + new Range(first.getTargetPort(), last.getTargetPort())
                 + "/" + first.getProtocol().name().toLowerCase(Locale.ROOT);
     }

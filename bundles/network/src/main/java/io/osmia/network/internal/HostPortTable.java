@@ -1,7 +1,10 @@
 package io.osmia.network.internal;
 
 import io.osmia.network.internal.PortPublication.Port;
+import io.osmia.wire.PortAddresses;
+import io.osmia.wire.Subnet;
 import io.osmia.wire.osmia.TaskHostPorts;
+import io.osmia.wire.osmia.TaskHostPorts.Subnets;
 import io.osmia.wire.swarmkit.PortConfig;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,7 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -27,7 +30,7 @@ final class HostPortTable {
     private static final int LAST = 65_535;
 
     private final Path folder;
-    private final BiPredicate<String, Integer> free;
+    private final Predicate<Port> free;
     private final Map<String, TaskHostPorts> tasks = new ConcurrentSkipListMap<>();
 
     /** Thrown when a program of the machine listens on the port. */
@@ -40,8 +43,8 @@ final class HostPortTable {
         }
     }
 
-    /** @param free as {@link ListeningPort#isFree} */
-    HostPortTable(Path folder, BiPredicate<String, Integer> free) {
+    /** @param free as {@link ListeningPort#isFree(Port)} */
+    HostPortTable(Path folder, Predicate<Port> free) {
         this.folder = folder;
         this.free = free;
     }
@@ -75,15 +78,16 @@ final class HostPortTable {
         }
         Set<String> used = new HashSet<>();
         others.forEach(other -> other.ports().forEach(port -> used.add(port.key())));
-        for (PortConfig port : wanted.getPortsList()) {
-            if (port.getPublishedPort() != 0) {
-                reserve(protocol(port), port.getPublishedPort(), used);
+        List<Port> ports = ports(wanted);
+        for (Port port : ports) {
+            if (port.published() != 0) {
+                reserve(port, used);
             }
         }
         TaskHostPorts.Builder given = wanted.toBuilder();
-        for (PortConfig.Builder port : given.getPortsBuilderList()) {
-            if (port.getPublishedPort() == 0) {
-                port.setPublishedPort(choose(protocol(port.build()), used));
+        for (int i = 0; i < ports.size(); i++) {
+            if (ports.get(i).published() == 0) {
+                given.getPortsBuilder(i).setPublishedPort(choose(ports.get(i), used));
             }
         }
         Path draft = Path.of(file(task) + ".new");
@@ -92,19 +96,22 @@ final class HostPortTable {
         tasks.put(task, given.build());
     }
 
-    private void reserve(String protocol, int port, Set<String> used) throws IOException {
-        if (!used.add(Port.key(protocol, port))) {
-            throw new IOException("port " + port + "/" + protocol + " of this node still leads to another task");
+    private void reserve(Port port, Set<String> used) throws IOException {
+        String name = "port " + port.published() + "/" + port.protocol();
+        if (!used.add(port.key())) {
+            throw new IOException(name + " of this node still leads to another task");
         }
-        if (!free.test(protocol, port)) {
-            throw new PortInUseException("port " + port + "/" + protocol
+        if (!free.test(port)) {
+            throw new PortInUseException(name
                     + " is in use by a program of this machine; end that program, or publish another port");
         }
     }
 
-    private int choose(String protocol, Set<String> used) throws IOException {
+    private int choose(Port open, Set<String> used) throws IOException {
         return IntStream.rangeClosed(FIRST, LAST)
-                .filter(port -> used.add(Port.key(protocol, port)) && free.test(protocol, port))
+                .mapToObj(open::publishedAt)
+                .filter(port -> used.add(port.key()) && free.test(port))
+                .map(Port::published)
                 .findFirst()
                 .orElseThrow(() -> new IOException("no port from " + FIRST + " to " + LAST + " is free on this node"));
     }
@@ -129,10 +136,22 @@ final class HostPortTable {
     }
 
     private static List<Port> ports(TaskHostPorts open) {
-        return open.getPortsList().stream()
-                .map(port -> new Port(
-                        protocol(port), port.getPublishedPort(), port.getTargetPort(), open.getPreserveSource()))
-                .toList();
+        return IntStream.range(0, open.getPortsCount()).mapToObj(i -> {
+            PortConfig port = open.getPorts(i);
+            return new Port(protocol(port), port.getPublishedPort(), port.getTargetPort(), open.getPreserveSource())
+                    .on(open.getAddressesOrDefault(i, Subnets.getDefaultInstance()).getSubnetsList());
+        }).toList();
+    }
+
+    /** The ports of a task with their addresses, for {@link #open}. */
+    static TaskHostPorts.Builder wanted(List<PortConfig> ports, PortAddresses addresses) {
+        TaskHostPorts.Builder wanted = TaskHostPorts.newBuilder().addAllPorts(ports);
+        for (int i = 0; i < ports.size(); i++) {
+            for (Subnet subnet : addresses.of(ports.get(i))) {
+                wanted.putAddressesBuilderIfAbsent(i).addSubnets(subnet.toString());
+            }
+        }
+        return wanted;
     }
 
     List<PortPublication> publications() {

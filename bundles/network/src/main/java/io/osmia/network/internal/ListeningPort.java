@@ -75,6 +75,22 @@ record ListeningPort(String protocol, int port, String address) {
         }
     }
 
+    /** Whether no program listens on the port at one of its addresses. */
+    static boolean isFree(PortPublication.Port port) {
+        try {
+            return isFree(port.protocol(), port.published()) || (!port.addresses().isEmpty() && listensElsewhere(port));
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private static boolean listensElsewhere(PortPublication.Port port) throws IOException {
+        List<ListeningPort> listeners =
+                in(MachineFacts.NET).stream().filter(one -> one.key().equals(port.key())).toList();
+        return !listeners.isEmpty()
+                && listeners.stream().noneMatch(one -> one.everywhere() || port.isOpenOn(one.address));
+    }
+
     boolean everywhere() {
         return address.isEmpty();
     }

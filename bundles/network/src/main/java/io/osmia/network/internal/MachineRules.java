@@ -4,6 +4,7 @@ import io.osmia.network.internal.Flows.Flow;
 import io.osmia.network.internal.PortPublication.Port;
 import io.osmia.network.internal.RuleTable.Element;
 import io.osmia.network.internal.RuleTable.Part;
+import io.osmia.wire.Subnet;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,16 +24,19 @@ final class MachineRules {
     /**
      * Sets and base chains of the table. Clients on the machine's loopback and tasks of this node are always
      * masqueraded, since replies to their addresses would not return through the machine. c_guard drops loopback
-     * addresses from the gateway; replies pass it because they are translated back later.
+     * addresses from the gateway; replies pass it because they are translated back later. c_pre leaves loopback
+     * addresses alone: the kernel drops such packets from other machines only if they are not translated.
      */
     private static final String FRAME = """
               set ports { type inet_proto . inet_service; }
+              map bound { type inet_proto . inet_service : verdict; }
               set sourced { type inet_proto . inet_service; }
               set programs { type ipv4_addr . inet_proto . inet_service; }
               set unrouted { type ifname . ifname; }
               chain c_published {
                 ip daddr . meta l4proto . th dport @programs return
                 meta l4proto . th dport @ports dnat to %3$s
+                meta l4proto . th dport vmap @bound
               }
               chain c_guard { type filter hook prerouting priority -150;
                 iifname != "%1$s" accept
@@ -40,7 +44,9 @@ final class MachineRules {
                 ip saddr 127.0.0.0/8 drop
                 ct state invalid drop
               }
-              chain c_pre { type nat hook prerouting priority -110; fib daddr type local jump c_published; }
+              chain c_pre { type nat hook prerouting priority -110;
+                ip daddr != 127.0.0.0/8 fib daddr type local jump c_published
+              }
               chain c_out { type nat hook output priority -110; fib daddr type local jump c_published; }
               chain c_post { type nat hook postrouting priority 90;
                 oifname "%1$s" ip saddr != { 127.0.0.0/8, %3$s } meta l4proto . th dport @sourced accept
@@ -78,11 +84,16 @@ final class MachineRules {
     /** @param unrouted as {@link IpForwarding#unrouted} */
     RuleTable table(Map<String, List<String>> unrouted) {
         Map<String, Part> parts = new HashMap<>();
+        Map<List<Subnet>, String> chains = new HashMap<>();
         for (Port port : ports) {
-            Element open = new Element("ports", port.key());
+            Element open = port.addresses().isEmpty() ? new Element("ports", port.key())
+                    : new Element("bound", port.key(), "goto " + chains.computeIfAbsent(port.addresses(),
+                            _ -> "a_" + port.protocol() + port.published()));
             parts.put(port.key(), Part.of(
                     port.preserveSource() ? List.of(open, new Element("sourced", port.key())) : List.of(open)));
         }
+        chains.forEach((addresses, chain) -> parts.put(chain, new Part(List.of(),
+                addresses.stream().map(subnet -> "ip daddr " + subnet + " dnat to " + Gateway.ADDRESS).toList())));
         parts.put("programs", Part.of(taken.stream()
                 .filter(listener -> !listener.everywhere())
                 .map(listener -> new Element("programs", listener.address() + " . " + listener.key()))
@@ -102,12 +113,12 @@ final class MachineRules {
      * @param addresses the machine's addresses
      */
     Predicate<Flow> stale(Set<String> addresses) {
-        Set<String> open = new HashSet<>();
-        ports.forEach(port -> open.add(port.key()));
+        Map<String, Port> open = new HashMap<>();
+        ports.forEach(port -> open.put(port.key(), port));
         return flow -> {
             String key = Port.key(flow.protocol(), flow.port());
             boolean toGateway = flow.target().equals(Gateway.ADDRESS);
-            boolean published = open.contains(key)
+            boolean published = open.get(key) instanceof Port port && port.isOpenOn(flow.destination())
                     && (addresses.contains(flow.destination()) || flow.destination().startsWith("127."))
                     && !taken.contains(new ListeningPort(flow.protocol(), flow.port(), flow.destination()));
             return published

@@ -1,5 +1,7 @@
 package io.osmia.network.internal;
 
+import io.osmia.wire.PortAddresses;
+import io.osmia.wire.Subnet;
 import io.osmia.wire.osmia.NetworkService;
 import io.osmia.wire.osmia.PublishedPort;
 import java.util.ArrayList;
@@ -8,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Ports of this machine and the tasks behind them: the ports of a service in mode ingress, or those of one task in mode host.
@@ -19,8 +22,29 @@ record PortPublication(String name, List<Port> ports, List<String> backends) {
 
     private static final int HIGHEST = 65_535;
 
-    /** @param protocol as nftables names it */
-    record Port(String protocol, int published, int target, boolean preserveSource) {
+    /**
+     * @param protocol as nftables names it
+     * @param addresses the port is open on the machine's addresses in these subnets; on all if there are none
+     */
+    record Port(String protocol, int published, int target, boolean preserveSource, List<Subnet> addresses) {
+
+        Port(String protocol, int published, int target, boolean preserveSource) {
+            this(protocol, published, target, preserveSource, List.of());
+        }
+
+        Port on(List<String> subnets) {
+            return new Port(protocol, published, target, preserveSource,
+                    subnets.stream().map(PortAddresses::address).toList());
+        }
+
+        Port publishedAt(int number) {
+            return new Port(protocol, number, target, preserveSource, addresses);
+        }
+
+        boolean isOpenOn(String address) {
+            return addresses.isEmpty()
+                    || addresses.stream().anyMatch(subnet -> subnet.contains(Subnet.address(address).orElse(-1)));
+        }
 
         /** The published port as a key of a set. */
         String key() {
@@ -34,11 +58,11 @@ record PortPublication(String name, List<Port> ports, List<String> backends) {
 
     /** The ports of a service, without those that earlier versions stored although no kernel can have them. */
     static List<Port> ports(NetworkService service) {
-        return service.getPortsList().stream()
+        return Stream.concat(service.getPortsList().stream(), service.getBoundPortsList().stream())
                 .filter(port -> port.getProtocol() != PublishedPort.Protocol.UNRECOGNIZED
                         && isPort(port.getPublished()) && isPort(port.getTarget()))
                 .map(port -> new Port(port.getProtocol().name().toLowerCase(Locale.ROOT), port.getPublished(),
-                        port.getTarget(), port.getPreserveSource()))
+                        port.getTarget(), port.getPreserveSource()).on(port.getAddressesList()))
                 .toList();
     }
 

@@ -6,11 +6,11 @@ import io.osmia.network.internal.HostPortTable.PortInUseException;
 import io.osmia.network.internal.NetworkLoop.Step;
 import io.osmia.network.internal.TaskNamespace.Link;
 import io.osmia.wire.ContainerTasks;
+import io.osmia.wire.PortAddresses;
 import io.osmia.wire.PredefinedNetworks;
 import io.osmia.wire.Subnet;
 import io.osmia.wire.osmia.ContainerRecord;
 import io.osmia.wire.osmia.NetworkEndpoint;
-import io.osmia.wire.osmia.TaskHostPorts;
 import io.osmia.wire.swarmkit.ContainerSpec.DNSConfig;
 import io.osmia.wire.swarmkit.NetworkAttachment;
 import io.osmia.wire.swarmkit.PortConfig;
@@ -122,10 +122,9 @@ final class TaskConnector implements AutoCloseable {
             if (!ports.isEmpty()) {
                 // Without a default route the task can only answer its node, so it does not see the client.
                 Optional<Link> out = TaskNamespace.defaultLink(links);
-                hostPorts.open(task.getId(), TaskHostPorts.newBuilder()
+                hostPorts.open(task.getId(), HostPortTable.wanted(ports, PortAddresses.in(task.getServiceAnnotations()))
                         .setAddress(out.orElse(links.getLast()).address())
                         .setPreserveSource(out.isPresent())
-                        .addAllPorts(ports)
                         .build(), kernel.publications());
             }
             kernel.apply();

@@ -19,7 +19,7 @@ class HostPortTableTest {
     private Path dir;
 
     private HostPortTable table() {
-        return new HostPortTable(dir, (protocol, port) -> port != 22 && port != 61_000);
+        return new HostPortTable(dir, port -> port.published() != 22 && port.published() != 61_000);
     }
 
     private static TaskHostPorts ports(int... published) {

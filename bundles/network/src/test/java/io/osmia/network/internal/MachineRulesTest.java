@@ -79,4 +79,14 @@ class MachineRulesTest {
                 """.lines().toList(), List.of("127.0.0.53", "10.0.0.2", "10.9.0.2", "fd00::1")))
                 .isEqualTo("10.0.0.0/16,172.17.0.0/16,10.9.0.2/32");
     }
+
+    @Test
+    void flowsOfUdpEndAtAnAddressThatThePortHasLost() {
+        Port port = new Port("udp", 53, 53, false).on(List.of("127.0.0.1"));
+        MachineRules rules = new MachineRules(List.of(new PortPublication("s_a", List.of(port), List.of())), Set.of());
+
+        assertThat(rules.stale(Set.of("192.168.1.2")))
+                .accepts(new Flow("udp", "192.168.1.2", 53, Gateway.ADDRESS, 53))
+                .rejects(new Flow("udp", "127.0.0.1", 53, Gateway.ADDRESS, 53));
+    }
 }

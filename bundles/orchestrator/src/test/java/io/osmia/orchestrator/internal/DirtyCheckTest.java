@@ -3,6 +3,8 @@ package io.osmia.orchestrator.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.scheduler.PlacementRules.Match;
+import io.osmia.wire.FeatureLevel;
+import io.osmia.wire.PortAddresses;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.Endpoint;
 import io.osmia.wire.swarmkit.EndpointSpec;
@@ -114,6 +116,33 @@ class DirtyCheckTest {
                 && observed.getNumber() <= TaskState.RUNNING_VALUE;
         assertThat(dirty()).isEqualTo(!pulled);
         task.setDesiredState(TaskState.SHUTDOWN);
+        assertThat(dirty()).isTrue();
+    }
+
+    @Test
+    void theOrderOfPortsIsNoChange() {
+        PortConfig one = PortConfig.newBuilder().setTargetPort(80).build();
+        PortConfig other = PortConfig.newBuilder().setTargetPort(443).build();
+        task.getEndpointBuilder().getSpecBuilder().addPorts(one).addPorts(other);
+        service.getSpecBuilder().getEndpointBuilder().addPorts(other).addPorts(one);
+        assertThat(dirty()).isFalse();
+
+        service.getSpecBuilder().getEndpointBuilder().addPorts(one);
+        assertThat(dirty()).isTrue();
+    }
+
+    @Test
+    void anAddressOutdatesATaskWithAPortInModeHostOrOnAnOlderNode() {
+        EndpointSpec.Builder ports = service.getSpecBuilder().getEndpointBuilder();
+        ports.addPortsBuilder().setPublishedPort(80);
+        ports.addPortsBuilder().setPublishedPort(81).setPublishMode(PortConfig.PublishMode.HOST);
+        task.getEndpointBuilder().setSpec(ports);
+
+        service.getSpecBuilder().getAnnotationsBuilder().putLabels(PortAddresses.LABEL, "127.0.0.1:81");
+        assertThat(dirty()).isTrue();
+        service.getSpecBuilder().getAnnotationsBuilder().putLabels(PortAddresses.LABEL, "127.0.0.1:80");
+        assertThat(dirty()).isFalse();
+        red.getDescriptionBuilder().getEngineBuilder().setEngineVersion("0.1.0").putLabels(FeatureLevel.LABEL, "3");
         assertThat(dirty()).isTrue();
     }
 }

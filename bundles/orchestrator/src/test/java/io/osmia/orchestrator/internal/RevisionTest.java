@@ -2,6 +2,7 @@ package io.osmia.orchestrator.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.orchestrator.Revision;
+import io.osmia.wire.PortAddresses;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.UpdateConfig;
@@ -70,5 +71,18 @@ class RevisionTest {
         Service next = Revision.of(bad(UpdateState.PAUSED), patient.build(), version(3));
         assertThat(next.hasUpdateStatus()).isFalse();
         assertThat(next.getPreviousSpec().getTask()).isEqualTo(GOOD.getTask());
+    }
+
+    @Test
+    void theFormerPortsKeepTheirAddressesWhenLabelsChangeDuringAnUpdate() {
+        Service.Builder stored = bad(UpdateState.UPDATING).toBuilder();
+        stored.getPreviousSpecBuilder().getEndpointBuilder().addPortsBuilder().setPublishedPort(80);
+        stored.getPreviousSpecBuilder().getAnnotationsBuilder().putLabels(PortAddresses.LABEL, "127.0.0.1:80");
+        ServiceSpec.Builder labelled = BAD.toBuilder();
+        labelled.getAnnotationsBuilder().putLabels("k", "v");
+
+        assertThat(Revision.of(stored.build(), labelled.build(), version(3)).getPreviousSpec().getAnnotations()
+                .getLabelsMap())
+                .containsOnlyKeys("k", PortAddresses.LABEL);
     }
 }

@@ -3,6 +3,7 @@ package io.osmia.control.internal.rules;
 import io.osmia.store.NetworkUse;
 import io.osmia.wire.ExecutorNeed;
 import io.osmia.wire.NetworkLabels;
+import io.osmia.wire.PortAddresses;
 import io.osmia.wire.PortNumber;
 import io.osmia.wire.PredefinedNetworks;
 import io.osmia.wire.swarmkit.ContainerSpec.DNSConfig;
@@ -33,6 +34,8 @@ final class EndpointRules {
                         "EndpointSpec: port published with ingress mode can't be used with dnsrr mode"),
                 () -> Refusal.when(publishesTwice(endpoint), "EndpointSpec: duplicate published ports provided"),
                 () -> endpoint.getPortsList().stream().flatMap(port -> port(port).stream()).findFirst(),
+                () -> PortAddresses.problem(spec).map(Refusal::invalid),
+                () -> addressWithoutNetwork(spec),
                 () -> NetworkUse.named(spec).stream()
                         .filter(network -> PredefinedNetworks.is(network.getTarget()))
                         .flatMap(network -> predefined(spec, network).stream())
@@ -41,6 +44,14 @@ final class EndpointRules {
                 () -> dns(spec.getTask().getContainer().getDnsConfig()),
                 () -> Refusal.when(!listing.matches("(?i)true|false"),
                         "label " + NetworkLabels.LIST_STARTING + " is true or false, not '" + listing + "'"));
+    }
+
+    /** The node's rules limit a port to its addresses, and they only lead to tasks in a network of the cluster. */
+    private static Optional<Refusal> addressWithoutNetwork(ServiceSpec spec) {
+        PortAddresses addresses = PortAddresses.in(spec.getAnnotations());
+        return Refusal.when(!NetworkUse.publishes(spec) && NetworkUse.overlays(spec).isEmpty()
+                && spec.getEndpoint().getPortsList().stream().anyMatch(port -> !addresses.of(port).isEmpty()),
+                "a port in mode host can only have an address if the service is in an overlay network; add one");
     }
 
     private static boolean publishesTwice(EndpointSpec endpoint) {

@@ -10,6 +10,7 @@ import io.osmia.store.By;
 import io.osmia.store.NetworkUse;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.wire.EndpointSpecs;
 import io.osmia.wire.HostPorts;
 import io.osmia.wire.StagingLabels;
 import io.osmia.wire.swarmkit.Mount;
@@ -19,7 +20,6 @@ import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Volume;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Checks the {@link StagingLabels} of a service, and the changes that a staged update can make (rule 3.16.1). */
@@ -98,9 +98,7 @@ public final class StagingRules {
      * before the promotion.
      */
     public static Optional<Refusal> change(ServiceSpec old, ServiceSpec spec) {
-        boolean same = old.getEndpoint().getMode() == spec.getEndpoint().getMode()
-                && Set.copyOf(old.getEndpoint().getPortsList()).equals(Set.copyOf(spec.getEndpoint().getPortsList()))
-                && targets(spec).containsAll(targets(old));
+        boolean same = EndpointSpecs.sameForTasks(old, spec) && targets(spec).containsAll(targets(old));
         return Refusal.when(!same, kind(spec) + " cannot change the ports or the endpoint mode of service "
                 + spec.getAnnotations().getName() + ", or remove a network, because the old tasks use them; make this"
                 + " change without the label " + label(spec));

@@ -2,10 +2,13 @@ package io.osmia.control.internal.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.wire.NetworkLabels;
+import io.osmia.wire.PortAddresses;
 import io.osmia.wire.swarmkit.PortConfig.PublishMode;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class EndpointRulesTest {
 
@@ -63,5 +66,20 @@ class EndpointRulesTest {
                 .contains("not one word");
         assertThat(refusal(spec -> spec.getAnnotationsBuilder().putLabels(NetworkLabels.LIST_STARTING, "yes")))
                 .contains("true or false");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            127.0.0.1:80                        | names the port ':80', which the service does not publish
+            127.0.0.1:8080/udp                  | names the port ':8080/udp'
+            127.0.0.1:8080:80                   | like 127.0.0.1, 127.0.0.1:5432
+            10.0.0.1/24                         | is no IPv4 address or subnet
+            127.0.0.1:8080-80                   | ends before it begins
+            127.0.0.1:1-60000,127.0.0.2:1-60000 | more than 65535 ports
+            127.0.0.1:8080                      | if the service is in an overlay network
+            """)
+    void anAddressThatWouldNotLimitThePortIsRefused(String label, String cause) {
+        assertThat(refusal(publishing(8080, PublishMode.HOST)
+                .andThen(spec -> spec.getAnnotationsBuilder().putLabels(PortAddresses.LABEL, label)))).contains(cause);
     }
 }

@@ -11,6 +11,8 @@ import io.osmia.templates.Template;
 import io.osmia.templates.TemplateException;
 import io.osmia.wire.ContainerTasks;
 import io.osmia.wire.NetworkLabels;
+import io.osmia.wire.PortAddresses;
+import io.osmia.wire.PortAddresses.Binding;
 import io.osmia.wire.PortNames;
 import io.osmia.wire.Rejections;
 import io.osmia.wire.StagingLabels;
@@ -21,7 +23,6 @@ import io.osmia.wire.osmia.NetworkFact;
 import io.osmia.wire.osmia.NetworkPeer;
 import io.osmia.wire.osmia.NetworkService;
 import io.osmia.wire.osmia.OverlayNetwork;
-import io.osmia.wire.osmia.PublishedPort;
 import io.osmia.wire.osmia.StagedUpdate.Phase;
 import io.osmia.wire.swarmkit.ContainerSpec.DNSConfig;
 import io.osmia.wire.swarmkit.Endpoint.VirtualIP;
@@ -324,24 +325,23 @@ final class NetworkFacts {
             told.addAllNames(names).setListStarting(Boolean.parseBoolean(
                     service.getSpec().getAnnotations().getLabelsOrDefault(NetworkLabels.LIST_STARTING, "")));
         } else {
-            ports(service).forEach(told::addPorts); // only the ingress network is one that the spec does not name
+            addPorts(service, told); // only the ingress network is one that the spec does not name
         }
         return Optional.of(told.build());
     }
 
-    private static List<PublishedPort> ports(Service service) {
-        List<PublishedPort> ports = new ArrayList<>();
-        for (PortConfig port : service.getEndpoint().getPortsList()) {
+    private static void addPorts(Service service, NetworkService.Builder told) {
+        for (Binding one : PortAddresses.allocated(service)) {
+            PortConfig port = one.port();
             if (port.getPublishMode() == PublishMode.INGRESS && port.getPublishedPort() != 0) {
-                ports.add(PublishedPort.newBuilder()
+                (one.addresses().isEmpty() ? told.addPortsBuilder() : told.addBoundPortsBuilder())
                         .setProtocolValue(port.getProtocolValue())
                         .setPublished(port.getPublishedPort())
                         .setTarget(port.getTargetPort())
                         .setPreserveSource(port.getName().equals(PortNames.PRESERVE_SOURCE))
-                        .build());
+                        .addAllAddresses(one.addresses().stream().map(Subnet::toString).toList());
             }
         }
-        return ports;
     }
 
     /** The host if it is an IPv4 address, otherwise an empty text; host names are not resolved. */

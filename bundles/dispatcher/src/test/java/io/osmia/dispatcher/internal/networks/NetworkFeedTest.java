@@ -8,6 +8,7 @@ import io.osmia.store.Store;
 import io.osmia.store.Table;
 import io.osmia.store.loop.Simulation;
 import io.osmia.wire.NetworkLabels;
+import io.osmia.wire.PortAddresses;
 import io.osmia.wire.osmia.AwaitWithdrawalResponse;
 import io.osmia.wire.osmia.NetworkEndpoint;
 import io.osmia.wire.osmia.NetworkFact;
@@ -90,6 +91,7 @@ class NetworkFeedTest {
         web.getEndpointBuilder().addVirtualIpsBuilder().setNetworkId("ingress").setAddr("10.1.0.2/16");
         web.getEndpointBuilder().addPortsBuilder().setTargetPort(80).setPublishedPort(8080);
         web.getEndpointBuilder().addPortsBuilder().setTargetPort(81).setPublishMode(PublishMode.HOST);
+        web.getSpecBuilder().getEndpointBuilder().addAllPorts(web.getEndpoint().getPortsList());
         create(Table.SERVICES, web.build());
         create(Table.TASKS, task("t1", "manager", "10.0.0.7/24"));
         create(Table.TASKS, task("t2", "worker", "10.0.0.8/24"));
@@ -314,5 +316,26 @@ class NetworkFeedTest {
                 node -> node.toBuilder().setStatus(node.getStatus().toBuilder().setState(NodeStatus.State.DOWN))
                         .build());
         assertThat(ends).containsExactly(Status.OK);
+    }
+
+    @Test
+    void aPortWithAnAddressIsHiddenFromOlderNodesAndDoesNotOpenWhileItIsRemoved() {
+        Known known = follow("worker");
+        change(Table.SERVICES, "web", web -> {
+            Service.Builder bound = web.toBuilder();
+            bound.getSpecBuilder().getAnnotationsBuilder().putLabels(PortAddresses.LABEL, "127.0.0.1:8080");
+            return bound.build();
+        });
+        var told = known.facts.get("ingress/service/web").getService();
+        assertThat(told.getPortsList()).isEmpty();
+        assertThat(told.getBoundPorts(0).getAddressesList()).containsExactly("127.0.0.1/32");
+
+        change(Table.SERVICES, "web", web -> {
+            Service.Builder closed = web.toBuilder();
+            PortAddresses.publish(closed.getSpecBuilder(), List.of(), List.of());
+            return closed.build();
+        });
+        assertThat(known.facts.get("ingress/service/web").getService())
+                .isEqualTo(told.toBuilder().clearBoundPorts().build());
     }
 }

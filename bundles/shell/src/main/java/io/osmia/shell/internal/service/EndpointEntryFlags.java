@@ -5,6 +5,8 @@ import io.osmia.client.text.NetworkText;
 import io.osmia.client.text.PortText;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.Heading;
+import io.osmia.wire.PortAddresses;
+import io.osmia.wire.PortAddresses.Binding;
 import io.osmia.wire.swarmkit.NetworkAttachmentConfig;
 import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.ServiceSpec;
@@ -51,13 +53,14 @@ final class EndpointEntryFlags {
     private void mergePorts(ServiceSpec.Builder spec) {
         List<PortConfig> left = new ArrayList<>(spec.getEndpoint().getPortsList());
         for (String word : EntryFlags.given(portsRemoved)) {
-            if (!left.removeIf(meant(PortText.parse(word).collect(Collectors.toSet())))) {
+            if (!left.removeIf(meant(PortText.parse(word).map(Binding::port).collect(Collectors.toSet())))) {
                 throw Failure.refused("there is no port " + word
                         + " to remove; name it by its target port, as in 80 or 8080:80");
             }
         }
-        List<PortConfig> added = EntryFlags.given(ports).stream().flatMap(PortText::parse).toList();
-        EndpointFlags.setPorts(spec, EntryFlags.changed("port", EndpointEntryFlags::key, left, added, null));
+        List<Binding> added = EntryFlags.given(ports).stream().flatMap(PortText::parse).toList();
+        EndpointFlags.setPorts(spec,
+                EntryFlags.changed("port", EndpointEntryFlags::key, left, PortAddresses.ports(added), null), added);
     }
 
     /** Matches ports with the same target and protocol, and with the same published port if one was given. */

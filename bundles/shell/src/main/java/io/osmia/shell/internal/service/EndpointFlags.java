@@ -4,6 +4,8 @@ import io.osmia.client.OsmiaClient;
 import io.osmia.client.text.NetworkText;
 import io.osmia.client.text.PortText;
 import io.osmia.shell.internal.command.Heading;
+import io.osmia.wire.PortAddresses;
+import io.osmia.wire.PortAddresses.Binding;
 import io.osmia.wire.swarmkit.EndpointSpec;
 import io.osmia.wire.swarmkit.EndpointSpec.ResolutionMode;
 import io.osmia.wire.swarmkit.NetworkAttachmentConfig;
@@ -30,7 +32,7 @@ final class EndpointFlags {
     private @Nullable List<String> networks;
 
     @Option(names = {"-p", "--publish"}, paramLabel = "[PORT:]TARGET", description = {
-        "Port of every node that leads to one of the tasks, such as 8080:80, 53:53/udp or 8000-8009:8000-8009; replaces all. Repeatable. On the nodes of the tasks alone:",
+        "Port of every node that leads to one of the tasks, such as 8080:80, 53:53/udp, 8000-8009:8000-8009 or 127.0.0.1:8080:80; replaces all. Repeatable. On the nodes of the tasks alone:",
         "  published=8080,target=80,mode=host"})
     private @Nullable List<String> published;
 
@@ -42,10 +44,11 @@ final class EndpointFlags {
 
     void mergeInto(ServiceSpec.Builder spec, OsmiaClient client) {
         if (published != null || named != null) {
-            setPorts(spec, Stream.concat(
+            List<Binding> given = Stream.concat(
                     EntryFlags.given(published).stream().flatMap(PortText::parse),
-                    EntryFlags.given(named).stream().map(PortText::named))
-                    .toList());
+                    EntryFlags.given(named).stream().map(text -> new Binding(PortText.named(text), List.of())))
+                    .toList();
+            setPorts(spec, PortAddresses.ports(given), given);
         }
         if (mode != null) {
             spec.getEndpointBuilder().setMode(mode == Mode.VIP ? ResolutionMode.VIP : ResolutionMode.DNSRR);
@@ -59,8 +62,8 @@ final class EndpointFlags {
         }
     }
 
-    static void setPorts(ServiceSpec.Builder spec, List<PortConfig> ports) {
-        spec.getEndpointBuilder().clearPorts().addAllPorts(ports);
+    static void setPorts(ServiceSpec.Builder spec, List<PortConfig> ports, List<Binding> given) {
+        PortAddresses.publish(spec, ports, given);
         withoutEmptyEndpoint(spec);
     }
 

@@ -7,6 +7,8 @@ import io.osmia.stack.internal.yaml.Value;
 import io.osmia.stack.internal.yaml.Value.Style;
 import io.osmia.stack.internal.yaml.YamlNumbers;
 import io.osmia.text.EnvFile;
+import io.osmia.wire.PortAddresses;
+import io.osmia.wire.PortAddresses.Binding;
 import io.osmia.wire.swarmkit.PortConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,8 +16,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Rewrites the short forms of one file, makes its paths absolute and reads its env files, so that later steps see one form. */
@@ -25,7 +25,6 @@ final class LongForms {
     static final String FILE_VARIABLES = "variables";
 
     private static final int MOST_PORTS = 20_000;
-    private static final Pattern PORT_WITH_ADDRESS = Pattern.compile("(\\[.*]|[^:]*):([^:]*):([^:]*)");
 
     private final Path folder;
     private final Map<String, String> variables;
@@ -61,7 +60,9 @@ final class LongForms {
         }
         for (String key : List.of("secrets", "configs")) {
             result = result.change(key, list -> list.with(list.list().stream()
-                    .map(item -> item.isText() ? item.with(null).put("source", item.text()) : item.change("mode", LongForms::mode)).toList()));
+                    .map(item -> item.isText() ? item.with(null).put("source", item.text())
+                            : item.change("mode", LongForms::mode))
+                    .toList()));
         }
         return result;
     }
@@ -159,7 +160,8 @@ final class LongForms {
         if (!file.isMap() || !file.has("required") || file.get("required").isTrue() || Files.exists(path)) {
             pairsIn(path, file).forEach(pair -> put(entries, file, pair));
         }
-        return file.with(null).put("path", path.toString()).put(file.child(FILE_VARIABLES, entries).changeEach(this::inherited));
+        return file.with(null).put("path", path.toString())
+                .put(file.child(FILE_VARIABLES, entries).changeEach(this::inherited));
     }
 
     private List<String> pairsIn(Path path, Value at) {
@@ -190,25 +192,24 @@ final class LongForms {
             return Stream.of(port);
         }
         String text = port.isMap() ? port.get("published").text() + ":" + port.get("target").text() : port.text();
-        Matcher address = PORT_WITH_ADDRESS.matcher(text);
-        if (address.matches()) {
-            if (!List.of("", "0.0.0.0", "[::]").contains(address.group(1))) {
-                findings.warn(port, "the address " + address.group(1)
-                        + " has no effect; the port is open on all addresses of all nodes");
-            }
-            text = address.group(2) + ":" + address.group(3);
-        }
-        List<PortConfig> range = port.with(text.replaceFirst("^:", "")).parse(form -> PortText.parse(form).toList());
+        List<Binding> range = port.with(text.replaceFirst("^::?", "")).parse(form -> PortText.parse(form).toList());
         ports += range.size();
         if (ports > MOST_PORTS) {
             throw port.problem(
                     "the file publishes more than " + MOST_PORTS + " ports; use the network 'host' for large ranges");
         }
-        return range.stream().map(one -> (port.isMap() ? port
-                : port.with(null).put("mode", Value.word(one.getPublishMode())).put("protocol",
-                        Value.word(one.getProtocol())))
-                .put("target", one.getTargetPort())
-                .put("published", one.getPublishedPort()));
+        return range.stream().flatMap(one -> longPort(port, one));
+    }
+
+    private static Stream<Value> longPort(Value written, Binding one) {
+        PortConfig port = one.port();
+        Value entry = (written.isMap() ? written
+                : written.with(null).put("mode", Value.word(port.getPublishMode()))
+                        .put("protocol", Value.word(port.getProtocol())))
+                .put("target", port.getTargetPort())
+                .put("published", port.getPublishedPort());
+        return one.addresses().isEmpty() ? Stream.of(entry)
+                : one.addresses().stream().map(address -> entry.put("host_ip", PortAddresses.text(address)));
     }
 
     private Value mount(Value written) {

@@ -2,6 +2,7 @@ package io.osmia.stack.internal.compose;
 
 import io.osmia.stack.internal.yaml.Value;
 import io.osmia.stack.internal.yaml.Value.Style;
+import io.osmia.stack.internal.yaml.YamlWriter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,9 +25,6 @@ enum Merge {
 
     /** The mappings in which a key without a value is an entry too. */
     private static final Set<String> PAIRS = Set.of("environment", "labels", "sysctls");
-
-    /** The lists from which Compose removes repetitions. */
-    private static final Set<String> SETS = Set.of("aliases", "dns", "dns_search", "dns_opt", "extra_hosts");
 
     /** Services are merged; a network, volume, secret or config replaces the earlier one of its name. */
     static Value documents(Value base, Value over) {
@@ -60,7 +58,8 @@ enum Merge {
         })
                 // Sorted, as Docker has it: another order of mounts would be another spec.
                 .change("volumes", mounts -> lastOfEach(mounts, mount -> mount.get("target").text(), new TreeMap<>()))
-                .change("ports", ports -> lastOfEach(ports, port -> portKey(port) + " " + address(port), new TreeMap<>()));
+                .change("ports",
+                        ports -> lastOfEach(ports, port -> portKey(port) + " " + address(port), new TreeMap<>()));
     }
 
     /**
@@ -73,18 +72,21 @@ enum Merge {
         Value earlier = withEnvFiles(base).get("environment");
         return FILES.services(base.change("environment", environment -> environment.with(left)),
                 over.change("environment", environment -> environment.style() == Style.REPLACING ? environment
-                        : environment.changeEach(one -> one.isSet() || one.style() == Style.REPLACING ? one : earlier.get(one.key()))));
+                        : environment.changeEach(
+                                one -> one.isSet() || one.style() == Style.REPLACING ? one : earlier.get(one.key()))));
     }
 
     private Value values(Value base, Value over) {
         if (base.isMap() && over.isMap()) {
             return entries(base, over, this::values);
         }
-        if (!base.isList() || !over.isList() || COMMANDS.contains(base.key()) || (this == FILES && base.key().equals("aliases"))) {
+        if (!base.isList() || !over.isList() || COMMANDS.contains(base.key())
+                || (this == FILES && base.key().equals("aliases"))) {
             return over;
         }
-        return this == EXTENSION && SETS.contains(base.key())
-                ? lastOfEach(concat(base, over), Value::text, new LinkedHashMap<>())
+        return this == EXTENSION
+                ? lastOfEach(concat(base, over), item -> item.isText() ? item.text() : YamlWriter.write(item),
+                        new LinkedHashMap<>())
                 : concat(base, over);
     }
 
@@ -108,7 +110,8 @@ enum Merge {
     /** A file replaces the one at its path. With Docker it also replaces those of its source. */
     private Value references(Value base, Value over) {
         String folder = base.key().equals("secrets") ? "/run/secrets/" : "/";
-        Value all = this == FILES ? replacing(base, over, file -> file.get("source").text(), (_, _) -> true) : concat(base, over);
+        Value all = this == FILES ? replacing(base, over, file -> file.get("source").text(), (_, _) -> true)
+                : concat(base, over);
         return lastOfEach(all, file -> {
             String target = file.get("target").text(file.get("source").text());
             return target.startsWith("/") ? target : folder + target;
@@ -126,10 +129,12 @@ enum Merge {
     }
 
     /** Both lists, without the earlier items that a later one with the same key replaces. */
-    private static Value replacing(Value base, Value over, Function<Value, String> key, BiPredicate<Value, Value> replaces) {
+    private static Value replacing(Value base, Value over, Function<Value, String> key,
+            BiPredicate<Value, Value> replaces) {
         Map<String, List<Value>> later = over.list().stream().collect(Collectors.groupingBy(key));
         return concat(base.with(base.list().stream()
-                .filter(item -> later.getOrDefault(key.apply(item), List.of()).stream().noneMatch(other -> replaces.test(item, other)))
+                .filter(item -> later.getOrDefault(key.apply(item), List.of()).stream()
+                        .noneMatch(other -> replaces.test(item, other)))
                 .toList()), over);
     }
 

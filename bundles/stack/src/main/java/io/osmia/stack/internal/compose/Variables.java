@@ -53,7 +53,8 @@ public final class Variables {
                 result.append(braced(text.substring(dollar + 2, next - 1), at, depth));
             } else if (name.region(dollar + 1, text.length()).lookingAt()) {
                 next = name.end();
-                result.append(keepsUnset && !values.containsKey(name.group()) ? kept(name.group(), at) : value(name.group(), at));
+                result.append(keepsUnset && !values.containsKey(name.group()) ? kept(name.group(), at)
+                        : value(name.group(), at));
             } else {
                 next = dollar + (text.startsWith("$$", dollar) ? 2 : 1);
                 result.append('$');
@@ -92,7 +93,8 @@ public final class Variables {
             return set ? expand(form.group(4), at, depth + 1, false) : "";
         }
         // Docker expands nothing in a default, so its files have password hashes there. Compose's files have variables.
-        String result = set ? value(name, at) : expand(form.group(4), at, depth + 1, !form.group(4).matches("\\$" + NAME));
+        String result =
+                set ? value(name, at) : expand(form.group(4), at, depth + 1, !form.group(4).matches("\\$" + NAME));
         if (!set && form.group(3).equals("?")) {
             throw at.problem("the variable " + name + " needs a value" + (result.isEmpty() ? "" : ": " + result));
         }

@@ -181,7 +181,8 @@ final class ContainerSpecs {
 
     private Mount mount(Value mount) {
         if (mount.get("type").text("").equals("image")) {
-            throw mount.problem("a service cannot mount an image; copy its files into a volume or into the service's image");
+            throw mount.problem(
+                    "a service cannot mount an image; copy its files into a volume or into the service's image");
         }
         Mount.Type type = mount.get("type").oneOf(Mount.Type.VOLUME);
         String source = mount.get("source").text("");
@@ -214,7 +215,8 @@ final class ContainerSpecs {
         } else if (type == Mount.Type.CLUSTER && !source.startsWith("group:")) {
             spec.setSource(namespace.nameOf(definitions.use("volumes", source, mount)));
         }
-        mount.get("volume").get("labels").textMap().forEach((key, value) -> spec.getVolumeOptionsBuilder().putLabels(key, value));
+        mount.get("volume").get("labels").textMap()
+                .forEach((key, value) -> spec.getVolumeOptionsBuilder().putLabels(key, value));
         return spec.build();
     }
 

@@ -122,7 +122,9 @@ public final class Exporter {
                 .put("volume",
                         new Section().put("nocopy", mount.getVolumeOptions().getNocopy()).put("subpath",
                                 mount.getVolumeOptions().getSubpath())
-                                .put("labels", mount.getSource().isEmpty() ? mount.getVolumeOptions().getLabelsMap() : Map.of()))
+                                .put("labels",
+                                        mount.getSource().isEmpty() ? mount.getVolumeOptions().getLabelsMap()
+                                                : Map.of()))
                 .put("tmpfs", new Section().put("size", mount.getTmpfsOptions().getSizeBytes()).put("mode",
                         mount.getTmpfsOptions().getMode()));
     }

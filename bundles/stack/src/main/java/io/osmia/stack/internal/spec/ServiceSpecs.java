@@ -5,6 +5,8 @@ import io.osmia.stack.internal.yaml.Findings;
 import io.osmia.stack.internal.yaml.Value;
 import io.osmia.wire.ExecutorClaims;
 import io.osmia.wire.ImageReference;
+import io.osmia.wire.PortAddresses;
+import io.osmia.wire.PortAddresses.Binding;
 import io.osmia.wire.PredefinedNetworks;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.EndpointSpec;
@@ -72,10 +74,22 @@ final class ServiceSpecs {
         if (deploy.has("rollback_config")) {
             spec.setRollback(update(deploy.get("rollback_config")));
         }
-        spec.getEndpointBuilder().setMode(deploy.get("endpoint_mode").oneOf(EndpointSpec.ResolutionMode.VIP))
-                .addAllPorts(service.get("ports").list().stream().map(ServiceSpecs::port)
-                        .sorted(Comparator.comparing(PortConfig::getPublishedPort)).toList());
+        spec.getEndpointBuilder().setMode(deploy.get("endpoint_mode").oneOf(EndpointSpec.ResolutionMode.VIP));
+        publish(service.get("ports"), spec);
         return spec.build();
+    }
+
+    private static void publish(Value list, ServiceSpec.Builder spec) {
+        List<Binding> ports = list.list().stream()
+                .map(port -> new Binding(port(port), port.get("host_ip").text("").isEmpty() ? List.of()
+                        : List.of(port.get("host_ip").parse(PortAddresses::address))))
+                .sorted(Comparator.comparing(one -> one.port().getPublishedPort()))
+                .toList();
+        try {
+            PortAddresses.publish(spec, PortAddresses.ports(ports), ports);
+        } catch (IllegalArgumentException e) {
+            throw list.problem(String.valueOf(e.getMessage()));
+        }
     }
 
     private static void mode(Value deploy, ServiceSpec.Builder spec) {

@@ -1,0 +1,257 @@
+package io.osmia.wire;
+
+import io.osmia.wire.swarmkit.Annotations;
+import io.osmia.wire.swarmkit.PortConfig;
+import io.osmia.wire.swarmkit.PortConfig.Protocol;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.ServiceSpec;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The addresses of the machines on which the ports of a service are open (rule 5.4.5). They are in a label of the service, because
+ * SwarmKit's message has no field for them: {@code 127.0.0.1:5432,10.0.0.0/24:8000-8009/udp}. {@code ADDRESS::TARGET} names a port
+ * whose number the cluster chooses, and an address alone holds for all ports that no entry names. Immutable.
+ */
+public final class PortAddresses {
+
+    public static final String LABEL = "osmia.port-addresses";
+
+    private static final Subnet ALL = new Subnet(0, 0);
+    private static final int ADDRESS_BITS = 32;
+    private static final int HIGHEST_PORT = 65_535;
+
+    /** The limit for one port; a node has a rule for each. */
+    private static final int MOST_ADDRESSES = 16;
+
+    private static final Pattern ENTRY =
+            Pattern.compile("([^:]+)(?:(::?)([1-9]\\d{0,4})(?:-(\\d{1,5}))?(?:/(tcp|udp|sctp))?)?");
+    private static final Comparator<Subnet> ORDER =
+            Comparator.comparingLong(Subnet::base).thenComparingInt(Subnet::bits);
+    private static final PortAddresses NONE = new PortAddresses(Map.of());
+
+    /** A port with the addresses that it names, if any. */
+    public record Binding(PortConfig port, List<Subnet> addresses) {}
+
+    /** @param number the published port, or the target if the spec leaves the published one open */
+    private record Key(Protocol protocol, boolean byTarget, int number) {
+
+        /** Stands for all ports without an entry. */
+        static final Key OTHERS = new Key(Protocol.TCP, false, -1);
+
+        static final Comparator<Key> ORDER =
+                Comparator.comparing(Key::protocol).thenComparing(Key::byTarget).thenComparingInt(Key::number);
+
+        static Key of(PortConfig port) {
+            boolean open = port.getPublishedPort() == 0;
+            return new Key(port.getProtocol(), open, open ? port.getTargetPort() : port.getPublishedPort());
+        }
+
+        Key plus(int more) {
+            return new Key(protocol, byTarget, number + more);
+        }
+
+        /** The text behind the address, for this port and so many following ones. */
+        String text(int more) {
+            return equals(OTHERS) ? ""
+                    : (byTarget ? "::" : ":") + number + (more == 0 ? "" : "-" + (number + more))
+                            + (protocol == Protocol.TCP ? "" : "/" + protocol.name().toLowerCase(Locale.ROOT));
+        }
+    }
+
+    private final Map<Key, Set<Subnet>> entries;
+
+    private PortAddresses(Map<Key, Set<Subnet>> entries) {
+        this.entries = entries;
+    }
+
+    /** An invalid label, which only an older manager accepts, leaves the ports open on loopback alone. */
+    public static PortAddresses in(Annotations service) {
+        try {
+            return service.containsLabels(LABEL) ? new PortAddresses(parse(service.getLabelsOrThrow(LABEL))) : NONE;
+        } catch (IllegalArgumentException e) {
+            return new PortAddresses(parse("127.0.0.1"));
+        }
+    }
+
+    /** The addresses of a port of the spec; empty for all addresses. */
+    public List<Subnet> of(PortConfig port) {
+        Set<Subnet> named = entries.getOrDefault(Key.of(port), entries.getOrDefault(Key.OTHERS, Set.of()));
+        return named.contains(ALL) ? List.of() : List.copyOf(named);
+    }
+
+    /**
+     * The allocated ports with their addresses, in their order. A port that the spec no longer has is left out, since its entry has
+     * gone with it.
+     */
+    public static List<Binding> allocated(Service service) {
+        PortAddresses addresses = in(service.getSpec().getAnnotations());
+        Set<Key> wanted = keys(service.getSpec().getEndpoint().getPortsList());
+        Set<Key> asked = keys(service.getEndpoint().getSpec().getPortsList());
+        List<Binding> ports = new ArrayList<>();
+        for (PortConfig port : service.getEndpoint().getPortsList()) {
+            PortConfig written = asked.contains(Key.of(port)) || wanted.contains(Key.of(port)) ? port
+                    : port.toBuilder().clearPublishedPort().build();
+            if (wanted.contains(Key.of(written))) {
+                ports.add(new Binding(port, addresses.of(written)));
+            }
+        }
+        return ports;
+    }
+
+    /** Whether both annotations give these ports the same addresses. */
+    public static boolean same(Annotations one, Annotations other, Stream<PortConfig> ports) {
+        if (one.getLabelsOrDefault(LABEL, "").equals(other.getLabelsOrDefault(LABEL, ""))) {
+            return true;
+        }
+        PortAddresses first = in(one);
+        PortAddresses second = in(other);
+        return ports.allMatch(port -> first.of(port).equals(second.of(port)));
+    }
+
+    /** The annotations with the label of the source. Wherever ports are copied, their addresses have to go with them. */
+    public static Annotations copied(Annotations source, Annotations to) {
+        String label = source.getLabelsOrDefault(LABEL, "");
+        if (label.equals(to.getLabelsOrDefault(LABEL, ""))) {
+            return to;
+        }
+        return (label.isEmpty() ? to.toBuilder().removeLabels(LABEL) : to.toBuilder().putLabels(LABEL, label)).build();
+    }
+
+    /** Why the label is invalid. An entry without its port is a mistake, since the port that was meant would be open to all. */
+    public static Optional<String> problem(ServiceSpec spec) {
+        try {
+            Set<Key> named = parse(spec.getAnnotations().getLabelsOrDefault(LABEL, "")).keySet();
+            Set<Key> published = keys(spec.getEndpoint().getPortsList());
+            return named.stream().filter(key -> !key.equals(Key.OTHERS) && !published.contains(key)).findFirst()
+                    .map(key -> "label " + LABEL + " names the port '" + key.text(0)
+                            + "', which the service does not publish; correct or remove that entry");
+        } catch (IllegalArgumentException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** The ports; one that is written for several addresses appears once. */
+    public static List<PortConfig> ports(List<Binding> written) {
+        Set<PortConfig> seen = new HashSet<>();
+        return written.stream().filter(one -> one.addresses().isEmpty() || seen.add(one.port())).map(Binding::port)
+                .toList();
+    }
+
+    /**
+     * Sets the ports of a spec, and keeps its label in step. A port keeps its entries unless it is written with an address.
+     *
+     * @throws IllegalArgumentException if the label is invalid
+     */
+    public static void publish(ServiceSpec.Builder spec, List<PortConfig> ports, List<Binding> written) {
+        String label = spec.getAnnotations().getLabelsOrDefault(LABEL, "");
+        Map<Key, Set<Subnet>> entries = parse(label);
+        Set<Key> removed = keys(spec.getEndpoint().getPortsList());
+        removed.removeAll(keys(ports));
+        entries.keySet().removeAll(removed);
+        Map<Key, Set<Subnet>> given = new HashMap<>();
+        written.forEach(one -> one.addresses().forEach(address -> add(given, Key.of(one.port()), address)));
+        entries.putAll(given);
+        if (!entries.containsKey(Key.OTHERS)) {
+            entries.values().removeIf(addresses -> addresses.contains(ALL));
+        }
+        spec.getEndpointBuilder().clearPorts().addAllPorts(ports);
+        if (entries.isEmpty()) {
+            spec.getAnnotationsBuilder().removeLabels(LABEL);
+        } else if (!entries.equals(parse(label))) {
+            spec.getAnnotationsBuilder().putLabels(LABEL, label(entries));
+        }
+    }
+
+    /**
+     * Parses an address or a subnet. {@code 0.0.0.0} and {@code ::} stand for all addresses.
+     *
+     * @throws IllegalArgumentException with a message for the user
+     */
+    public static Subnet address(String text) {
+        return Set.of("0.0.0.0", "::", "[::]").contains(text) ? ALL
+                : Subnet.parse(text.contains("/") ? text : text + "/" + ADDRESS_BITS)
+                        .orElseThrow(() -> new IllegalArgumentException(
+                                "'" + text + "' is no IPv4 address or subnet, such as 127.0.0.1 or 10.0.0.0/24"));
+    }
+
+    /** The inverse of {@link #address}. */
+    public static String text(Subnet address) {
+        return address.bits() == ADDRESS_BITS || address.equals(ALL) ? Subnet.text(address.base()) : address.toString();
+    }
+
+    private static Set<Key> keys(List<PortConfig> ports) {
+        return ports.stream().map(Key::of).collect(Collectors.toCollection(HashSet::new));
+    }
+
+    private static Map<Key, Set<Subnet>> parse(String label) {
+        Map<Key, Set<Subnet>> entries = new TreeMap<>(Key.ORDER);
+        try {
+            int pairs = 0;
+            for (String entry : label.isBlank() ? new String[0] : label.split(",", -1)) {
+                pairs += parseEntry(entry.strip(), entries);
+                if (pairs > HIGHEST_PORT) {
+                    throw new IllegalArgumentException("it names more than " + HIGHEST_PORT + " ports");
+                }
+            }
+            return entries;
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("label " + LABEL + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns the number of ports that the entry names. */
+    private static int parseEntry(String entry, Map<Key, Set<Subnet>> entries) {
+        Matcher form = ENTRY.matcher(entry);
+        if (!form.matches()) {
+            throw new IllegalArgumentException(
+                    "write '" + entry + "' like 127.0.0.1, 127.0.0.1:5432 or 10.0.0.0/24:53/udp");
+        }
+        Subnet address = address(form.group(1));
+        Protocol protocol =
+                form.group(5) == null ? Protocol.TCP : Protocol.valueOf(form.group(5).toUpperCase(Locale.ROOT));
+        Key first = form.group(2) == null ? Key.OTHERS
+                : new Key(protocol, form.group(2).equals("::"), Integer.parseInt(form.group(3)));
+        int more = form.group(4) == null ? 0 : Integer.parseInt(form.group(4)) - first.number();
+        if (more < 0) {
+            throw new IllegalArgumentException("the range in '" + entry + "' ends before it begins");
+        }
+        IntStream.rangeClosed(0, more).forEach(i -> add(entries, first.plus(i), address));
+        return more + 1;
+    }
+
+    private static void add(Map<Key, Set<Subnet>> entries, Key key, Subnet address) {
+        Set<Subnet> addresses = entries.computeIfAbsent(key, _ -> new TreeSet<>(ORDER));
+        if (addresses.add(address) && addresses.size() > MOST_ADDRESSES) {
+            throw new IllegalArgumentException(
+                    "a port has more than " + MOST_ADDRESSES + " addresses; name their subnet");
+        }
+    }
+
+    /** Consecutive ports with the same addresses become a range. */
+    private static String label(Map<Key, Set<Subnet>> entries) {
+        List<String> texts = new ArrayList<>();
+        entries.forEach((key, addresses) -> {
+            if (!addresses.equals(entries.get(key.plus(-1)))) {
+                int more =
+                        (int) IntStream.iterate(1, i -> addresses.equals(entries.get(key.plus(i))), i -> i + 1).count();
+                addresses.forEach(address -> texts.add(text(address) + key.text(more)));
+            }
+        });
+        return String.join(",", texts);
+    }
+}
