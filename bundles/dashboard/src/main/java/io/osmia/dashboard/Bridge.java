@@ -116,7 +116,8 @@ final class Bridge {
                     id,
                     Status.RESOURCE_EXHAUSTED.withDescription("this page has " + MOST_CALLS + " calls in progress")));
         } else {
-            BridgedCall call = new BridgedCall(id, method, api, socket, MemoryShare.of(session.role()), () -> calls.remove(id));
+            BridgedCall call =
+                    new BridgedCall(id, method, api, socket, MemoryShare.of(session.role()), () -> calls.remove(id));
             calls.put(id, call);
             call.start();
         }

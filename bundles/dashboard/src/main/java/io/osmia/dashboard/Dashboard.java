@@ -76,7 +76,8 @@ public final class Dashboard implements DashboardFront {
         String key = exchange.query().getOrDefault("key", List.of("")).getFirst();
         Optional<Session> session =
                 cookies(exchange).flatMap(cookie -> sessions.find(cookie, key).stream()).findFirst();
-        WebSocket socket = browser.upgrade(session.map(Session::role).map(MemoryShare::of).orElse(MemoryShare.ANONYMOUS));
+        WebSocket socket =
+                browser.upgrade(session.map(Session::role).map(MemoryShare::of).orElse(MemoryShare.ANONYMOUS));
         if (session.isEmpty()) {
             socket.close(Bridge.SESSION_ENDED,
                     "This browser has no session. 'osmia dashboard' gives a link that opens one.");

@@ -1,7 +1,6 @@
 package io.osmia.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import com.google.protobuf.ByteString;
 import io.osmia.roles.memory.MemoryBudget;
 import io.osmia.roles.memory.MemoryShare;
@@ -28,7 +27,8 @@ class MessageJsonTest {
 
     @Test
     void pagesGetTheMethodsOfClientsUnderDistinctNames() {
-        assertThat(ApiMethod.named("Control/GetService").descriptor(MemoryBudget.PROCESS.lease(MemoryShare.VIEWERS)).getFullMethodName())
+        assertThat(ApiMethod.named("Control/GetService").descriptor(MemoryBudget.PROCESS.lease(MemoryShare.VIEWERS))
+                .getFullMethodName())
                 .isEqualTo("docker.swarmkit.v1.Control/GetService");
         assertThat(ApiMethod.named("ManagerState/GetLogKeys")).isNull();
     }

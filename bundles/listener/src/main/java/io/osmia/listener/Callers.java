@@ -134,7 +134,8 @@ final class Callers {
      */
     private Caller holder(ApiUser.Certified user) {
         boolean early = clock.now().isBefore(user.chain().getFirst().getNotBefore().toInstant());
-        return new Caller(user.subject("CN"), user.subject("OU"), user.subject("O"), user.address(), false, early, false);
+        return new Caller(user.subject("CN"), user.subject("OU"), user.subject("O"), user.address(), false, early,
+                false);
     }
 
     private static X509Certificate[] chain(@Nullable SSLSession session) {

@@ -44,7 +44,8 @@ final class MalformedRequests {
     private static <Q, A> ServerMethodDefinition<Object, A> of(ServerMethodDefinition<Q, A> method) {
         MethodDescriptor<Q, A> strict = method.getMethodDescriptor();
         MethodDescriptor<Object, A> lenient = strict.toBuilder(
-                new Lenient<>(RequestMemory.counting(strict, strict.getRequestMarshaller())), strict.getResponseMarshaller())
+                new Lenient<>(RequestMemory.counting(strict, strict.getRequestMarshaller())),
+                strict.getResponseMarshaller())
                 .build();
         ServerCallHandler<Q, A> handler = method.getServerCallHandler();
         return ServerMethodDefinition.create(

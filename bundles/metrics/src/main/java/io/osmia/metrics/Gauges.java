@@ -1,7 +1,6 @@
 package io.osmia.metrics;
 
 import static io.osmia.store.ServiceRecords.JOB_RUNS;
-
 import io.osmia.roles.WorkerRole;
 import io.osmia.roles.memory.MemoryBudget;
 import io.osmia.store.By;

@@ -66,7 +66,9 @@ public final class EmbeddedShell {
                 ? new AtTerminal.Screen(stage.err(), true)
                 : new PrintStream(stage.err(), true, StandardCharsets.UTF_8);
         try (CommandMemory memory = new CommandMemory(role)) {
-            return new CommandRunner(surroundings(new PipeInput(stage), new PipeOutput(stage), err, memory.counting(manager)), context).run(words);
+            return new CommandRunner(
+                    surroundings(new PipeInput(stage), new PipeOutput(stage), err, memory.counting(manager)), context)
+                    .run(words);
         }
     }
 

@@ -2,7 +2,6 @@ package io.osmia.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import com.google.protobuf.ByteString;
 import io.osmia.store.StoreException.Reason;
 import io.osmia.wire.swarmkit.Config;

@@ -2,7 +2,6 @@ package io.osmia.itests.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import io.osmia.roles.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,7 +4,6 @@ import static io.osmia.itests.memory.FullManager.atOnce;
 import static io.osmia.itests.memory.LargeRequests.LONGEST;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import com.google.gson.JsonObject;
 import com.google.protobuf.Descriptors;
 import com.google.protobuf.Descriptors.Descriptor;
@@ -113,7 +112,8 @@ class AllRequestsIT {
             String[] parts = route.replace("{}", route.startsWith("DELETE") ? "absent" : name).split(" ");
             List<Set<String>> outcomes = new ArrayList<>();
             for (byte[] body : route.startsWith("P") ? bodies : List.of(new byte[0])) {
-                outcomes.add(new TreeSet<>(atOnce(CALLERS, () -> status(parts[0], parts[1] + "?version=1&stdout=1", body))));
+                outcomes.add(
+                        new TreeSet<>(atOnce(CALLERS, () -> status(parts[0], parts[1] + "?version=1&stdout=1", body))));
             }
             check(route, outcomes);
         }

@@ -3,7 +3,6 @@ package io.osmia.itests.memory;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import com.google.protobuf.ByteString;
 import io.osmia.itests.dashboard.PageSocket;
 import io.osmia.itests.harness.Distribution;
@@ -57,8 +56,9 @@ final class FullManager implements AutoCloseable {
 
     /** The node gets 100 labels, the service {@code many} tasks that fit no node, and configs of 1 MB take the rest. */
     void start(int tasks) throws IOException, InterruptedException {
-        Distribution.run(Map.of(), List.of(Wanted.command("ssh-keygen", "openssh-client").toString(), "-q", "-t", "ed25519",
-                "-N", "", "-f", dir.resolve("key").toString()));
+        Distribution.run(Map.of(),
+                List.of(Wanted.command("ssh-keygen", "openssh-client").toString(), "-q", "-t", "ed25519",
+                        "-N", "", "-f", dir.resolve("key").toString()));
         Files.writeString(Files.createDirectories(dir.resolve("node/conf")).resolve("authorized_keys"),
                 "osmia-role=\"viewer\" " + Files.readString(dir.resolve("key.pub")));
         // Some routes remove containers and images, so the node must not find the engines of this machine.
@@ -78,8 +78,8 @@ final class FullManager implements AutoCloseable {
         node.control().createService(CreateServiceRequest.newBuilder().setSpec(many).build());
         Awaitility.await("all tasks").atMost(Node.SOON)
                 .until(() -> metric("swarm_manager_tasks_total{state=\"pending\"}") == tasks - 1);
-        
-assertThatThrownBy(this::addConfigs).hasMessageContaining("the cluster's state would take");
+
+        assertThatThrownBy(this::addConfigs).hasMessageContaining("the cluster's state would take");
     }
 
     private void addConfigs() {
@@ -121,14 +121,17 @@ assertThatThrownBy(this::addConfigs).hasMessageContaining("the cluster's state w
 
     /** The body of the answer at the Docker port, and its status in the last line. */
     String curl(String user, String path, String flags) throws IOException, InterruptedException {
-        return sh("cd %s && %s -sk --noproxy '*' --cert cert.pem --key key.pem -w '%%{http_code}' %s 'https://127.0.0.1:%d%s'"
-                .formatted(dir.resolve(user), Wanted.command("curl", "curl"), flags, dockerPort, path)).out();
+        return sh(
+                "cd %s && %s -sk --noproxy '*' --cert cert.pem --key key.pem -w '%%{http_code}' %s 'https://127.0.0.1:%d%s'"
+                        .formatted(dir.resolve(user), Wanted.command("curl", "curl"), flags, dockerPort, path))
+                .out();
     }
 
     private long metric(String name) throws IOException {
         try (InputStream in = URI.create("http://127.0.0.1:" + metricsPort + "/metrics").toURL().openStream()) {
             return new String(in.readAllBytes(), UTF_8).lines().filter(line -> line.startsWith(name + " "))
-                    .mapToLong(line -> (long) Double.parseDouble(line.substring(name.length()))).findFirst().orElseThrow();
+                    .mapToLong(line -> (long) Double.parseDouble(line.substring(name.length()))).findFirst()
+                    .orElseThrow();
         }
     }
 

@@ -5,7 +5,6 @@ import static io.osmia.itests.memory.LargeRequests.LONGEST;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import io.osmia.itests.dashboard.PageSocket;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.OnDisk;
@@ -76,8 +75,10 @@ class FullManagerIT {
     void aRequestThatWouldNotFitIsNotParsed() throws Exception {
         byte[] service = LargeRequests.emptyElements(CreateServiceRequest.getDescriptor(), LONGEST);
         RawCalls local = new RawCalls(manager.node.channel());
-        atOnce(12, () -> assertThatThrownBy(() -> local.call(ControlGrpc.getCreateServiceMethod().getFullMethodName(), service))
-                .hasMessageStartingWith("RESOURCE_EXHAUSTED"));
+        atOnce(12,
+                () -> assertThatThrownBy(
+                        () -> local.call(ControlGrpc.getCreateServiceMethod().getFullMethodName(), service))
+                        .hasMessageStartingWith("RESOURCE_EXHAUSTED"));
 
         assertThatThrownBy(() -> local.call(ControlGrpc.getGetTaskMethod().getFullMethodName(),
                 LargeRequests.longText(GetTaskRequest.getDescriptor(), 100_000)))
@@ -94,8 +95,10 @@ class FullManagerIT {
     @Test
     void aPageListsAllConfigsAndReadsOne() throws Exception {
         try (PageSocket page = new PageSocket(manager.viewersLogin())) {
-            assertThat(page.call("Control/ListConfigs", "{}").get("code").getAsString()).isEqualTo("RESOURCE_EXHAUSTED");
-            assertThat(page.call("Overviews/ListConfigSummaries", "{}").getAsJsonObject("message").getAsJsonArray("configs"))
+            assertThat(page.call("Control/ListConfigs", "{}").get("code").getAsString())
+                    .isEqualTo("RESOURCE_EXHAUSTED");
+            assertThat(page.call("Overviews/ListConfigSummaries", "{}").getAsJsonObject("message")
+                    .getAsJsonArray("configs"))
                     .hasSize(manager.configs())
                     .allMatch(config -> config.getAsJsonObject().get("size").getAsInt() == 1_000_000);
             assertThat(page.call("Control/ListConfigs", "{\"filters\":{\"names\":[\"config-0\"]}}").toString())
@@ -140,7 +143,8 @@ class FullManagerIT {
         assertThat(manager.sh("osmia config ls --format json | grep -c -m 3 '\"data\"'").out()).isEqualTo("3\n");
         assertThat(manager.sh("viewer 'config ls | count'").out()).isEqualTo(manager.configs() + "\n");
         assertThat(manager.sh("viewer < /dev/zero").err()).contains("the line is longer than 65536 bytes");
-        assertThat(manager.sh("viewer 'config ls" + " | count".repeat(16) + "'").err()).contains("can have 16 commands");
+        assertThat(manager.sh("viewer 'config ls" + " | count".repeat(16) + "'").err())
+                .contains("can have 16 commands");
     }
 
     @Test
@@ -148,7 +152,8 @@ class FullManagerIT {
     void aPlanAddsTenThousandNodesAndNotAMillion() throws Exception {
         // The labels of the added nodes need room in the state.
         IntStream.range(0, 25).forEach(i -> manager.run("config", "rm", "config-" + i));
-        Distribution.Result plan = manager.node.installedCli("cluster", "what-if", "--add-nodes", "10000", "--like", "full");
+        Distribution.Result plan =
+                manager.node.installedCli("cluster", "what-if", "--add-nodes", "10000", "--like", "full");
         assertThat(plan.out()).as(plan.err()).contains("The cluster would converge");
 
         String add = "{\"addNodes\":{\"count\":10000,\"likeNodeId\":\"" + manager.node.id().orElseThrow() + "\"}}";

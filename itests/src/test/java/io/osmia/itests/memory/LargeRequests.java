@@ -1,7 +1,6 @@
 package io.osmia.itests.memory;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -43,7 +42,8 @@ final class LargeRequests {
 
     /** A message with a long value in its first string. */
     static byte[] longText(Descriptor type, int length) {
-        return nested(path(type, field -> field.getType() == FieldDescriptor.Type.STRING, 0).orElse(List.of(UNKNOWN_FIELD)),
+        return nested(
+                path(type, field -> field.getType() == FieldDescriptor.Type.STRING, 0).orElse(List.of(UNKNOWN_FIELD)),
                 "x".repeat(length).getBytes(UTF_8));
     }
 
@@ -52,8 +52,9 @@ final class LargeRequests {
         for (FieldDescriptor field : type.getFields()) {
             Optional<List<Integer>> rest = field.isMapField() ? Optional.empty()
                     : wanted.test(field) ? Optional.of(List.of())
-                    : field.getType() == FieldDescriptor.Type.MESSAGE && depth < DEEPEST
-                            ? path(field.getMessageType(), wanted, depth + 1) : Optional.empty();
+                            : field.getType() == FieldDescriptor.Type.MESSAGE && depth < DEEPEST
+                                    ? path(field.getMessageType(), wanted, depth + 1)
+                                    : Optional.empty();
             if (rest.isPresent()) {
                 return Optional.of(Stream.concat(Stream.of(field.getNumber()), rest.get().stream()).toList());
             }

@@ -16,8 +16,10 @@ public final class MemoryRefusal extends StatusRuntimeException {
         super(Status.RESOURCE_EXHAUSTED.withDescription(needed <= limit
                 ? "other calls are using this node's memory for requests and answers; try again, or make fewer large calls"
                         + " at a time"
-                : "this needs at least " + Math.ceilDiv(needed, 1 << 20) + " MiB of the node's memory, and the limit for"
-                        + " this caller is " + (limit >> 20) + " MiB; send or ask for less, or set a larger OSMIA_HEAP"));
+                : "this needs at least " + Math.ceilDiv(needed, 1 << 20)
+                        + " MiB of the node's memory, and the limit for"
+                        + " this caller is " + (limit >> 20)
+                        + " MiB; send or ask for less, or set a larger OSMIA_HEAP"));
         this.temporary = needed <= limit;
     }
 

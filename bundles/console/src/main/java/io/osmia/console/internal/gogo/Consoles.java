@@ -69,7 +69,8 @@ public final class Consoles {
     public int atTerminal(ConsoleUser user, LineDisciplineTerminal terminal, InputStream keys) {
         OutputStream screen = new ScreenOutput(terminal.output(), terminal::getWidth);
         try (Console console = open(user, new TypedLines(terminal.input()), screen, screen)) {
-            Thread typing = Thread.ofVirtual().name("shell-keys").start(() -> type(console.limited(keys), terminal, console));
+            Thread typing =
+                    Thread.ofVirtual().name("shell-keys").start(() -> type(console.limited(keys), terminal, console));
             try {
                 return RemoteTerminals.interact(console, terminal, nodeName, histories.file(user.role()));
             } finally {
@@ -82,12 +83,12 @@ public final class Consoles {
         byte[] some = new byte[BUFFER_BYTES];
         try {
             try {
-for (int count = keys.read(some); count >= 0; count = keys.read(some)) {
-                terminal.processInputBytes(some, 0, count);
+                for (int count = keys.read(some); count >= 0; count = keys.read(some)) {
+                    terminal.processInputBytes(some, 0, count);
+                }
+            } catch (LineRefusal e) {
+                console.refuse(e);
             }
-} catch (LineRefusal e) {
-console.refuse(e);
-}
             console.interrupt();
             terminal.close();
         } catch (IOException e) {

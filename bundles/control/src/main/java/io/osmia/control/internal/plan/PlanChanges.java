@@ -129,7 +129,8 @@ public record PlanChanges(DryRunPlacement placement, Function<StoreAccess, NodeC
                 .setAnnotations(Annotations.newBuilder().putAllLabels(model.getSpec().getAnnotations().getLabelsMap()))
                 .build();
         for (int i = 1; i <= added.getCount(); i++) {
-            Node.Builder node = Node.newBuilder().setId(ids.next()).setSpec(spec).setDescription(model.getDescription());
+            Node.Builder node =
+                    Node.newBuilder().setId(ids.next()).setSpec(spec).setDescription(model.getDescription());
             node.getDescriptionBuilder().setHostname("new-" + i);
             node.getStatusBuilder().setState(NodeStatus.State.READY).setAddr(model.getStatus().getAddr());
             tx.create(Table.NODES, node.build());

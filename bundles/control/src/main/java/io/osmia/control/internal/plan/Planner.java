@@ -45,7 +45,8 @@ public final class Planner {
      * @throws io.osmia.control.internal.rules.RefusedException when a change is refused, or the plan is too large
      */
     public GetPlanResponse plan(View origin, Instant now, GetPlanRequest request) {
-        try (MemoryLease memory = MemoryBudget.PROCESS.lease(changes.viewer() ? MemoryShare.VIEWERS : MemoryShare.OPERATORS)) {
+        try (MemoryLease memory =
+                MemoryBudget.PROCESS.lease(changes.viewer() ? MemoryShare.VIEWERS : MemoryShare.OPERATORS)) {
             return summary(run(origin, now, request.getChangesList(), memory), request, memory);
         } catch (MemoryRefusal refusal) {
             throw new Refusal(Status.Code.RESOURCE_EXHAUSTED, "the plan is too large: " + refusal.reason()).exception();
@@ -81,7 +82,8 @@ public final class Planner {
     private NodeLoss loss(DryRun before, Node node, MemoryLease memory) {
         long held = memory.size();
         DryRun run =
-                run(before.view(), before.now(), List.of(PlanChange.newBuilder().setNodeDown(node.getId()).build()), memory);
+                run(before.view(), before.now(), List.of(PlanChange.newBuilder().setNodeDown(node.getId()).build()),
+                        memory);
         NodeLoss loss = NodeLoss.newBuilder()
                 .setNode(ObjectChanges.name(node))
                 .addAllShortServices(run.recorder().affected().stream()

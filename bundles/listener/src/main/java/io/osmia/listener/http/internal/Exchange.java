@@ -49,7 +49,7 @@ public final class Exchange implements HttpExchange {
 
     private static final int CHUNK = 32 << 10;
     private static final int PIECE = 8 << 10;
-    
+
     /** An answer is held as text, as bytes, and in the buffer of the connection. */
     private static final int ANSWER_COPIES = 3;
 
@@ -83,7 +83,8 @@ public final class Exchange implements HttpExchange {
         this.body = new RequestBody(inbound, HttpConnection.IDLE);
         this.opening = opening;
         this.bodyMemory = inbound.newLease();
-        this.answers = new CountedAnswers(inbound.newLease(), answer -> Math.min(answer.getSerializedSize(), LONGEST_LIST));
+        this.answers =
+                new CountedAnswers(inbound.newLease(), answer -> Math.min(answer.getSerializedSize(), LONGEST_LIST));
         this.keepAlive = isChunkable() && HttpUtil.isKeepAlive(request);
     }
 

@@ -131,11 +131,11 @@ final class HttpConnections {
         }
 
         @Override
-    public MemoryShare share(Peer peer) {
-        return MemoryShare.ANONYMOUS;
-    }
+        public MemoryShare share(Peer peer) {
+            return MemoryShare.ANONYMOUS;
+        }
 
-    @Override
+        @Override
         public Optional<io.grpc.Channel> openApi(Peer peer) {
             return Optional.empty();
         }

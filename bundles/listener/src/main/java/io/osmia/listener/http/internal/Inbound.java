@@ -122,7 +122,8 @@ final class Inbound extends SimpleChannelInboundHandler<Object> {
     private static long length(Part part) {
         return switch (part) {
             case Head(HttpRequest request) -> request.uri().length() + request.headers().entries().stream()
-                    .mapToLong(header -> header.getKey().length() + header.getValue().length() + ":\r\n".length()).sum();
+                    .mapToLong(header -> header.getKey().length() + header.getValue().length() + ":\r\n".length())
+                    .sum();
             case Data data -> data.bytes().length;
             default -> 0;
         };

@@ -1,7 +1,6 @@
 package io.osmia.plugins.internal.trust;
 
 import static java.util.Objects.requireNonNull;
-
 import io.osmia.roles.DurableFiles;
 import io.osmia.roles.PluginPolicy;
 import java.io.IOException;

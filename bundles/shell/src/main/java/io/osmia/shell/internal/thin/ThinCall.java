@@ -62,15 +62,16 @@ public final class ThinCall {
         PrintStream out = stream(Frame.OUTPUT, request.outputAtTerminal());
         PrintStream err = stream(Frame.ERRORS, request.errorsAtTerminal());
         try (CommandMemory memory = new CommandMemory(ClientRole.OPERATOR)) {
-Surroundings surroundings =
-                Surroundings.inNode(InputStream.nullInputStream(), out, err, request.environment(), memory.counting(manager));
-        OptionalInt code = new CommandRunner(surroundings, CommandContext.COMMAND_LINE).runIf(
-                parsed -> ShortCommands.hasNoLocalFlag(parsed) && accept(),
-                socket, request.discovered(), request.words().toArray(String[]::new));
-        out.flush();
-        err.flush();
-        return code;
-}
+            Surroundings surroundings =
+                    Surroundings.inNode(InputStream.nullInputStream(), out, err, request.environment(),
+                            memory.counting(manager));
+            OptionalInt code = new CommandRunner(surroundings, CommandContext.COMMAND_LINE).runIf(
+                    parsed -> ShortCommands.hasNoLocalFlag(parsed) && accept(),
+                    socket, request.discovered(), request.words().toArray(String[]::new));
+            out.flush();
+            err.flush();
+            return code;
+        }
     }
 
     private boolean accept() {
