@@ -54,9 +54,10 @@ final class NodeAddresses {
                 .toList();
     }
 
-    /** Absent for a worker, and an empty text for a host that is not resolved yet. */
+    /** Absent for a worker and for a wildcard address; an empty text for a host that is not resolved yet. */
     private Optional<String> advertised(String nodeId) {
         return managers.address(nodeId).map(NodeAddresses::host)
+                .filter(host -> !host.matches("[0.:]*"))
                 .map(host -> Subnet.address(host).isPresent() ? host : resolved.getOrDefault(host, ""));
     }
 
