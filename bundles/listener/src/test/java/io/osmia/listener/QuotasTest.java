@@ -1,11 +1,14 @@
 package io.osmia.listener;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.protobuf.ByteString;
 import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import io.osmia.roles.ApiUser;
 import io.osmia.roles.Credentials;
+import io.osmia.wire.ClientRole;
 import io.osmia.wire.osmia.EngineInput;
 import io.osmia.wire.osmia.EngineOutput;
 import io.osmia.wire.osmia.EnginesGrpc;
@@ -135,8 +138,15 @@ class QuotasTest extends TwoManagers {
 
     @Test
     void aClientThatReadsGetsMoreThanItsQuotaInParallel() throws Exception {
-        Channel anna = viewer("anna");
-        for (var call : Stream.generate(() -> getConfig(anna)).limit(24).toList()) {
+        // Without TLS, which on a busy machine takes longer than an answer waits.
+        Channel anna = follower.as(new ApiUser.Named("anna", ClientRole.VIEWER, "test", ""));
+        var calls = Stream.generate(() -> new ReceivedCall<>(anna, ControlGrpc.getGetConfigMethod()))
+                .limit(24)
+                .toList();
+        calls.forEach(call -> call.send(GetConfigRequest.getDefaultInstance()));
+        calls.forEach(ReceivedCall::read);
+
+        for (var call : calls) {
             assertThat(call.status().getCode()).isEqualTo(Status.Code.OK);
         }
     }

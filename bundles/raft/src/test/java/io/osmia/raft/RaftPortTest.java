@@ -3,6 +3,7 @@ package io.osmia.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+
 import io.osmia.raft.RaftConfig.Start;
 import io.osmia.raft.TestCa.TestCredentials;
 import io.osmia.transport.Handshakes;
@@ -11,7 +12,8 @@ import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
-import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
@@ -63,14 +65,15 @@ class RaftPortTest {
 
     @Test
     void connectionsThatSayNothingAreFewAndHinderNoManager() throws Exception {
-        List<Socket> silent = new ArrayList<>();
+        List<SocketChannel> silent = new ArrayList<>();
         try (TestCluster cluster = new TestCluster(directory, Fixture.LIMITS)) {
             int port = Integer.parseInt(
                     cluster.open("n1", Start.JOIN).raft.raftAddress().replaceAll(".*:", ""));
             for (int i = 0; i < Handshakes.PER_SOURCE + 300; i++) {
-                Socket socket = new Socket();
+                SocketChannel socket = SocketChannel.open();
                 socket.bind(new InetSocketAddress("127.0.0.2", 0));
                 socket.connect(new InetSocketAddress("127.0.0.1", port));
+                socket.configureBlocking(false);
                 silent.add(socket);
             }
             await().atMost(Duration.ofSeconds(8))
@@ -80,18 +83,15 @@ class RaftPortTest {
                             .hasSizeLessThanOrEqualTo(Handshakes.PER_SOURCE));
             assertThat(firstByte(context(cluster.ca.manager("m")), port, "TLSv1.3")).isEqualTo(SETTINGS);
         } finally {
-            for (Socket socket : silent) {
+            for (SocketChannel socket : silent) {
                 socket.close();
             }
         }
     }
 
-    private static boolean isOpen(Socket socket) {
+    private static boolean isOpen(SocketChannel socket) {
         try {
-            socket.setSoTimeout(1);
-            return socket.getInputStream().read() >= 0;
-        } catch (SocketTimeoutException e) {
-            return true;
+            return socket.read(ByteBuffer.allocate(1)) >= 0;
         } catch (IOException e) {
             return false;
         }
