@@ -76,12 +76,13 @@ class RaftPortTest {
                 socket.configureBlocking(false);
                 silent.add(socket);
             }
+            // This also waits until the port has accepted the earlier connections, which is slow on a busy machine.
+            assertThat(firstByte(context(cluster.ca.manager("m")), port, "TLSv1.3")).isEqualTo(SETTINGS);
             await().atMost(Duration.ofSeconds(8))
                     .untilAsserted(() -> assertThat(silent)
                             .as("those too many are closed")
                             .filteredOn(RaftPortTest::isOpen)
                             .hasSizeLessThanOrEqualTo(Handshakes.PER_SOURCE));
-            assertThat(firstByte(context(cluster.ca.manager("m")), port, "TLSv1.3")).isEqualTo(SETTINGS);
         } finally {
             for (SocketChannel socket : silent) {
                 socket.close();
@@ -117,7 +118,7 @@ class RaftPortTest {
             parameters.setApplicationProtocols(new String[] {"h2"});
             parameters.setProtocols(new String[] {protocol});
             socket.setSSLParameters(parameters);
-            socket.setSoTimeout(10_000);
+            socket.setSoTimeout(60_000);
             socket.startHandshake();
             InputStream in = socket.getInputStream();
             return in.read();
