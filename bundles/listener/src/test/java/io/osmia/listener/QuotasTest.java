@@ -1,7 +1,6 @@
 package io.osmia.listener;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import com.google.protobuf.ByteString;
 import io.grpc.Channel;
 import io.grpc.Status;

@@ -3,7 +3,6 @@ package io.osmia.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-
 import io.osmia.raft.RaftConfig.Start;
 import io.osmia.raft.TestCa.TestCredentials;
 import io.osmia.transport.Handshakes;
