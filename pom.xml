@@ -18,66 +18,62 @@
 
   <!-- Alphabetical inside each group; the groups follow the direction of the dependencies. -->
   <modules>
-    <!-- what everyone may depend on -->
-    <module>bundles/api</module>
-    <module>bundles/checks</module>
-    <module>bundles/containment</module>
     <module>bundles/lib/crypto</module>
     <module>bundles/lib/docker</module>
     <module>bundles/lib/grpc</module>
     <module>bundles/lib/okhttp</module>
     <module>bundles/lib/ratis</module>
     <module>bundles/lib/slf4j</module>
-    <module>bundles/roles</module>
-    <module>bundles/sdk/archetype</module>
-    <module>bundles/sdk/bom</module>
-    <module>bundles/sdk/tck</module>
-    <module>bundles/templates</module>
-    <module>bundles/testing/engines</module>
-    <module>bundles/text</module>
-    <module>bundles/transport</module>
-    <module>bundles/wire</module>
-    <!-- the core -->
-    <module>bundles/agent</module>
-    <module>bundles/allocator</module>
-    <module>bundles/ca</module>
-    <module>bundles/importer</module>
-    <module>bundles/karaf</module>
-    <module>bundles/listener</module>
+    <module>bundles/api</module>
+    <module>bundles/base/checks</module>
+    <module>bundles/base/containment</module>
+    <module>bundles/base/roles</module>
+    <module>bundles/base/templates</module>
+    <module>bundles/base/text</module>
+    <module>bundles/base/transport</module>
+    <module>bundles/base/wire</module>
     <module>bundles/client</module>
-    <module>bundles/control</module>
-    <module>bundles/dispatcher</module>
-    <module>bundles/metrics</module>
-    <module>bundles/drivers</module>
-    <module>bundles/autoscaler</module>
-    <module>bundles/docker-api</module>
-    <module>bundles/dashboard</module>
-    <module>bundles/network</module>
-    <module>bundles/node</module>
-    <module>bundles/orchestrator</module>
-    <module>bundles/plugins</module>
-    <module>bundles/raft</module>
-    <module>bundles/scheduler</module>
-    <module>bundles/shell</module>
-    <module>bundles/stack</module>
-    <module>bundles/console</module>
-    <module>bundles/store</module>
-    <module>bundles/volumes</module>
-    <!-- plugins: they see bundles/api alone -->
+    <module>bundles/state/ca</module>
+    <module>bundles/state/raft</module>
+    <module>bundles/state/store</module>
+    <module>bundles/manager/allocator</module>
+    <module>bundles/manager/autoscaler</module>
+    <module>bundles/manager/control</module>
+    <module>bundles/manager/dispatcher</module>
+    <module>bundles/manager/drivers</module>
+    <module>bundles/manager/orchestrator</module>
+    <module>bundles/manager/scheduler</module>
+    <module>bundles/manager/volumes</module>
+    <module>bundles/worker/agent</module>
+    <module>bundles/worker/network</module>
+    <module>bundles/runtime/embed</module>
+    <module>bundles/runtime/karaf</module>
+    <module>bundles/runtime/listener</module>
+    <module>bundles/runtime/metrics</module>
+    <module>bundles/runtime/node</module>
+    <module>bundles/runtime/plugins</module>
+    <module>bundles/fronts/console</module>
+    <module>bundles/fronts/dashboard</module>
+    <module>bundles/fronts/docker-api</module>
+    <module>bundles/fronts/importer</module>
+    <module>bundles/fronts/shell</module>
+    <module>bundles/fronts/stack</module>
     <module>executors/docker</module>
     <module>executors/podman</module>
     <module>executors/process</module>
     <module>executors/shared</module>
     <module>strategies/binpack</module>
     <module>strategies/engine</module>
-    <module>strategies/load</module>
     <module>strategies/expression</module>
+    <module>strategies/load</module>
     <module>strategies/node</module>
     <module>strategies/random</module>
     <module>strategies/spread</module>
-    <!-- last: they see all others -->
-    <module>bundles/embed</module>
+    <module>bundles/sdk/archetype</module>
+    <module>bundles/sdk/bom</module>
     <module>bundles/sdk/junit</module>
+    <module>bundles/sdk/tck</module>
+    <module>bundles/testing/engines</module>
     <module>bundles/testing/simulation</module>
     <module>distribution</module>
     <module>itests/consumer</module>
@@ -225,13 +221,13 @@
       <dependency><groupId>org.jline</groupId><artifactId>jline</artifactId><version>${jline.version}</version></dependency>
       <dependency><groupId>org.apache.sshd</groupId><artifactId>sshd-osgi</artifactId><version>${sshd.version}</version></dependency>
 
-      <!-- inside strategies/expression and bundles/docker-api -->
+      <!-- inside strategies/expression and bundles/fronts/docker-api -->
       <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>${re2j.version}</version></dependency>
-      <!-- inside bundles/stack -->
+      <!-- inside bundles/fronts/stack -->
       <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><version>${snakeyaml-engine.version}</version></dependency>
-      <!-- inside bundles/orchestrator -->
+      <!-- inside bundles/manager/orchestrator -->
 
-      <!-- inside bundles/metrics -->
+      <!-- inside bundles/runtime/metrics -->
       <dependency><groupId>org.mvnpm</groupId><artifactId>htm</artifactId><version>${htm.version}</version></dependency>
       <dependency><groupId>org.webjars.npm</groupId><artifactId>preact</artifactId><version>${preact.version}</version></dependency>
       <dependency><groupId>org.webjars.npm</groupId><artifactId>xterm</artifactId><version>${xterm.version}</version></dependency>

@@ -57,7 +57,7 @@ class VendorsRepositoryIT {
     /** The test in Karaf runs only on demand, so it would find a forgotten bundle late. */
     @Test
     void theFeatureForKarafHasTheBundlesOfTheDistribution() throws Exception {
-        String feature = Files.readString(Path.of("../bundles/karaf/src/main/feature/features.xml"));
+        String feature = Files.readString(Path.of("../bundles/runtime/karaf/src/main/feature/features.xml"));
         List<String> listed = Pattern.compile("mvn:io.osmia/([^/]+)").matcher(feature).results()
                 .map(match -> match.group(1)).toList();
 

@@ -122,7 +122,7 @@ class AllRequestsIT {
     /** The routes in the source code; a pattern is cut down to its first alternative. */
     private static Set<String> routes() throws IOException {
         Set<String> routes = new TreeSet<>();
-        try (Stream<Path> files = Files.walk(Path.of("../bundles/docker-api/src/main/java"))) {
+        try (Stream<Path> files = Files.walk(Path.of("../bundles/fronts/docker-api/src/main/java"))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 ROUTE.matcher(Files.readString(file)).results()
                         .forEach(route -> routes.add(route.group(1).replaceAll("\\(/\\.\\+\\)|\\|[^)]*|[()?+]", "")));

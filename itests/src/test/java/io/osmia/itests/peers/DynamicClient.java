@@ -69,7 +69,7 @@ record DynamicClient(ServiceDescriptor control, ManagedChannel channel) implemen
 
     /** The protoc with which this build has compiled the protocol. */
     private static Path protoc() throws IOException {
-        try (Stream<Path> files = Files.walk(Path.of("../bundles/wire/target/protobuf-maven-plugin"))) {
+        try (Stream<Path> files = Files.walk(Path.of("../bundles/base/wire/target/protobuf-maven-plugin"))) {
             return files.filter(file -> file.getFileName().toString().matches("protoc-\\p{XDigit}+\\.exe"))
                     .findFirst()
                     .orElseThrow();

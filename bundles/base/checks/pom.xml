@@ -1,0 +1,20 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.osmia</groupId>
+    <artifactId>osmia</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>osmia-checks</artifactId>
+  <name>osmia-checks</name>
+  <description>The checks of strategies and evaluators, for the test kit and for nodes that install one.</description>
+
+  <dependencies>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-api</artifactId></dependency>
+  </dependencies>
+</project>

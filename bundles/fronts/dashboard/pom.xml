@@ -1,0 +1,27 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.osmia</groupId>
+    <artifactId>osmia</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>osmia-dashboard</artifactId>
+  <name>osmia-dashboard</name>
+  <description>The cluster in a browser: pages that call the gRPC API.</description>
+
+  <dependencies>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-listener</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-roles</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-wire</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-lib-grpc</artifactId></dependency>
+    <!-- Inside this bundle, see bnd.bnd. -->
+    <dependency><groupId>org.mvnpm</groupId><artifactId>htm</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.webjars.npm</groupId><artifactId>preact</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.webjars.npm</groupId><artifactId>xterm</artifactId><scope>provided</scope></dependency>
+  </dependencies>
+</project>

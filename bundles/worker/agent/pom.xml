@@ -1,0 +1,35 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.osmia</groupId>
+    <artifactId>osmia</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>osmia-agent</artifactId>
+  <name>osmia-agent</name>
+  <description>The worker: session, task state machine, task journal.</description>
+
+  <dependencies>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-roles</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-transport</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-templates</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-wire</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-api</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-volumes</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-lib-grpc</artifactId></dependency>
+    <dependency><groupId>org.osgi</groupId><artifactId>osgi.core</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><scope>provided</scope></dependency>
+    <!-- for tests of the agent with the real dispatcher -->
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-dispatcher</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-drivers</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-store</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-client</artifactId><scope>test</scope></dependency>
+    <!-- for a storage driver -->
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-engines</artifactId><scope>test</scope></dependency>
+  </dependencies>
+</project>
