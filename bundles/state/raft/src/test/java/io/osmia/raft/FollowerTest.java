@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.raft.RaftConfig.Start;
 import io.osmia.raft.internal.check.GroupFiles;
 import io.osmia.raft.internal.disk.GroupIds;
+import io.osmia.raft.internal.disk.ReachedFile;
 import io.osmia.raft.internal.transport.RaftPortClient;
 import io.osmia.raft.internal.transport.RaftRequests;
 import io.osmia.raft.internal.transport.StalledLog;
@@ -225,6 +226,38 @@ class FollowerTest {
         store(successor.append(index + 1, index + 1).setPreviousLog(at(term, index)));
 
         assertThat(log()).containsExactly("2:" + (index + 1));
+    }
+
+    private void stopWithASnapshotBesideTheOldLog() throws Exception {
+        store(leader.append(0, 2));
+        byte[] purged = Files.readAllBytes(files.openSegment(0));
+        port.send(leader.snapshot(at(1, 9), emptyStore())
+                .setLastRaftConfigurationLogEntryProto(leader.entry(5, "d.fourth")));
+        cluster.stop(NAME);
+        port.close();
+        Files.write(files.openSegment(0), purged);
+        Files.write(files.members(), leader.entry(0).toByteArray());
+    }
+
+    /** With the members of its first entry, a founder would lead a second cluster by itself. */
+    @Test
+    void aKillRightAfterASnapshotLeavesTheMembersOfTheSnapshot() throws Exception {
+        stopWithASnapshotBesideTheOldLog();
+
+        start(Start.RECOVER);
+
+        assertThat(follower.members()).extracting(Member::nodeId).contains("fourth");
+    }
+
+    @Test
+    void aKillRightBeforeASnapshotLeavesTheMembersOfTheLog() throws Exception {
+        stopWithASnapshotBesideTheOldLog();
+        Files.delete(files.snapshot(1, 9));
+        ReachedFile.of(directory.resolve(NAME)).write(2);
+
+        start(Start.RECOVER);
+
+        assertThat(follower.members()).extracting(Member::nodeId).containsExactlyInAnyOrder("leader", "rival", NAME);
     }
 
     @Test

@@ -293,6 +293,8 @@ public final class ReplicatedMachine extends BaseStateMachine {
 
     @Override
     public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto changed) {
+        snapshots.members(
+                LogEntryProto.newBuilder().setTerm(term).setIndex(index).setConfigurationEntry(changed).build());
         ByteString self = getId().toByteString();
         boolean member = Stream.concat(changed.getPeersList().stream(), changed.getOldPeersList().stream())
                 .anyMatch(peer -> peer.getId().equals(self));

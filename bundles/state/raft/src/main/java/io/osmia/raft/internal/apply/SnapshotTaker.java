@@ -2,6 +2,8 @@ package io.osmia.raft.internal.apply;
 
 import io.osmia.raft.RaftLimits;
 import io.osmia.raft.StateException;
+import io.osmia.raft.internal.check.GroupFiles;
+import io.osmia.raft.internal.check.SnapshotMembers;
 import io.osmia.raft.internal.disk.FreeSpace;
 import io.osmia.raft.internal.seal.SealedWith;
 import io.osmia.raft.internal.seal.Sealer;
@@ -32,6 +34,7 @@ import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.ratis.io.MD5Hash;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
@@ -74,6 +77,7 @@ public final class SnapshotTaker {
     private long last;
     private long lookedAt;
     private @Nullable Thread thread;
+    private @Nullable LogEntryProto members;
 
     /*
      * Log keys that no file used at the last snapshot. Accessed by the snapshot thread, and by open() before that runs.
@@ -115,6 +119,11 @@ public final class SnapshotTaker {
         space.snapshotBytes(bytes);
     }
 
+    /** Records the members for the next snapshot. */
+    synchronized void members(LogEntryProto applied) {
+        members = applied;
+    }
+
     /** Called on the thread that applies the log, after each entry. */
     public synchronized void applied(TermIndex at) {
         SimpleStateMachineStorage into = storage;
@@ -131,7 +140,8 @@ public final class SnapshotTaker {
         last = at.getIndex();
         lookedAt = last;
         sealedWith = sealer.current();
-        thread = Thread.ofPlatform().name("raft-snapshot").daemon().start(() -> take(into, view, at, pace));
+        LogEntryProto named = members;
+        thread = Thread.ofPlatform().name("raft-snapshot").daemon().start(() -> take(into, view, named, at, pace));
     }
 
     private boolean isDue(SnapshotSettings pace, View view, long index) {
@@ -147,13 +157,18 @@ public final class SnapshotTaker {
         return Table.ALL.stream().mapToLong(view::count).sum();
     }
 
-    private void take(SimpleStateMachineStorage into, View view, TermIndex at, SnapshotSettings pace) {
+    private void take(SimpleStateMachineStorage into, View view, @Nullable LogEntryProto named, TermIndex at,
+            SnapshotSettings pace) {
         long begun = System.nanoTime();
         try {
             if (!space.roomFor(space.snapshotBytes() + space.snapshotBytes() / 4)) {
                 throw new IOException("too little space is left for it");
             }
             Path file = into.getSnapshotFile(at.getTerm(), at.getIndex()).toPath();
+            Path group = file.resolveSibling("../").normalize();
+            if (named != null) {
+                SnapshotMembers.write(new GroupFiles(group), named);
+            }
             MD5Hash digest = write(view, file);
             into.updateLatestSnapshot(
                     new SingleFileSnapshotInfo(new FileInfo(file, digest), at.getTerm(), at.getIndex()));
@@ -162,7 +177,7 @@ public final class SnapshotTaker {
             removeOlder(file, at.getIndex(), pace.oldSnapshots());
             purge.accept(Math.max(0, at.getIndex() - pace.keptEntries()));
             LOG.info("raft: snapshot at entry {}, {} bytes", at.getIndex(), Files.size(file));
-            dropKeys(file);
+            dropKeys(group);
         } catch (IOException | RuntimeException e) {
             LOG.warn("raft: no snapshot at entry {}, the log grows on: {}", at.getIndex(), e.toString());
             synchronized (this) {
@@ -181,13 +196,13 @@ public final class SnapshotTaker {
      * Drops former log keys that no file has used at two snapshots in a row. By the second one, records that were being
      * written during the key change are on disk.
      */
-    private void dropKeys(Path snapshot) {
+    private void dropKeys(Path group) {
         SortedSet<Integer> former = sealer.former();
         if (former.isEmpty()) {
             return;
         }
         try {
-            former.removeAll(new SealedWith(snapshot.resolveSibling("../").normalize()).versions());
+            former.removeAll(new SealedWith(group).versions());
         } catch (IOException | StateException e) {
             LOG.warn("raft: former log keys are kept, it cannot be told what is sealed with them: {}", e.toString());
             former.clear();

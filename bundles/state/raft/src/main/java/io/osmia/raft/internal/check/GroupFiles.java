@@ -51,6 +51,11 @@ public record GroupFiles(Path group) {
         return log().resolve("raft-meta.conf");
     }
 
+    /** The file of {@link SnapshotMembers}, in the format of {@link #members}. */
+    Path snapshotMembers() {
+        return group.resolve("snapshot-members");
+    }
+
     /** The log's segments, the oldest first. */
     public List<Path> segments() {
         return files(log(), name -> name.startsWith("log_")).stream()

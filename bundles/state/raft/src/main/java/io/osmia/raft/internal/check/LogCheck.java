@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.stream.Stream;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.protocol.TermIndex;
 
 /**
@@ -44,8 +43,9 @@ public final class LogCheck {
             return List.of();
         }
         long term = term();
-        checkConfiguration();
-        return checkSegments(segments(), new SnapshotCheck(group, sealed).run(), term);
+        TermIndex snapshot = new SnapshotCheck(group, sealed).run();
+        return Stream.concat(SnapshotMembers.check(group, snapshot.getIndex()).stream(),
+                checkSegments(segments(), snapshot, term).stream()).toList();
     }
 
     /** Index of the last entry that is in the log or in the newest snapshot, after {@link #run}; -1 when there is none. */
@@ -98,7 +98,8 @@ public final class LogCheck {
         last = behind ? snapshot.getIndex() : next - 1;
         List<Repair> replaced = all.stream()
                 .limit(behind ? all.size() : all.size() - segments.size())
-                .<Repair>map(segment -> new Repair.Replaced(segment.file()))
+                .<Repair>map(segment -> new Repair.Obsolete(segment.file(),
+                        "a snapshot has replaced this segment before a crash"))
                 .toList();
         return behind ? replaced : Stream.concat(replaced.stream(), repairs.stream()).toList();
     }
@@ -138,21 +139,6 @@ public final class LogCheck {
             values.load(in);
             return Long.parseLong(values.getProperty("term", ""));
         } catch (IOException | IllegalArgumentException e) {
-            throw new StateException(file, "is damaged: " + e.getMessage(), e);
-        }
-    }
-
-    /** Checks the file with the members, which Ratis ignores when it cannot read it. */
-    private void checkConfiguration() {
-        Path file = group.members();
-        if (!Files.exists(file)) {
-            return;
-        }
-        try (InputStream in = Files.newInputStream(file)) {
-            if (!LogEntryProto.parseFrom(in).hasConfigurationEntry()) {
-                throw new StateException(file, "is damaged: it does not hold the members");
-            }
-        } catch (IOException e) {
             throw new StateException(file, "is damaged: " + e.getMessage(), e);
         }
     }

@@ -2,10 +2,11 @@ package io.osmia.raft.internal.check;
 
 import io.osmia.roles.DurableFiles;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** The completion of a change to the log that a crash has interrupted. No acknowledged entry is lost by it. */
-public sealed interface Repair permits TornTail, Repair.Replaced, Repair.Misnamed {
+public sealed interface Repair permits TornTail, Repair.Obsolete, Repair.FormerMembers, Repair.Misnamed {
 
     Path file();
 
@@ -14,12 +15,25 @@ public sealed interface Repair permits TornTail, Repair.Replaced, Repair.Misname
 
     void apply() throws IOException;
 
-    /** A segment that the newest snapshot has replaced. Ratis would append to it, or refuse the gap behind it. */
-    record Replaced(Path file) implements Repair {
+    /** Ratis's file of members, when it is older than the newest snapshot. */
+    record FormerMembers(Path file, Path copy) implements Repair {
+        @Override
+        public String description() {
+            return "its members are older than the snapshot; they are replaced";
+        }
+
+        @Override
+        public void apply() throws IOException {
+            DurableFiles.write(file, Files.readAllBytes(copy));
+        }
+    }
+
+    /** A file that does not fit the newest snapshot. Ratis would append to such a segment, or refuse the gap behind it. */
+    record Obsolete(Path file, String reason) implements Repair {
 
         @Override
         public String description() {
-            return "a snapshot has replaced this segment before a crash; it is deleted";
+            return reason + "; it is deleted";
         }
 
         @Override

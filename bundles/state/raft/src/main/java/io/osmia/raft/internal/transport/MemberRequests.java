@@ -2,6 +2,7 @@ package io.osmia.raft.internal.transport;
 
 import io.osmia.raft.internal.apply.ReceivedSnapshots;
 import io.osmia.raft.internal.check.GroupFiles;
+import io.osmia.raft.internal.check.SnapshotMembers;
 import io.osmia.roles.DurableFiles;
 import io.osmia.roles.LogTimings;
 import java.io.IOException;
@@ -199,7 +200,9 @@ final class MemberRequests {
                 await(log, cut::isDone);
                 cut.join();
             }
-            return server.installSnapshot(withMembersAt(last, request));
+            InstallSnapshotRequestProto whole = withMembersAt(last, request);
+            SnapshotMembers.write(files(member), whole.getLastRaftConfigurationLogEntryProto());
+            return server.installSnapshot(whole);
         }
     }
 
