@@ -1,10 +1,10 @@
 package io.osmia.orchestrator;
 
-import io.osmia.orchestrator.internal.ConstraintEnforcer;
-import io.osmia.orchestrator.internal.GlobalOrchestrator;
-import io.osmia.orchestrator.internal.JobOrchestrator;
-import io.osmia.orchestrator.internal.ReplicatedOrchestrator;
-import io.osmia.orchestrator.internal.RestartSupervisor;
+import io.osmia.orchestrator.internal.enforcer.ConstraintEnforcer;
+import io.osmia.orchestrator.internal.service.GlobalOrchestrator;
+import io.osmia.orchestrator.internal.service.JobOrchestrator;
+import io.osmia.orchestrator.internal.service.ReplicatedOrchestrator;
+import io.osmia.orchestrator.internal.start.RestartSupervisor;
 import io.osmia.roles.Ids;
 import io.osmia.scheduler.PlacementRules;
 import io.osmia.store.loop.Reconciler;

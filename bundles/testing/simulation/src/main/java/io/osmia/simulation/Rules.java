@@ -1,7 +1,7 @@
 package io.osmia.simulation;
 
 import io.osmia.orchestrator.JobIteration;
-import io.osmia.orchestrator.internal.RestartSupervisor;
+import io.osmia.orchestrator.internal.start.RestartSupervisor;
 import io.osmia.scheduler.PlacementRules.Match;
 import io.osmia.store.By;
 import io.osmia.store.Change;

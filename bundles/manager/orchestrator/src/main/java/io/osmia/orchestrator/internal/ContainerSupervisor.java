@@ -1,5 +1,7 @@
 package io.osmia.orchestrator.internal;
 
+import io.osmia.orchestrator.internal.task.DeadlineQueue;
+import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.roles.Ids;
 import io.osmia.store.By;
 import io.osmia.store.Change;

@@ -1,5 +1,8 @@
 package io.osmia.orchestrator.internal;
 
+import io.osmia.orchestrator.internal.service.JobOrchestrator;
+import io.osmia.orchestrator.internal.service.JobTimer;
+import io.osmia.orchestrator.internal.start.RestartSupervisor;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Ids;
 import io.osmia.roles.Leadership;

@@ -1,5 +1,6 @@
 package io.osmia.orchestrator.internal;
 
+import io.osmia.orchestrator.internal.reaper.TaskReaper;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Leadership;
 import io.osmia.store.Store;

@@ -1,5 +1,7 @@
 package io.osmia.orchestrator.internal;
 
+import io.osmia.orchestrator.internal.service.ReplicatedOrchestrator;
+import io.osmia.orchestrator.internal.start.RestartSupervisor;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Ids;
 import io.osmia.roles.Leadership;

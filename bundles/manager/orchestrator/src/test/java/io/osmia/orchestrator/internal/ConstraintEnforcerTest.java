@@ -2,6 +2,8 @@ package io.osmia.orchestrator.internal;
 
 import static io.osmia.orchestrator.internal.Scene.constraints;
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.orchestrator.internal.enforcer.ConstraintEnforcer;
+import io.osmia.orchestrator.internal.task.TaskEdits;
 import io.osmia.store.Table;
 import io.osmia.wire.swarmkit.DiscreteGenericResource;
 import io.osmia.wire.swarmkit.GenericResource;

@@ -5,6 +5,8 @@ import static io.osmia.orchestrator.internal.Scene.image;
 import static io.osmia.orchestrator.internal.Scene.replicas;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.orchestrator.DirtyCheck;
+import io.osmia.orchestrator.internal.task.SlotKey;
+import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.scheduler.PlacementRules.Match;
 import io.osmia.store.By;
 import io.osmia.store.Table;

@@ -5,6 +5,7 @@ import static io.osmia.orchestrator.internal.Scene.image;
 import static io.osmia.orchestrator.internal.Scene.policy;
 import static io.osmia.orchestrator.internal.Scene.restart;
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.orchestrator.internal.service.GlobalOrchestrator;
 import io.osmia.wire.swarmkit.NodeSpec;
 import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.RestartPolicy.RestartCondition;

@@ -3,6 +3,11 @@ package io.osmia.orchestrator.internal;
 import static io.osmia.orchestrator.internal.Scene.image;
 import static io.osmia.orchestrator.internal.Scene.replicas;
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.orchestrator.internal.service.ReplicatedDiff;
+import io.osmia.orchestrator.internal.service.ReplicatedOrchestrator;
+import io.osmia.orchestrator.internal.start.RestartHistory;
+import io.osmia.orchestrator.internal.start.RestartRules;
+import io.osmia.orchestrator.internal.task.TaskDiff;
 import io.osmia.store.Subscription;
 import io.osmia.store.View;
 import io.osmia.store.loop.Reactor;
@@ -230,16 +235,16 @@ class ReplicatedOrchestratorTest {
 
     @Test
     void aGreedyServiceDoesNotHoldUpTheOthers() {
-        scene.service("greedy", 2L * Plan.AT_ONCE + 1);
+        scene.service("greedy", 2L * TaskDiff.AT_ONCE + 1);
         scene.service("modest", 1);
         Reactor orchestrator = orchestrator();
         orchestrator.start(scene.sim.store().view(), scene.sim.now());
         orchestrator.tick(scene.sim.now());
         assertThat(scene.live("service-modest")).hasSize(1);
-        assertThat(scene.live("service-greedy")).hasSize(Plan.AT_ONCE);
+        assertThat(scene.live("service-greedy")).hasSize(TaskDiff.AT_ONCE);
         assertThat(orchestrator.deadline()).isBeforeOrEqualTo(scene.sim.now());
         tick(orchestrator, 2);
-        assertThat(scene.live("service-greedy")).hasSize(2 * Plan.AT_ONCE + 1);
+        assertThat(scene.live("service-greedy")).hasSize(2 * TaskDiff.AT_ONCE + 1);
         // one more pass, since the service's tasks may have changed meanwhile
         tick(orchestrator, 1);
         assertThat(orchestrator.deadline()).isNull();
@@ -247,22 +252,22 @@ class ReplicatedOrchestratorTest {
 
     @Test
     void aGreedyServiceIsShrunkAndRemovedByStepsToo() throws InterruptedException {
-        String greedy = scene.service("greedy", 3L * Plan.AT_ONCE);
+        String greedy = scene.service("greedy", 3L * TaskDiff.AT_ONCE);
         Reactor orchestrator = orchestrator();
         orchestrator.start(scene.sim.store().view(), scene.sim.now());
         tick(orchestrator, 3);
-        assertThat(scene.live(greedy)).hasSize(3 * Plan.AT_ONCE);
+        assertThat(scene.live(greedy)).hasSize(3 * TaskDiff.AT_ONCE);
         Subscription commits = scene.sim.store().subscribe("test", 10);
 
-        scene.update(greedy, replicas(Plan.AT_ONCE + 1));
+        scene.update(greedy, replicas(TaskDiff.AT_ONCE + 1));
         hand(commits, orchestrator);
         tick(orchestrator, 1);
-        assertThat(scene.live(greedy)).hasSize(2 * Plan.AT_ONCE);
+        assertThat(scene.live(greedy)).hasSize(2 * TaskDiff.AT_ONCE);
         tick(orchestrator, 1);
-        assertThat(scene.live(greedy)).hasSize(Plan.AT_ONCE + 1);
+        assertThat(scene.live(greedy)).hasSize(TaskDiff.AT_ONCE + 1);
         // removed tasks that never ran are deleted too
         tick(orchestrator, 3);
-        assertThat(scene.tasks(greedy)).hasSize(Plan.AT_ONCE + 1);
+        assertThat(scene.tasks(greedy)).hasSize(TaskDiff.AT_ONCE + 1);
         assertThat(orchestrator.deadline()).isNull();
 
         Subscription removal = scene.sim.store().subscribe("test", 10);
@@ -298,7 +303,7 @@ class ReplicatedOrchestratorTest {
     void aServiceOfAFormerBuildThatAsksForMoreThanTheLimitGetsNoMore() {
         String web = scene.service("web", 50);
         View view = scene.sim.store().view();
-        Plan plan = ReplicatedPlan.of(view, scene.get(web), new RestartRules(new RestartHistory()), 20);
+        TaskDiff plan = ReplicatedDiff.of(view, scene.get(web), new RestartRules(new RestartHistory()), 20);
 
         assertThat(plan.create()).hasSize(20);
     }

@@ -2,6 +2,11 @@ package io.osmia.orchestrator.internal;
 
 import io.osmia.orchestrator.JobIteration;
 import io.osmia.orchestrator.Revision;
+import io.osmia.orchestrator.internal.reaper.TaskReaper;
+import io.osmia.orchestrator.internal.service.GlobalOrchestrator;
+import io.osmia.orchestrator.internal.service.JobOrchestrator;
+import io.osmia.orchestrator.internal.service.ReplicatedOrchestrator;
+import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.scheduler.PlacementRules.Match;
 import io.osmia.store.By;
 import io.osmia.store.Table;

@@ -1,5 +1,9 @@
 package io.osmia.orchestrator.internal;
 
+import io.osmia.orchestrator.internal.enforcer.ConstraintEnforcer;
+import io.osmia.orchestrator.internal.reaper.TaskReaper;
+import io.osmia.orchestrator.internal.service.GlobalOrchestrator;
+import io.osmia.orchestrator.internal.service.ReplicatedOrchestrator;
 import io.osmia.store.Commit;
 import io.osmia.store.View;
 import io.osmia.store.loop.Reactor;

@@ -1,0 +1,139 @@
+package io.osmia.orchestrator.internal.enforcer;
+
+import io.osmia.orchestrator.DirtyCheck;
+import io.osmia.orchestrator.internal.task.PlacementCheck;
+import io.osmia.orchestrator.internal.task.TaskEdits;
+import io.osmia.orchestrator.internal.task.TaskStates;
+import io.osmia.scheduler.PlacementRules.Match;
+import io.osmia.store.By;
+import io.osmia.store.Change;
+import io.osmia.store.Commit;
+import io.osmia.store.Table;
+import io.osmia.store.View;
+import io.osmia.store.loop.Edit;
+import io.osmia.store.loop.Reconciler;
+import io.osmia.store.loop.Result;
+import io.osmia.wire.ContainerTasks;
+import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.NodeSpec;
+import io.osmia.wire.swarmkit.Placement;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Rejects the tasks of a changed node if it no longer satisfies their constraints or reservations (rule 3.9). Changed
+ * constraints of a service are left to the updater: otherwise a constraint that no node meets would end, at the next
+ * change of any node, the tasks that the update has not reached.
+ */
+public final class ConstraintEnforcer implements Reconciler {
+
+    private final PlacementCheck placement;
+    private final DirtyCheck dirtyCheck;
+    /**
+     * The state of each changed node before its change, or its current state after a start. The entry of a paused or
+     * drained node is kept until the node is active.
+     */
+    private final SortedMap<String, Node> nodes = new TreeMap<>();
+    /** Ids of the nodes whose tasks have to be checked. */
+    private final SortedSet<String> changed = new TreeSet<>();
+
+    public ConstraintEnforcer(PlacementCheck placement) {
+        this.placement = placement;
+        this.dirtyCheck = new DirtyCheck(this::meets);
+    }
+
+    @Override
+    public Set<Table<?>> tables() {
+        return Set.of(Table.NODES, Table.SERVICES, Table.TASKS);
+    }
+
+    @Override
+    public void start(View view, Instant now) {
+        nodes.clear();
+        view.find(Table.NODES, By.ALL).forEach(n -> nodes.put(n.getId(), n));
+        changed.clear();
+        changed.addAll(nodes.keySet());
+    }
+
+    @Override
+    public void commit(Commit commit, Instant now) {
+        for (Change<?> change : commit.changes()) {
+            if (change.object() instanceof Node node && change.kind() != Change.Kind.CREATE) {
+                nodes.putIfAbsent(node.getId(), change.former() instanceof Node former ? former : node);
+                changed.add(node.getId());
+            }
+        }
+    }
+
+    @Override
+    public Result decide(View view, Instant now) {
+        List<Edit> edits = new ArrayList<>();
+        for (String id : changed) {
+            Node node = view.get(Table.NODES, id);
+            if (node == null || node.getSpec().getAvailability() == NodeSpec.Availability.ACTIVE) {
+                Node former = nodes.remove(id);
+                if (node != null && former != null) {
+                    enforce(view, node, former, edits);
+                }
+            }
+        }
+        changed.clear();
+        return Result.of(edits);
+    }
+
+    private void enforce(View view, Node node, Node former, List<Edit> edits) {
+        RemainingResources remaining = new RemainingResources(node);
+        for (Task task : view.find(Table.TASKS, By.node(node.getId()))) {
+            if (!holdsResources(task)) {
+                continue;
+            }
+            if (ContainerTasks.is(task)) {
+                continue; // a container stays on its node, because its files are there
+            }
+            if (!suits(view, task, node, former) || !remaining.take(task)) {
+                edits.add(new TaskEdits.Reject(task.getId()));
+            }
+            if (remaining.exhausted()) {
+                return;
+            }
+        }
+    }
+
+    /** Whether the task holds resources of its node. A global task that is still PENDING there does not. */
+    private static boolean holdsResources(Task task) {
+        int desired = task.getDesiredState().getNumber();
+        return desired >= TaskState.ASSIGNED_VALUE
+                && desired <= TaskState.COMPLETE_VALUE
+                && TaskStates.observed(task) >= TaskState.ASSIGNED_VALUE
+                && TaskStates.observed(task) < TaskState.COMPLETE_VALUE;
+    }
+
+    private boolean suits(View view, Task task, Node node, Node former) {
+        Placement own = task.getSpec().getPlacement();
+        Service service = view.get(Table.SERVICES, task.getServiceId());
+        if (service == null) {
+            return meets(own, node);
+        }
+        return meets(service.getSpec().getTask().getPlacement(), node)
+                || (meets(own, node) && dirtyCheck.dirty(service, task, former));
+    }
+
+    private boolean meets(Placement wanted, Node node) {
+        return wanted.getConstraintsCount() == 0 || placement.check(wanted, node) != Match.NO;
+    }
+
+    @Override
+    public @Nullable Instant deadline() {
+        return changed.isEmpty() ? null : Instant.EPOCH;
+    }
+}

@@ -1,0 +1,104 @@
+package io.osmia.orchestrator.internal.service;
+
+import io.osmia.orchestrator.internal.start.RestartRules;
+import io.osmia.orchestrator.internal.task.PlacementCheck;
+import io.osmia.orchestrator.internal.task.Slot;
+import io.osmia.orchestrator.internal.task.SlotKey;
+import io.osmia.orchestrator.internal.task.SlotTasks;
+import io.osmia.orchestrator.internal.task.TaskDiff;
+import io.osmia.orchestrator.internal.task.TaskStates;
+import io.osmia.scheduler.PlacementRules.Match;
+import io.osmia.store.By;
+import io.osmia.store.Table;
+import io.osmia.store.View;
+import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.Task;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
+
+/** The diff for one task of a global service on each eligible node (rules 3.2.2, 3.2.3). */
+final class GlobalDiff {
+
+    private final View view;
+    private final Service service;
+    private final RestartRules rules;
+    private final PlacementCheck placement;
+    private final List<SlotKey> create = new ArrayList<>();
+    private final List<String> shutDown = new ArrayList<>();
+    private final List<Slot> keep = new ArrayList<>();
+
+    private GlobalDiff(View view, Service service, RestartRules rules, PlacementCheck placement) {
+        this.view = view;
+        this.service = service;
+        this.rules = rules;
+        this.placement = placement;
+    }
+
+    static TaskDiff of(View view, Service service, RestartRules rules, PlacementCheck placement) {
+        GlobalDiff diff = new GlobalDiff(view, service, rules, placement);
+        diff.lookAtAll();
+        return diff.diff();
+    }
+
+    /**
+     * The diff for a single node that has changed and may run tasks.
+     *
+     * @param there the tasks of the service on the node, including ended ones
+     */
+    static TaskDiff of(
+            View view, Service service, RestartRules rules, PlacementCheck placement, Node node, List<Task> there) {
+        GlobalDiff diff = new GlobalDiff(view, service, rules, placement);
+        diff.lookAt(node, there);
+        return diff.diff();
+    }
+
+    /** Whether a task of the service may start on the node. */
+    static boolean mayHave(@Nullable Node node, Service service, PlacementCheck placement) {
+        return node != null
+                && !TaskStates.invalid(node)
+                && !TaskStates.paused(node)
+                && placement.check(service.getSpec().getTask().getPlacement(), node) == Match.YES;
+    }
+
+    private TaskDiff diff() {
+        return new TaskDiff(create, shutDown, List.of(), List.of(), keep);
+    }
+
+    private void lookAtAll() {
+        SortedMap<SlotKey, List<Task>> byNode = SlotTasks.of(view, service);
+        for (Node node : view.find(Table.NODES, By.ALL)) {
+            if (!TaskStates.invalid(node)) {
+                SlotKey key = SlotKey.on(service.getId(), node.getId());
+                List<Task> there = byNode.getOrDefault(key, List.of());
+                byNode.remove(key);
+                lookAt(node, there);
+            }
+        }
+        byNode.values().forEach(elsewhere -> elsewhere.stream()
+                .filter(TaskStates::runnable)
+                .forEach(this::shutDown));
+    }
+
+    private void lookAt(Node node, List<Task> there) {
+        SlotKey key = SlotKey.on(service.getId(), node.getId());
+        Optional<Slot> slot = rules.updatable(key, there, service);
+        Match match = placement.check(service.getSpec().getTask().getPlacement(), node);
+        if (match == Match.NO) {
+            slot.ifPresent(s -> s.tasks().forEach(this::shutDown));
+        } else if (match == Match.YES && slot.isPresent()) {
+            keep.add(slot.get());
+        } else if (match == Match.YES && !TaskStates.paused(node)) {
+            create.add(key);
+        }
+    }
+
+    private void shutDown(Task task) {
+        if (TaskStates.runnable(task)) {
+            shutDown.add(task.getId());
+        }
+    }
+}

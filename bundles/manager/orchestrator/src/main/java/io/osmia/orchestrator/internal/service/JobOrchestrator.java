@@ -1,0 +1,160 @@
+package io.osmia.orchestrator.internal.service;
+
+import io.osmia.orchestrator.JobIteration;
+import io.osmia.orchestrator.internal.task.Jobs;
+import io.osmia.orchestrator.internal.task.PlacementCheck;
+import io.osmia.orchestrator.internal.task.TaskDiff;
+import io.osmia.orchestrator.internal.task.TaskEdits;
+import io.osmia.orchestrator.internal.task.TaskStates;
+import io.osmia.orchestrator.periodic.PeriodicJob;
+import io.osmia.roles.Ids;
+import io.osmia.store.By;
+import io.osmia.store.Change;
+import io.osmia.store.Commit;
+import io.osmia.store.ServiceRecords;
+import io.osmia.store.Table;
+import io.osmia.store.Tx;
+import io.osmia.store.View;
+import io.osmia.store.loop.Edit;
+import io.osmia.store.loop.Result;
+import io.osmia.wire.Rejections;
+import io.osmia.wire.ScheduleLabels;
+import io.osmia.wire.osmia.JobRun;
+import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.Resource;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.ServiceSpec;
+import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Runs the tasks of jobs until each has completed once (rule 3.3). */
+public final class JobOrchestrator extends ServiceOrchestrator {
+
+    /** Collected by {@link #diff} during one decision. */
+    private final List<EndRun> endedRuns = new ArrayList<>();
+
+    public JobOrchestrator(Ids ids, PlacementCheck placement, Duration oldTaskTimeout) {
+        super(ids, placement, oldTaskTimeout);
+    }
+
+    @Override
+    boolean owns(ServiceSpec spec) {
+        return JobIteration.isJob(spec);
+    }
+
+    @Override
+    TaskDiff diff(View view, Service service) {
+        JobDiff diff = JobDiff.of(view, service, restarts.rules(), placement);
+        if (ScheduleLabels.isPeriodic(service.getSpec())) {
+            long iteration = service.getJobStatus().getJobIteration().getIndex();
+            diff.result().ifPresent(result -> endedRuns.add(new EndRun(service.getId(), iteration, result)));
+        }
+        return diff.diff();
+    }
+
+    @Override
+    public Set<Table<?>> tables() {
+        return Set.of(Table.CLUSTERS, Table.NODES, Table.SERVICES, Table.TASKS, Table.RESOURCES);
+    }
+
+    /** The start of a run and its end at the time limit change no spec. */
+    @Override
+    public void commit(Commit commit, Instant now) {
+        super.commit(commit, now);
+        for (Change<?> change : commit.changes()) {
+            if (change.object() instanceof Resource resource) {
+                ServiceRecords.JOB_RUNS.serviceId(resource).ifPresent(this::mark);
+            } else if (change.object() instanceof Service job && change.former() instanceof Service former
+                    && !job.getJobStatus().equals(former.getJobStatus())) {
+                mark(job.getId());
+            }
+        }
+    }
+
+    @Override
+    public Result decide(View view, Instant now) {
+        endedRuns.clear();
+        Result result = super.decide(view, now);
+        return new Result(Stream.<Edit>concat(result.edits().stream(), endedRuns.stream()).toList(), result.more());
+    }
+
+    /** Reconciles the job again, since the ended task may have held up a new one. */
+    @Override
+    void leftoverEnded(String serviceId) {
+        mark(serviceId);
+    }
+
+    @Override
+    List<Edit> nodeChanged(View view, String nodeId, Instant now) {
+        Node node = view.get(Table.NODES, nodeId);
+        List<Task> there = view.find(Table.TASKS, By.node(nodeId)).stream()
+                .filter(task -> known.contains(task.getServiceId()))
+                .toList();
+        if (node != null && !TaskStates.invalid(node)) {
+            return reconcile(view, node, there, now);
+        }
+        List<Edit> edits = new ArrayList<>();
+        for (Task task : there) {
+            Service service = view.get(Table.SERVICES, task.getServiceId());
+            if (node == null && service != null && service.getSpec().hasGlobalJob()) {
+                edits.add(new TaskEdits.Delete(task.getId()));
+            } else if (!Rejections.isOver(task)) {
+                mark(task);
+                mark(task.getServiceId());
+            }
+        }
+        return edits;
+    }
+
+    private List<Edit> reconcile(View view, Node node, List<Task> there, Instant now) {
+        List<Edit> edits = new ArrayList<>();
+        for (String id : known) {
+            Service service = view.get(Table.SERVICES, id);
+            if (service != null && service.getSpec().hasGlobalJob()) {
+                List<Task> own =
+                        there.stream().filter(task -> task.getServiceId().equals(id)).toList();
+                TaskDiff diff = JobDiff.of(view, service, restarts.rules(), placement, node, own);
+                edits.addAll(edits(view, service, diff, now));
+                if (ScheduleLabels.isPeriodic(service.getSpec()) && PeriodicJob.isRunning(view, service)) {
+                    mark(id); // the run may have waited for this node alone
+                }
+            }
+        }
+        return edits;
+    }
+
+    @Override
+    List<Edit> taskEnded(View view, Service service, Task task, Instant now) {
+        if (!owns(service.getSpec())) {
+            return List.of();
+        }
+        if (task.getStatus().getState() == TaskState.COMPLETE || !Jobs.current(service, task)) {
+            mark(service.getId());
+            return List.of();
+        }
+        boolean stays = service.getSpec().hasReplicatedJob()
+                || GlobalDiff.mayHave(view.get(Table.NODES, task.getNodeId()), service, placement);
+        return stays && PeriodicJob.isRunning(view, service)
+                ? restarts.restart(view, service, task, now)
+                : List.of(new TaskEdits.Desire(task.getId(), TaskState.SHUTDOWN));
+    }
+
+    private record EndRun(String serviceId, long iteration, JobRun.Result result) implements Edit {
+
+        @Override
+        public void apply(Tx tx) {
+            PeriodicJob.of(tx, serviceId).ifPresent(job -> job.end(iteration, result));
+        }
+
+        @Override
+        public String describe() {
+            return "end of run " + iteration + " of job " + serviceId;
+        }
+    }
+}

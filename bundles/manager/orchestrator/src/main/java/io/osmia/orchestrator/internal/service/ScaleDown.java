@@ -1,0 +1,36 @@
+package io.osmia.orchestrator.internal.service;
+
+import io.osmia.orchestrator.internal.task.Slot;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Which slots stay when a service shrinks (rule 3.1.4). */
+final class ScaleDown {
+
+    private static final int UNPLACED = Integer.MAX_VALUE;
+
+    private record Ranked(Slot slot, int index) {}
+
+    private ScaleDown() {}
+
+    /**
+     * Sorts the slots, those to keep first. The slots on each node are ranked, running ones and lower slot numbers
+     * first, and the highest ranks are removed first. Slots without exactly one task on a node are removed before all
+     * others.
+     */
+    static List<Slot> order(List<Slot> slots) {
+        List<Slot> walk = new ArrayList<>(slots);
+        walk.sort(Comparator.comparing((Slot s) -> !s.running()).thenComparing(Slot::key));
+        SortedMap<String, Integer> seen = new TreeMap<>();
+        List<Ranked> ranked = new ArrayList<>();
+        for (Slot slot : walk) {
+            int index = slot.node().isEmpty() ? UNPLACED : seen.merge(slot.node(), 1, Integer::sum);
+            ranked.add(new Ranked(slot, index));
+        }
+        ranked.sort(Comparator.comparingInt(Ranked::index));
+        return ranked.stream().map(Ranked::slot).toList();
+    }
+}

@@ -1,0 +1,92 @@
+package io.osmia.orchestrator.internal.start;
+
+import io.osmia.orchestrator.internal.task.DeadlineQueue;
+import io.osmia.orchestrator.internal.task.TaskStates;
+import io.osmia.store.By;
+import io.osmia.store.Change;
+import io.osmia.store.Table;
+import io.osmia.store.View;
+import io.osmia.wire.NodeLossPolicy;
+import io.osmia.wire.Rejections;
+import io.osmia.wire.Times;
+import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.Task;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Decides how long the tasks on DOWN nodes stay in their slots (rule 3.13). */
+public final class LostNodes {
+
+    /** By the id of a DOWN node, since when it is DOWN. */
+    private final SortedMap<String, Instant> since = new TreeMap<>();
+
+    /** By the id of a kept task, the end of its time. */
+    private final DeadlineQueue deadlines = new DeadlineQueue();
+
+    public void start(View view, Instant now) {
+        since.clear();
+        deadlines.clear();
+        view.find(Table.NODES, By.ALL).stream().filter(TaskStates::down).forEach(node -> since(node, now));
+    }
+
+    /** The store has no time of the loss, so a new leader counts from the node's last change, which is not earlier. */
+    private Instant since(Node node, Instant now) {
+        Instant changed = Times.of(node.getMeta().getUpdatedAt());
+        return since.computeIfAbsent(node.getId(), id -> changed.isAfter(now) ? now : changed);
+    }
+
+    /** Follows a change of a node, and returns whether the node was DOWN and no longer is. */
+    public boolean returns(Change.Kind kind, Node node, Instant now) {
+        if (kind != Change.Kind.REMOVE && TaskStates.down(node)) {
+            since.putIfAbsent(node.getId(), now);
+            return false;
+        }
+        return since.remove(node.getId()) != null;
+    }
+
+    public Set<String> ids() {
+        return since.keySet();
+    }
+
+    /** Whether the task is on a DOWN node and its slot still waits for that node. Sets the task's deadline if so. */
+    public boolean keeps(View view, @Nullable Task task, Instant now) {
+        if (task == null
+                || !Rejections.isOnNode(task)
+                || !(view.get(Table.NODES, task.getNodeId()) instanceof Node node)
+                || !TaskStates.down(node)
+                || TaskStates.drained(node)
+                || !(view.get(Table.SERVICES, task.getServiceId()) instanceof Service service)) {
+            return false;
+        }
+        Instant lost = since(node, now); // the start of a plan lists no nodes
+        NodeLossPolicy policy = NodeLossPolicy.of(service.getSpec());
+        if (policy.replacesAtOnce() || Duration.between(lost, now).compareTo(policy.patience()) >= 0) {
+            return false;
+        }
+        if (!policy.equals(NodeLossPolicy.KEEP)) {
+            deadlines.set(task.getId(), lost.plus(policy.patience()));
+        }
+        return true;
+    }
+
+    /** Removes and returns the tasks whose time has ended. */
+    public List<Task> takeExpired(View view, Instant now) {
+        List<Task> expired = new ArrayList<>();
+        for (String id = deadlines.takeDue(now); id != null; id = deadlines.takeDue(now)) {
+            Optional.ofNullable(view.get(Table.TASKS, id)).ifPresent(expired::add);
+        }
+        return expired;
+    }
+
+    public @Nullable Instant deadline() {
+        return deadlines.first();
+    }
+}

@@ -1,0 +1,109 @@
+package io.osmia.orchestrator.internal.start;
+
+import io.osmia.orchestrator.internal.task.Jobs;
+import io.osmia.orchestrator.internal.task.SlotTasks;
+import io.osmia.orchestrator.internal.task.TaskStates;
+import io.osmia.store.By;
+import io.osmia.store.Table;
+import io.osmia.store.View;
+import io.osmia.wire.RolloutLabels;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * Holds new tasks back until the dependencies of their service run (rule 3.12). A held task has the desired state NEW
+ * and the reason as its error, so a new leader finds it in the store.
+ */
+public final class StartOrder {
+
+    /** By the id of a waiting service, the name of the service that it waits for. */
+    private final SortedMap<String, String> waiting = new TreeMap<>();
+
+    private final Consumer<String> review;
+
+    /** @param review gets the id of a waiting service when its dependency may have begun to run */
+    public StartOrder(Consumer<String> review) {
+        this.review = review;
+    }
+
+    /** Why the service has to wait; empty if it need not. A waiting service is reviewed when that may have changed. */
+    public Optional<String> reason(View view, Service service) {
+        for (String name : RolloutLabels.dependencies(service.getSpec())) {
+            List<Service> found = view.find(Table.SERVICES, By.name(name));
+            Optional<String> lack = found.isEmpty() ? Optional.of("does not exist") : lack(view, found.getFirst());
+            if (lack.isPresent()) {
+                waiting.put(service.getId(), name);
+                return Optional.of("waiting for service " + name + ", which " + lack.get());
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<String> lack(View view, Service dependency) {
+        if (Jobs.is(dependency)) {
+            return completed(view, dependency) ? Optional.empty() : Optional.of("has not completed");
+        }
+        boolean runs = view.find(Table.TASKS, By.service(dependency.getId())).stream()
+                .anyMatch(task -> TaskStates.serves(view, task));
+        return runs ? Optional.empty() : Optional.of("has no running task");
+    }
+
+    /** A global job has completed when it has on one node, and on each other available node that got a task. */
+    private static boolean completed(View view, Service job) {
+        long complete = 0;
+        boolean open = false;
+        for (List<Task> slot : SlotTasks.of(view, job).values()) {
+            List<Task> run = slot.stream().filter(task -> Jobs.current(job, task)).toList();
+            if (run.stream().anyMatch(task -> task.getStatus().getState() == TaskState.COMPLETE)) {
+                complete++;
+            } else {
+                open |= run.stream().anyMatch(task -> !TaskStates.onInvalidNode(view, task));
+            }
+        }
+        return job.getSpec().hasGlobalJob()
+                ? complete > 0 && !open
+                : complete >= job.getSpec().getReplicatedJob().getTotalCompletions();
+    }
+
+    /** Registers the service of a task that a former leader has held. */
+    public void adopt(Task task) {
+        if (RolloutLabels.isHeld(task)) {
+            waiting.put(task.getServiceId(), "");
+        }
+    }
+
+    /** The held tasks of a service. The service no longer counts as waiting, until {@link #reason} has one again. */
+    List<Task> takeHeld(View view, String serviceId) {
+        return waiting.remove(serviceId) == null
+                ? List.of()
+                : view.find(Table.TASKS, By.service(serviceId)).stream().filter(RolloutLabels::isHeld).toList();
+    }
+
+    /** Called after the service with this name, or one of its tasks, has changed. */
+    public void touched(String name) {
+        waiting.forEach((id, dependency) -> {
+            if (dependency.equalsIgnoreCase(name)) {
+                review.accept(id);
+            }
+        });
+    }
+
+    /** The tasks of a node that has returned count as running again. */
+    public void nodeReturned() {
+        waiting.keySet().forEach(review);
+    }
+
+    public void forget(String serviceId) {
+        waiting.remove(serviceId);
+    }
+
+    public void clear() {
+        waiting.clear();
+    }
+}

@@ -1,0 +1,79 @@
+package io.osmia.orchestrator.internal.start;
+
+import static io.osmia.store.ServiceRecords.STAGED_UPDATE;
+import io.osmia.orchestrator.Staging;
+import io.osmia.orchestrator.internal.task.Jobs;
+import io.osmia.orchestrator.internal.task.NewTaskSpecs;
+import io.osmia.orchestrator.internal.task.SlotCheck;
+import io.osmia.orchestrator.internal.task.SlotKey;
+import io.osmia.orchestrator.internal.task.SlotTasks;
+import io.osmia.orchestrator.internal.task.TaskEdits;
+import io.osmia.orchestrator.internal.task.TaskFactory;
+import io.osmia.orchestrator.internal.task.TaskStates;
+import io.osmia.store.View;
+import io.osmia.store.loop.Edit;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Creates the tasks of empty slots, and decides when they start. */
+public record TaskStarts(TaskFactory tasks, SlotCheck check, DelayedStarts delayed, StartOrder order) {
+
+    /** Creates a task for each slot. The tasks are held while a dependency of the service does not run. */
+    public List<Task> create(View view, Service service, List<SlotKey> keys, Instant now) {
+        Service version = NewTaskSpecs.forNew(service);
+        Optional<String> reason = keys.isEmpty() ? Optional.empty() : order.reason(view, version);
+        return keys.stream()
+                .map(key -> reason.isPresent() ? held(view, version, key, reason.get()) : free(view, version, key, now))
+                .toList();
+    }
+
+    private Task held(View view, Service service, SlotKey key, String reason) {
+        Task.Builder task = tasks.make(view, service, key, TaskState.NEW).toBuilder();
+        task.getStatusBuilder().setErr(reason);
+        return task.build();
+    }
+
+    /**
+     * The task starts at once, or after the former tasks of its slot have stopped: these may still run after a short
+     * loss of their node, or when a service was scaled down and up again.
+     */
+    private Task free(View view, Service service, SlotKey key, Instant now) {
+        List<Task> stopping = SlotTasks.alive(view, key);
+        if (stopping.isEmpty()) {
+            return tasks.make(view, service, key, Jobs.goal(service));
+        }
+        Task task = tasks.make(view, service, key, TaskState.READY);
+        delayed.add(task, stopping, Duration.ZERO, now);
+        return task;
+    }
+
+    /** The edits that release the held tasks of a service, or renew their reason. Outdated ones never start. */
+    public List<Edit> review(View view, Service service, Instant now) {
+        List<Task> held = order.takeHeld(view, service.getId());
+        Service version = NewTaskSpecs.forNew(service);
+        String reason = held.isEmpty() ? "" : order.reason(view, version).orElse("");
+        // A staged update keeps tasks of two specs, and discards the others itself.
+        boolean staged = !held.isEmpty() && Staging.hasTwoSets(STAGED_UPDATE.get(view, service.getId()));
+        List<Edit> edits = new ArrayList<>();
+        for (Task task : held) {
+            if (Jobs.is(service) ? !Jobs.current(service, task) : !staged && check.dirty(view, version, task)) {
+                edits.add(new TaskEdits.Delete(task.getId()));
+            } else if (!reason.equals(task.getStatus().getErr()) || reason.isEmpty()) {
+                edits.add(new TaskEdits.Hold(task.getId(), reason));
+                if (reason.isEmpty()) {
+                    List<Task> olds = SlotTasks.tasks(view, SlotKey.of(service, task)).stream()
+                            .filter(old -> TaskStates.stopping(view, old))
+                            .toList();
+                    delayed.add(task, olds, Duration.ZERO, now);
+                }
+            }
+        }
+        return edits;
+    }
+}

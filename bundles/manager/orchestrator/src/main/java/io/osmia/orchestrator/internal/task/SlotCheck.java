@@ -1,0 +1,41 @@
+package io.osmia.orchestrator.internal.task;
+
+import io.osmia.orchestrator.DirtyCheck;
+import io.osmia.store.Table;
+import io.osmia.store.View;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** The dirty check for a whole slot (rule 3.5). */
+public final class SlotCheck {
+
+    private final DirtyCheck check;
+
+    public SlotCheck(DirtyCheck check) {
+        this.check = check;
+    }
+
+    public boolean dirty(View view, Service service, Slot slot) {
+        return slot.tasks().size() > 1
+                || slot.tasks().stream().anyMatch(t -> dirty(view, service, t));
+    }
+
+    public boolean dirty(View view, Service service, Task task) {
+        return check.dirtyOn(service, task, () -> view.get(Table.NODES, task.getNodeId()));
+    }
+
+    /** An up-to-date task of the slot, preferably a running one, else one with the desired state RUNNING. */
+    public Optional<Task> clean(View view, Service service, Slot slot) {
+        List<Task> clean = slot.tasks().stream()
+                .filter(t -> TaskStates.runnable(t) && !dirty(view, service, t))
+                .toList();
+        return clean.stream()
+                .filter(t -> TaskStates.desires(t, TaskState.RUNNING))
+                .min(Comparator.comparing(t -> t.getStatus().getState() != TaskState.RUNNING))
+                .or(() -> clean.stream().findFirst());
+    }
+}

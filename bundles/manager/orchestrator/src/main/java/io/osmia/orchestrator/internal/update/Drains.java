@@ -1,0 +1,156 @@
+package io.osmia.orchestrator.internal.update;
+
+import io.osmia.orchestrator.internal.start.RestartRules;
+import io.osmia.orchestrator.internal.task.NewTaskSpecs;
+import io.osmia.orchestrator.internal.task.SlotCheck;
+import io.osmia.orchestrator.internal.task.SlotKey;
+import io.osmia.orchestrator.internal.task.SlotTasks;
+import io.osmia.orchestrator.internal.task.TaskDiff;
+import io.osmia.orchestrator.internal.task.TaskEdits;
+import io.osmia.orchestrator.internal.task.TaskFactory;
+import io.osmia.orchestrator.internal.task.TaskSet;
+import io.osmia.orchestrator.internal.task.TaskStates;
+import io.osmia.store.Table;
+import io.osmia.store.View;
+import io.osmia.store.loop.Edit;
+import io.osmia.wire.MinRunning;
+import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * Moves running tasks away from drained nodes, the replacement first (rule 3.14). The state of a move is in the store:
+ * its slot has a leaving task, and a second task once it has begun.
+ */
+public final class Drains {
+
+    private final SlotCheck check;
+    private final TaskFactory tasks;
+    private final NewTaskSpecs versions;
+    private final RestartRules rules;
+
+    /** Ids of the services that have leaving tasks. */
+    private final SortedSet<String> active = new TreeSet<>();
+
+    private final SortedSet<String> due = new TreeSet<>();
+
+    public Drains(SlotCheck check, TaskFactory tasks, RestartRules rules) {
+        this.check = check;
+        this.tasks = tasks;
+        this.versions = new NewTaskSpecs(check);
+        this.rules = rules;
+    }
+
+    /** Whether the task runs on a drained node, and goes on until its replacement runs. */
+    public boolean leaves(View view, Service service, Task task) {
+        return view.get(Table.NODES, task.getNodeId()) instanceof Node node
+                && TaskStates.drained(node)
+                && TaskStates.serves(view, task)
+                && MinRunning.of(service.getSpec()).isPresent()
+                && rules.wants(service, task);
+    }
+
+    public void begin(String serviceId) {
+        active.add(serviceId);
+        due.add(serviceId);
+    }
+
+    /** Called after the service or one of its tasks has changed. */
+    public void touched(String serviceId) {
+        if (active.contains(serviceId)) {
+            due.add(serviceId);
+        }
+    }
+
+    public void nodeTouched() {
+        due.addAll(active);
+    }
+
+    /** Ids of the services for which {@link #advance} is due; the caller empties the set. */
+    public SortedSet<String> due() {
+        return due;
+    }
+
+    /** The edits for all steps of the service's moves that are possible now. */
+    public List<Edit> advance(View view, String serviceId) {
+        active.remove(serviceId);
+        return view.get(Table.SERVICES, serviceId) instanceof Service service
+                ? TaskSet.all(view, service).stream().flatMap(set -> move(set.view(), set.service()).stream()).toList()
+                : List.of();
+    }
+
+    private List<Edit> move(View view, Service service) {
+        List<Edit> edits = new ArrayList<>();
+        List<Task> waiting = new ArrayList<>();
+        Collection<List<Task>> slots = SlotTasks.of(view, service).values();
+        long spare = slots.stream().filter(slot -> slot.stream().anyMatch(t -> TaskStates.serves(view, t))).count()
+                - MinRunning.of(service.getSpec()).orElse(0);
+        long moving = 0;
+        for (List<Task> slot : slots) {
+            List<Task> leaving = slot.stream()
+                    .filter(task -> leaves(view, service, task))
+                    .sorted(TaskStates.BY_CREATION)
+                    .toList();
+            if (leaving.isEmpty()) {
+                continue;
+            }
+            active.add(service.getId());
+            Task old = leaving.getFirst();
+            Task next = slot.stream()
+                    .filter(task -> TaskStates.runnable(task) && !task.getId().equals(old.getId()))
+                    .max(TaskStates.BY_CREATION)
+                    .orElse(null);
+            if (next == null) {
+                if (!isGivenUp(view, service, slot, old)) {
+                    waiting.add(old);
+                }
+            } else if (TaskStates.serves(view, next) || (hasNoNode(next) && spare-- > 0)) {
+                edits.add(new TaskEdits.Retire(List.of(old.getId()), next));
+            } else {
+                moving++;
+                renew(view, service, next).ifPresent(edits::add);
+            }
+        }
+        long parallelism = UpdateRules.of(service).parallelism();
+        waiting.stream()
+                .limit(Math.clamp(parallelism <= 0 ? TaskDiff.AT_ONCE : parallelism - moving, 0, TaskDiff.AT_ONCE))
+                .forEach(old -> edits.add(new TaskEdits.Create(replacement(view, service, old))));
+        return edits;
+    }
+
+    private static boolean hasNoNode(Task task) {
+        return task.getStatus().getState() == TaskState.PENDING && !task.getStatus().getErr().isEmpty();
+    }
+
+    /** Whether a replacement has failed and the restart policy allows no further attempt with that spec. */
+    private boolean isGivenUp(View view, Service service, List<Task> slot, Task old) {
+        Task last = slot.stream().max(TaskStates.BY_CREATION).orElse(old);
+        return TaskStates.endedByItself(last)
+                && !rules.wants(service, last)
+                && !check.dirty(view, versions.inPlaceOf(view, service, old), last);
+    }
+
+    /** Replaces an outdated replacement, since updates skip its slot and the new spec may be the one that can run. */
+    private Optional<Edit> renew(View view, Service service, Task next) {
+        return TaskStates.observed(next) < TaskState.RUNNING_VALUE
+                && check.dirty(view, versions.inPlaceOf(view, service, next), next)
+                        ? Optional.of(new TaskEdits.Replace(List.of(next.getId()), replacement(view, service, next)))
+                        : Optional.empty();
+    }
+
+    private Task replacement(View view, Service service, Task old) {
+        return tasks.make(view, versions.inPlaceOf(view, service, old), SlotKey.of(old), TaskState.RUNNING);
+    }
+
+    public void clear() {
+        active.clear();
+        due.clear();
+    }
+}

@@ -1,0 +1,399 @@
+package io.osmia.orchestrator.internal.update;
+
+import io.osmia.orchestrator.Revision;
+import io.osmia.orchestrator.internal.start.RestartSupervisor;
+import io.osmia.orchestrator.internal.task.Slot;
+import io.osmia.orchestrator.internal.task.SlotCheck;
+import io.osmia.orchestrator.internal.task.SlotKey;
+import io.osmia.orchestrator.internal.task.SlotTasks;
+import io.osmia.orchestrator.internal.task.TaskEdits;
+import io.osmia.orchestrator.internal.task.TaskFactory;
+import io.osmia.orchestrator.internal.task.TaskStates;
+import io.osmia.store.Table;
+import io.osmia.store.View;
+import io.osmia.store.loop.Edit;
+import io.osmia.wire.Rebalance;
+import io.osmia.wire.Rejections;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The running update of one service (rules 3.6.5 to 3.6.7). It replaces the outdated slots in order, as many at a time
+ * as the parallelism allows, and checks each slot again just before. It continues after changes of the service that do
+ * not affect the tasks.
+ */
+final class RollingUpdate {
+
+    /**
+     * A slot that is being updated.
+     *
+     * @param task id of its new task
+     * @param since start of the update delay; null while the new task does not run yet
+     */
+    private record SlotProgress(String task, @Nullable Instant since) {}
+
+    private static final Comparator<Task> BY_SPEC =
+            Comparator.comparingLong((Task task) -> task.getSpecVersion().getIndex()).thenComparing(Task::getId);
+
+    private final SlotCheck check;
+    private final TaskFactory tasks;
+    private final RestartSupervisor restarts;
+    private final UpdateHolds holds;
+    private final UpdateFailures failures;
+    private final NavigableSet<SlotKey> waiting = new TreeSet<>();
+
+    /**
+     * Waiting slots without a running task. They are updated first, so that no working slot is stopped while they are
+     * down.
+     */
+    private final NavigableSet<SlotKey> idle = new TreeSet<>();
+
+    /**
+     * Waiting slots with several tasks, left by an abandoned start-first update. This update has to stop their older
+     * tasks.
+     */
+    private final NavigableSet<SlotKey> doubled = new TreeSet<>();
+
+    private final SortedMap<SlotKey, SlotProgress> busy = new TreeMap<>();
+
+    private Service service;
+    private UpdateRules rules;
+    private @Nullable Instant watchedSince;
+    private boolean reviewed;
+    private boolean over;
+
+    RollingUpdate(
+            Service service,
+            Collection<Slot> dirty,
+            SlotCheck check,
+            TaskFactory tasks,
+            RestartSupervisor restarts,
+            UpdateHolds holds) {
+        this.holds = holds;
+        this.service = service;
+        this.rules = UpdateRules.of(service);
+        this.check = check;
+        this.tasks = tasks;
+        this.restarts = restarts;
+        this.failures = new UpdateFailures();
+        add(dirty);
+    }
+
+    private void add(Collection<Slot> dirty) {
+        for (Slot slot : dirty) {
+            SlotKey key = slot.key();
+            if (!busy.containsKey(key) && waiting.add(key)) {
+                if (slot.tasks().stream().noneMatch(RollingUpdate::runs)) {
+                    idle.add(key);
+                }
+                if (slot.tasks().size() > 1) {
+                    doubled.add(key);
+                }
+                failures.expect();
+                watchedSince = null;
+            }
+        }
+    }
+
+    /**
+     * Takes over the slots in progress of the update that this one replaces, unless they are outdated again. Otherwise
+     * a second update could take more slots down at a time than the parallelism allows.
+     */
+    void inherit(View view, RollingUpdate former) {
+        former.busy.forEach((key, work) -> {
+            // A slot that is being moved is not among the waiting ones even if it is outdated.
+            boolean moved = wanted(view, key).stream().anyMatch(task -> holds.drains().leaves(view, service, task));
+            if (work.since() == null && !waiting.contains(key) && !moved) {
+                busy.put(key, work);
+                failures.watch(work.task());
+            }
+        });
+    }
+
+    /**
+     * Counts slots as in progress if their new task does not run yet and its update no longer exists: that of a former
+     * leader, or a paused one. Such slots may have any number, since idle slots are updated first.
+     */
+    void adopt(View view, Collection<Slot> slots) {
+        for (Slot slot : slots) {
+            Task clean = check.clean(view, service, slot).orElse(null);
+            if (clean != null && !waiting.contains(slot.key()) && !runs(clean) && replaces(view, slot.key(), clean)) {
+                busy.put(slot.key(), new SlotProgress(clean.getId(), null));
+                failures.watch(clean.getId());
+            }
+        }
+    }
+
+    /** Whether the task's slot also has an outdated task, which a newly created slot does not. */
+    private boolean replaces(View view, SlotKey key, Task task) {
+        return others(SlotTasks.tasks(view, key), task).stream().anyMatch(t -> check.dirty(view, service, t));
+    }
+
+    /**
+     * Continues the update of a former leader. The last slots before the first outdated one, up to the parallelism,
+     * count as in progress, so that their delay and monitoring continue. Earlier slots count as updated.
+     */
+    void resume(View view, Collection<Slot> slots, Instant now) {
+        List<Slot> done = slots.stream()
+                .filter(slot -> waiting.isEmpty() || slot.key().compareTo(waiting.first()) < 0)
+                .filter(slot -> !busy.containsKey(slot.key()))
+                .sorted(Comparator.comparing(Slot::key).reversed())
+                .toList();
+        for (Slot slot : done) {
+            Optional<Task> clean = check.clean(view, service, slot);
+            if (clean.isPresent()) {
+                failures.expect();
+            }
+            if (clean.isPresent() && belowParallelism()) {
+                Task task = clean.get();
+                Instant since = task.getStatus().getState() == TaskState.RUNNING ? runningSince(task, now) : null;
+                busy.put(slot.key(), new SlotProgress(task.getId(), since));
+                failures.watch(task.getId(), since);
+            }
+        }
+    }
+
+    /** When the task began to run, but not later than now: the clock of the former leader may have been ahead. */
+    private static Instant runningSince(Task task, Instant now) {
+        Instant reported = TaskStates.reported(task);
+        return reported.isAfter(now) ? now : reported;
+    }
+
+    /**
+     * Whether this update can continue for the newer service: it has the same tasks, and is a rollback if this is one.
+     */
+    boolean continues(Service newer) {
+        return Revision.sameTasks(service.getSpec(), newer.getSpec())
+                && Rebalance.isUnderWay(service) == Rebalance.isUnderWay(newer)
+                && rules.rollback() == UpdateRules.of(newer).rollback();
+    }
+
+    /** Continues with the newer service, and adds the slots that have become outdated. */
+    void follow(Service newer, Collection<Slot> dirty) {
+        service = newer;
+        rules = UpdateRules.of(newer);
+        add(dirty);
+    }
+
+    /** Checks a changed task of the service for a failure. */
+    void observe(Task task, Instant now) {
+        failures.observe(task, rules, now);
+    }
+
+    boolean over() {
+        return over;
+    }
+
+    /**
+     * Whether to search once more for outdated slots after all known ones are done: nodes may have changed, or a new
+     * task may have failed beside its old one. True only once, so that a task that always fails cannot prolong the
+     * update for ever.
+     */
+    boolean asksForReview() {
+        boolean asks = watchedSince != null && !reviewed;
+        reviewed |= asks;
+        return asks;
+    }
+
+    /** Returns the edits for all steps of the update that are possible now. */
+    List<Edit> advance(View view, Instant now) {
+        List<Edit> edits = new ArrayList<>();
+        List<SlotKey> inWork = List.copyOf(busy.keySet());
+        inWork.forEach(key -> busy.computeIfPresent(key, (k, work) -> advanceSlot(view, k, work, now, edits)));
+        doubled.removeIf(key -> !waiting.contains(key) || isSingle(view, key, edits));
+        if (failures.tooMany(rules)) {
+            over = true;
+            SlotTasks.of(view, service).values().forEach(tasks -> leaveToOld(view, tasks, edits));
+            edits.add(UpdateReport.failed(service, rules, failures.last()));
+            return edits;
+        }
+        boolean held = belowParallelism() && !waiting.isEmpty() && holds.waits(view, service, edits);
+        while (!held && belowParallelism() && !waiting.isEmpty()) {
+            while (!idle.isEmpty() && wanted(view, idle.first()).stream().anyMatch(RollingUpdate::runs)) {
+                idle.removeFirst(); // the slot has a running task by now, and loses its priority
+            }
+            SlotKey next = idle.isEmpty() ? waiting.first() : idle.removeFirst();
+            waiting.remove(next);
+            take(view, next, now, edits);
+        }
+        if (busy.isEmpty() && !held) {
+            watch(now, edits);
+        }
+        return edits;
+    }
+
+    /**
+     * Stops the slot's tasks that are older than its newest running task. Returns false while a still newer task has
+     * yet to run.
+     */
+    private static boolean isSingle(View view, SlotKey key, List<Edit> edits) {
+        List<Task> tasks = wanted(view, key);
+        Task newest = tasks.stream().filter(RollingUpdate::runs).max(BY_SPEC).orElse(null);
+        if (newest == null) {
+            return tasks.size() < 2;
+        }
+        List<Task> older = tasks.stream().filter(t -> BY_SPEC.compare(t, newest) < 0).toList();
+        if (!older.isEmpty()) {
+            edits.add(new TaskEdits.Retire(ids(older), newest));
+        }
+        return older.size() + 1 >= tasks.size();
+    }
+
+    /** Whether another slot may be updated now. The parallelism is unsigned, and 0 means no limit. */
+    private boolean belowParallelism() {
+        return rules.parallelism() == 0 || Long.compareUnsigned(busy.size(), rules.parallelism()) < 0;
+    }
+
+    /** When {@link #advance} is due by time alone; null if the update only waits for changes of tasks. */
+    @Nullable
+    Instant deadline() {
+        if (watchedSince != null) {
+            return watchedSince.plus(rules.watch());
+        }
+        return busy.values().stream()
+                .map(SlotProgress::since)
+                .flatMap(Stream::ofNullable)
+                .min(Instant::compareTo)
+                .map(since -> since.plus(rules.delay()))
+                .orElse(null);
+    }
+
+    /** Advances a slot in progress, and returns its new state; null when the slot is done. */
+    private @Nullable SlotProgress advanceSlot(View view, SlotKey key, SlotProgress work, Instant now,
+            List<Edit> edits) {
+        SlotProgress left = work.since() == null ? await(view, key, work, now, edits) : work;
+        return left.since() != null && !now.isBefore(left.since().plus(rules.delay())) ? null : left;
+    }
+
+    private SlotProgress await(View view, SlotKey key, SlotProgress work, Instant now, List<Edit> edits) {
+        Task task = view.get(Table.TASKS, work.task());
+        if (task != null) {
+            failures.observe(task, rules, now);
+        }
+        if (task != null && TaskStates.observed(task) < TaskState.RUNNING_VALUE) {
+            return TaskStates.runnable(task) ? work : awaitSuccessor(view, key, work, now);
+        }
+        if (task != null && Rejections.byManager(task)) {
+            return awaitSuccessor(view, key, work, now);
+        }
+        // a task that is being moved from its node already has a successor, which must not be stopped
+        if (task != null && runs(task) && TaskStates.runnable(task)) {
+            List<Task> others = others(wanted(view, key), task);
+            if (!others.isEmpty()) {
+                edits.add(new TaskEdits.Retire(ids(others), task));
+            }
+        }
+        return new SlotProgress(work.task(), now);
+    }
+
+    private static boolean runs(Task task) {
+        return task.getStatus().getState() == TaskState.RUNNING;
+    }
+
+    private static List<Task> wanted(View view, SlotKey key) {
+        return SlotTasks.tasks(view, key).stream().filter(TaskStates::runnable).toList();
+    }
+
+    private static List<Task> others(List<Task> tasks, Task task) {
+        return tasks.stream().filter(t -> !t.getId().equals(task.getId())).toList();
+    }
+
+    private static List<String> ids(List<Task> tasks) {
+        return tasks.stream().map(Task::getId).toList();
+    }
+
+    /** After a failure of the update, stops the slot's new tasks that do not run yet, if an old task still runs. */
+    private void leaveToOld(View view, List<Task> slot, List<Edit> edits) {
+        List<Task> tasks = slot.stream().filter(TaskStates::runnable).toList();
+        if (tasks.stream().anyMatch(t -> runs(t) && check.dirty(view, service, t))) {
+            tasks.stream()
+                    .filter(t -> !runs(t) && !check.dirty(view, service, t))
+                    .forEach(t -> edits.add(new TaskEdits.Desire(t.getId(), TaskState.SHUTDOWN)));
+        }
+    }
+
+    /**
+     * Waits for the replacement of a new task that lost its node before it ran. The replacement is monitored for
+     * failure too.
+     */
+    private SlotProgress awaitSuccessor(View view, SlotKey key, SlotProgress work, Instant now) {
+        return wanted(view, key).stream()
+                .filter(t -> !check.dirty(view, service, t))
+                .max(TaskStates.BY_TIME)
+                .map(t -> {
+                    failures.watch(t.getId());
+                    return new SlotProgress(t.getId(), null);
+                })
+                .orElseGet(() -> new SlotProgress(work.task(), now));
+    }
+
+    private void take(View view, SlotKey key, Instant now, List<Edit> edits) {
+        Slot slot = restarts.rules().updatable(key, SlotTasks.tasks(view, key), service)
+                .orElse(null);
+        if (slot == null || holds.skips(view, service, slot, now)) {
+            return;
+        }
+        if (!check.dirty(view, service, slot)) {
+            adopt(view, List.of(slot));
+            return;
+        }
+        Optional<Task> clean = check.clean(view, service, slot);
+        SlotProgress work =
+                clean.map(task -> keep(view, slot, task, now, edits)).orElseGet(() -> replace(view, slot, now, edits));
+        failures.watch(work.task());
+        busy.put(key, work);
+    }
+
+    /** Updates a slot that already has an up-to-date task beside outdated ones. */
+    private SlotProgress keep(View view, Slot slot, Task clean, Instant now, List<Edit> edits) {
+        boolean waits = !TaskStates.desires(clean, TaskState.RUNNING);
+        if (!rules.startFirst()) {
+            edits.add(new TaskEdits.Retire(ids(others(slot.tasks(), clean)), clean));
+            if (waits) {
+                restarts.starts().add(clean, others(SlotTasks.alive(view, slot.key()), clean), Duration.ZERO, now);
+            }
+        } else if (waits && !restarts.starts().contains(clean.getId())) {
+            restarts.starts().add(clean, List.of(), Duration.ZERO, now);
+        }
+        return new SlotProgress(clean.getId(), null);
+    }
+
+    private SlotProgress replace(View view, Slot slot, Instant now, List<Edit> edits) {
+        Task task = tasks.make(view, service, slot.key(), TaskState.READY);
+        if (rules.startFirst()) {
+            // A task of an intermediate version that does not run yet is stopped; it would be a third task in the slot.
+            List<Task> unstarted = slot.tasks().stream().filter(t -> !runs(t)).toList();
+            edits.add(unstarted.isEmpty() ? new TaskEdits.Create(task) : new TaskEdits.Replace(ids(unstarted), task));
+            restarts.starts().add(task, List.of(), Duration.ZERO, now);
+        } else {
+            edits.add(new TaskEdits.Replace(ids(slot.tasks()), task));
+            restarts.starts().add(task, SlotTasks.alive(view, slot.key()), Duration.ZERO, now);
+        }
+        return new SlotProgress(task.getId(), null);
+    }
+
+    /** Completes the update when the monitor period after the last slot has passed. */
+    private void watch(Instant now, List<Edit> edits) {
+        if (watchedSince == null) {
+            watchedSince = now;
+        }
+        if (!now.isBefore(watchedSince.plus(rules.watch()))) {
+            over = true;
+            edits.add(UpdateReport.completed(service, rules.rollback()));
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package io.osmia.orchestrator.internal.update;
+
+import io.osmia.orchestrator.SpecHistory;
+import io.osmia.orchestrator.Staging;
+import io.osmia.store.Table;
+import io.osmia.store.Tx;
+import io.osmia.store.loop.Edit;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.ServiceSpec;
+import io.osmia.wire.swarmkit.UpdateStatus;
+import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The changes that an update makes to its service. Each is skipped if the service has got another spec meanwhile. */
+public final class UpdateEdits {
+
+    private static final Logger LOG = LoggerFactory.getLogger(UpdateEdits.class);
+
+    private UpdateEdits() {}
+
+    /** Writes the update status. Only UPDATING is written to a service without a status. */
+    record Progress(String serviceId, ServiceSpec spec, UpdateStatus status) implements Edit {
+        @Override
+        public void apply(Tx tx) {
+            Service service = tx.get(Table.SERVICES, serviceId);
+            if (service == null || !service.getSpec().equals(spec)) {
+                return;
+            }
+            // rules 3.6.3, 3.6.7: an existing status is not reset to UPDATING, and a cleared one is not completed
+            boolean begins = status.getState() == UpdateState.UPDATING;
+            if (begins != service.hasUpdateStatus()) {
+                UpdateStatus merged = service.getUpdateStatus().toBuilder()
+                        .mergeFrom(UpdateReport.at(tx.now(), status))
+                        .build();
+                tx.update(Table.SERVICES, service.toBuilder().setUpdateStatus(merged).build());
+            }
+        }
+
+        @Override
+        public String describe() {
+            return "update status " + status.getState() + " of service " + serviceId;
+        }
+    }
+
+    /** Sets the message of an update that is under way. */
+    public record Explain(String serviceId, String message) implements Edit {
+        @Override
+        public void apply(Tx tx) {
+            Service service = tx.get(Table.SERVICES, serviceId);
+            if (service != null
+                    && service.getUpdateStatus().getState() == UpdateState.UPDATING
+                    && !service.getUpdateStatus().getMessage().equals(message)) {
+                Service.Builder explained = service.toBuilder();
+                explained.getUpdateStatusBuilder().setMessage(message);
+                tx.update(Table.SERVICES, explained.build());
+            }
+        }
+
+        @Override
+        public String describe() {
+            return "update message of service " + serviceId;
+        }
+    }
+
+    /** Puts the previous spec back (rule 3.6.6). */
+    record RollBack(String serviceId, ServiceSpec spec, UpdateStatus status) implements Edit {
+        @Override
+        public void apply(Tx tx) {
+            Service service = tx.get(Table.SERVICES, serviceId);
+            if (service == null || !service.getSpec().equals(spec)) {
+                return;
+            }
+            if (!service.hasPreviousSpec()) {
+                LOG.error("service {}: no previous spec to roll back to", serviceId);
+                return;
+            }
+            Service.Builder former = service.toBuilder()
+                    .setSpec(service.getPreviousSpec())
+                    .clearPreviousSpec()
+                    .clearSpecVersion()
+                    .clearPreviousSpecVersion()
+                    .setUpdateStatus(UpdateReport.at(tx.now(), status));
+            if (service.hasPreviousSpecVersion()) {
+                former.setSpecVersion(service.getPreviousSpecVersion());
+            }
+            tx.update(Table.SERVICES, former.build());
+            Staging.rolledBack(tx, serviceId);
+            SpecHistory.add(tx, service, former.getSpec(), "automatic rollback");
+        }
+
+        @Override
+        public String describe() {
+            return "rollback of service " + serviceId;
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package io.osmia.orchestrator.internal.update;
+
+import com.google.protobuf.Timestamp;
+import io.osmia.store.loop.Edit;
+import io.osmia.wire.Rebalance;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.UpdateConfig;
+import io.osmia.wire.swarmkit.UpdateStatus;
+import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
+
+/** Builds the edits of a service's update status (rules 3.6.3, 3.6.6, 3.6.7). */
+public final class UpdateReport {
+
+    static final String IN_PROGRESS = "update in progress";
+
+    private UpdateReport() {}
+
+    public static Edit begun(Service service) {
+        return progress(service, status(UpdateState.UPDATING, IN_PROGRESS));
+    }
+
+    static Edit completed(Service service, boolean rollback) {
+        UpdateStatus.Builder status = rollback
+                ? status(UpdateState.ROLLBACK_COMPLETED, "rollback completed")
+                : status(UpdateState.COMPLETED,
+                        Rebalance.isUnderWay(service) ? Rebalance.COMPLETED : "update completed");
+        return progress(service, status);
+    }
+
+    /** Pauses or rolls back a failed update. A failed rollback is paused, never rolled back itself. */
+    public static Edit failed(Service service, UpdateRules rules, String task) {
+        String reason = " due to failure or early termination of task " + task;
+        if (Rebalance.isUnderWay(service)) {
+            // The spec is not at fault, and a paused update would give new slots the previous spec (rule 3.17.3).
+            return progress(service, status(UpdateState.COMPLETED, Rebalance.STOPPED + reason));
+        }
+        boolean rollBack = rules.action() == UpdateConfig.FailureAction.ROLLBACK;
+        if (rollBack && !rules.rollback()) {
+            UpdateStatus status = status(UpdateState.ROLLBACK_STARTED, "update rolled back" + reason)
+                    .build();
+            return new UpdateEdits.RollBack(service.getId(), service.getSpec(), status);
+        }
+        UpdateState state = rules.rollback() ? UpdateState.ROLLBACK_PAUSED : UpdateState.PAUSED;
+        return progress(service, status(state, (rollBack ? "rollback paused" : "update paused") + reason));
+    }
+
+    /** The status with {@code now} as its start or completion time, depending on its state. */
+    static UpdateStatus at(Timestamp now, UpdateStatus status) {
+        return switch (status.getState()) {
+            case UPDATING, ROLLBACK_STARTED -> status.toBuilder().setStartedAt(now).build();
+            case COMPLETED, ROLLBACK_COMPLETED -> status.toBuilder().setCompletedAt(now).build();
+            case UNKNOWN, PAUSED, ROLLBACK_PAUSED, UNRECOGNIZED -> status;
+        };
+    }
+
+    private static UpdateStatus.Builder status(UpdateState state, String message) {
+        return UpdateStatus.newBuilder().setState(state).setMessage(message);
+    }
+
+    private static Edit progress(Service service, UpdateStatus.Builder status) {
+        return new UpdateEdits.Progress(service.getId(), service.getSpec(), status.build());
+    }
+}

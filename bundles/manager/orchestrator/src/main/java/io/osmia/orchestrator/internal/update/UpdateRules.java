@@ -1,0 +1,70 @@
+package io.osmia.orchestrator.internal.update;
+
+import io.osmia.wire.HostPorts;
+import io.osmia.wire.MinRunning;
+import io.osmia.wire.Rebalance;
+import io.osmia.wire.ServiceDefaults;
+import io.osmia.wire.Times;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.UpdateConfig;
+import io.osmia.wire.swarmkit.UpdateStatus;
+import java.time.Duration;
+
+/**
+ * The effective update or rollback settings of a service (rules 3.6.4, 12.7).
+ *
+ * @param rollback whether this is a rollback
+ * @param parallelism slots at a time; 0 for all
+ * @param delay pause after an updated slot, before the next one takes its place
+ * @param action what to do when too many new tasks fail
+ * @param monitor the configured monitor period; see {@link #watch} for the effective one
+ * @param maxFailureRatio tolerated share of failed slots
+ * @param startFirst whether the new task runs before the old one is stopped
+ */
+public record UpdateRules(
+        boolean rollback,
+        long parallelism,
+        Duration delay,
+        UpdateConfig.FailureAction action,
+        Duration monitor,
+        float maxFailureRatio,
+        boolean startFirst) {
+
+    private static final UpdateConfig DEFAULT =
+            UpdateConfig.newBuilder().setParallelism(1).build();
+
+    public static UpdateRules of(Service service) {
+        boolean rollback = service.getUpdateStatus().getState() == UpdateStatus.UpdateState.ROLLBACK_STARTED;
+        UpdateConfig config = config(service, rollback);
+        return new UpdateRules(
+                rollback,
+                config.getParallelism(),
+                Times.of(config.getDelay()),
+                config.getFailureAction(),
+                config.hasMonitor() ? Times.of(config.getMonitor()) : ServiceDefaults.MONITOR,
+                config.getMaxFailureRatio(),
+                (config.getOrder() == UpdateConfig.UpdateOrder.START_FIRST && !sharesHostPort(service))
+                        || (Rebalance.isUnderWay(service) && MinRunning.of(service.getSpec()).isPresent()));
+    }
+
+    /** Whether old and new task need the same host port on the same node, which rules out start-first. */
+    private static boolean sharesHostPort(Service service) {
+        return service.getSpec().hasGlobal()
+                && !HostPorts.of(service.getSpec().getEndpoint()).isEmpty();
+    }
+
+    private static UpdateConfig config(Service service, boolean rollback) {
+        if (rollback) {
+            return service.getSpec().hasRollback() ? service.getSpec().getRollback() : DEFAULT;
+        }
+        return service.getSpec().hasUpdate() ? service.getSpec().getUpdate() : DEFAULT;
+    }
+
+    /**
+     * The effective monitor period of a new task, and of the update after its last slot (rules 3.6.6, 3.6.7). It is
+     * longer than the delay, so that a task that ends during the delay counts as a failure.
+     */
+    Duration watch() {
+        return delay.compareTo(monitor) >= 0 ? delay.plusSeconds(1) : monitor;
+    }
+}
