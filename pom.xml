@@ -29,6 +29,7 @@
     <module>bundles/base/containment</module>
     <module>bundles/base/roles</module>
     <module>bundles/base/templates</module>
+    <module>bundles/base/settings</module>
     <module>bundles/base/text</module>
     <module>bundles/base/transport</module>
     <module>bundles/base/wire</module>

@@ -73,6 +73,7 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-plugins</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-raft</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-roles</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-settings</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-scheduler</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-shell</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-stack</artifactId></dependency>

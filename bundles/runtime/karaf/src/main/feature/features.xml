@@ -51,6 +51,7 @@
     <bundle start-level="78">mvn:io.osmia/osmia-plugins/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-raft/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-roles/${project.version}</bundle>
+    <bundle start-level="78">mvn:io.osmia/osmia-settings/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-scheduler/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-shell/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-stack/${project.version}</bundle>

@@ -1,7 +1,7 @@
 package io.osmia.client;
 
 import io.grpc.StatusRuntimeException;
-import io.osmia.wire.ConvergenceRules;
+import io.osmia.settings.ConvergenceRules;
 import io.osmia.wire.ServiceDefaults;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.ServiceConvergence;

@@ -1,6 +1,6 @@
 package io.osmia.client;
 
-import io.osmia.wire.Autoscale;
+import io.osmia.settings.Autoscale;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
 import io.osmia.wire.swarmkit.RemoveServiceRequest;

@@ -34,31 +34,33 @@ class LayersTest {
             Map.entry("roles", Set.of("wire")),
             Map.entry("text", Set.of()),
             Map.entry("transport", Set.of("wire", "roles")),
+            Map.entry("settings", Set.of("text", "wire")),
             Map.entry("templates", Set.of("wire")),
-            Map.entry("store", Set.of("wire", "roles")),
+            Map.entry("store", Set.of("settings", "wire", "roles")),
             Map.entry("raft", Set.of("store", "text", "transport", "wire", "roles")),
             Map.entry("ca", Set.of("store", "transport", "wire", "roles")),
-            Map.entry("allocator", Set.of("store", "wire", "roles")),
+            Map.entry("allocator", Set.of("store", "settings", "wire", "roles")),
             // The constraint enforcer and global services use the scheduler's placement rules.
-            Map.entry("orchestrator", Set.of("scheduler", "store", "wire", "roles", "api")),
-            Map.entry("autoscaler", Set.of("containment", "store", "wire", "roles", "api")),
-            Map.entry("scheduler", Set.of("containment", "store", "wire", "roles", "api")),
+            Map.entry("orchestrator", Set.of("scheduler", "store", "settings", "wire", "roles", "api")),
+            Map.entry("autoscaler", Set.of("containment", "store", "settings", "wire", "roles", "api")),
+            Map.entry("scheduler", Set.of("containment", "store", "settings", "wire", "roles", "api")),
             // The control service asks orchestrator which tasks are up to date, and ca for the root after a changed
             // configuration. For a plan it runs allocator, orchestrator and scheduler on a fork of the store.
-            Map.entry("listener", Set.of("store", "text", "transport", "wire", "roles")),
+            Map.entry("listener", Set.of("store", "text", "transport", "settings", "wire", "roles")),
             Map.entry("control",
                     Set.of("allocator", "ca", "drivers", "orchestrator", "scheduler", "store", "templates", "transport",
-                            "wire",
+                            "settings", "wire",
                             "roles",
                             "api")),
             Map.entry("drivers", Set.of("store", "text", "wire", "roles")),
             // Other nodes resolve the host name of a task, which may be a template.
-            Map.entry("dispatcher", Set.of("drivers", "store", "templates", "text", "transport", "wire", "roles")),
+            Map.entry("dispatcher",
+                    Set.of("drivers", "store", "templates", "text", "transport", "settings", "wire", "roles")),
             // The leader has storage drivers make volumes, the agent has them mount volumes.
             Map.entry("volumes", Set.of("store", "transport", "wire", "roles")),
-            Map.entry("agent", Set.of("templates", "volumes", "transport", "wire", "roles", "api")),
+            Map.entry("agent", Set.of("templates", "volumes", "transport", "settings", "wire", "roles", "api")),
             Map.entry("metrics", Set.of("store", "text", "wire", "roles")),
-            Map.entry("network", Set.of("agent", "transport", "wire", "roles", "api")),
+            Map.entry("network", Set.of("agent", "transport", "settings", "wire", "roles", "api")),
             Map.entry("plugins", Set.of("checks", "transport", "wire", "roles", "api")),
             Map.entry("node", Set.of("agent", "ca", "raft", "roles", "store", "text", "transport", "wire")),
             // It locks the state directory before the framework exists.
@@ -68,14 +70,14 @@ class LayersTest {
             Map.entry("junit", Set.of("client", "embed", "tck", "wire")),
             // The launcher has commands for the directory of a stopped node and for its machine.
             Map.entry("launcher", Set.of("ca", "embed", "network", "raft", "roles", "text", "wire")),
-            Map.entry("client", Set.of("text", "transport", "wire")),
+            Map.entry("client", Set.of("text", "transport", "settings", "wire")),
             // The module docker serves the Docker Engine API.
-            Map.entry("docker", Set.of("client", "listener", "wire", "roles")),
+            Map.entry("docker", Set.of("client", "listener", "settings", "wire", "roles")),
             Map.entry("karaf", Set.of("raft")),
-            Map.entry("importer", Set.of("client", "wire")),
+            Map.entry("importer", Set.of("client", "settings", "wire")),
             Map.entry("dashboard", Set.of("listener", "roles", "wire")),
-            Map.entry("stack", Set.of("client", "text", "wire")),
-            Map.entry("shell", Set.of("client", "importer", "stack", "text", "transport", "wire", "roles")),
+            Map.entry("stack", Set.of("client", "text", "settings", "wire")),
+            Map.entry("shell", Set.of("client", "importer", "stack", "text", "transport", "settings", "wire", "roles")),
             Map.entry("console", Set.of("shell", "text", "transport", "wire", "roles")),
             // Container engines and a storage driver for tests: on the class path here, but not shipped.
             Map.entry("engines", Set.of("wire")),
@@ -208,7 +210,8 @@ class LayersTest {
                         "java..", "javax.net..", "javax.security..", "org.jspecify..", "org.osgi.annotation..",
                         "io.grpc..", "io.netty..", "com.google.protobuf..", "com.google.gson..",
                         "com.google.common.util.concurrent",
-                        "io.osmia.client..", "io.osmia.text..", "io.osmia.transport..", "io.osmia.wire..")
+                        "io.osmia.client..", "io.osmia.settings..", "io.osmia.text..", "io.osmia.transport..",
+                        "io.osmia.wire..")
                 .check(OsmiaClasses.ALL);
         noClasses().that().resideInAPackage("io.osmia.client..")
                 .should().dependOnClassesThat().belongToAnyOf(java.io.PrintStream.class, io.osmia.text.Terminal.class)

@@ -1,7 +1,7 @@
 package io.osmia.itests.bench;
 
 import io.osmia.itests.harness.Node;
-import io.osmia.wire.ScheduleLabels;
+import io.osmia.settings.ScheduleLabels;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.JobsGrpc;
 import io.osmia.wire.osmia.ListJobRunsRequest;

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** Answers the Docker Engine API on the sockets that the agent mounts into tasks. See {@link io.osmia.wire.DockerSocket}. */
+/** Answers the Docker Engine API on the sockets that the agent mounts into tasks. See {@link io.osmia.settings.DockerSocket}. */
 public interface DockerSockets {
 
     /**

@@ -1,8 +1,8 @@
 package io.osmia.client.text;
 
 import io.osmia.client.text.Pairs.Pair;
-import io.osmia.wire.PortAddresses;
-import io.osmia.wire.PortAddresses.Binding;
+import io.osmia.settings.PortAddresses;
+import io.osmia.settings.PortAddresses.Binding;
 import io.osmia.wire.PortNames;
 import io.osmia.wire.Subnet;
 import io.osmia.wire.swarmkit.PortConfig;

@@ -1,8 +1,8 @@
 package io.osmia.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.wire.PortAddresses;
-import io.osmia.wire.RolloutLabels;
+import io.osmia.settings.PortAddresses;
+import io.osmia.settings.RolloutLabels;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.ServiceSpec;

@@ -1,10 +1,10 @@
 package io.osmia.orchestrator;
 
+import io.osmia.settings.DockerSocket;
+import io.osmia.settings.EndpointSpecs;
+import io.osmia.settings.PortAddresses;
 import io.osmia.store.Feature;
-import io.osmia.wire.DockerSocket;
-import io.osmia.wire.EndpointSpecs;
 import io.osmia.wire.FeatureLevel;
-import io.osmia.wire.PortAddresses;
 import io.osmia.wire.Rebalance;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.Node;

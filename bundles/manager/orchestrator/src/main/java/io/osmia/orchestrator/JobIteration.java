@@ -1,7 +1,7 @@
 package io.osmia.orchestrator;
 
 import com.google.protobuf.Timestamp;
-import io.osmia.wire.ScheduleLabels;
+import io.osmia.settings.ScheduleLabels;
 import io.osmia.wire.swarmkit.JobStatus;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;

@@ -1,9 +1,9 @@
 package io.osmia.orchestrator;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import io.osmia.wire.Autoscale;
-import io.osmia.wire.EndpointSpecs;
-import io.osmia.wire.PortAddresses;
+import io.osmia.settings.Autoscale;
+import io.osmia.settings.EndpointSpecs;
+import io.osmia.settings.PortAddresses;
 import io.osmia.wire.osmia.StagedUpdate;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;

@@ -9,7 +9,7 @@ import io.grpc.Status;
 import io.grpc.stub.MetadataUtils;
 import io.osmia.listener.docker.ViewerSocket;
 import io.osmia.roles.Credentials;
-import io.osmia.wire.DockerSocket;
+import io.osmia.settings.DockerSocket;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.WatchMessage;

@@ -1,17 +1,17 @@
 package io.osmia.store;
 
-import io.osmia.wire.Autoscale;
+import io.osmia.settings.Autoscale;
+import io.osmia.settings.DockerSocket;
+import io.osmia.settings.HostAccessLabels;
+import io.osmia.settings.NodeLossPolicy;
+import io.osmia.settings.PortAddresses;
+import io.osmia.settings.RolloutLabels;
+import io.osmia.settings.ScheduleLabels;
+import io.osmia.settings.StagingLabels;
 import io.osmia.wire.ContainerTasks;
-import io.osmia.wire.DockerSocket;
-import io.osmia.wire.HostAccessLabels;
 import io.osmia.wire.NetworkLabels;
-import io.osmia.wire.NodeLossPolicy;
-import io.osmia.wire.PortAddresses;
 import io.osmia.wire.PredefinedNetworks;
 import io.osmia.wire.RegistryAuth;
-import io.osmia.wire.RolloutLabels;
-import io.osmia.wire.ScheduleLabels;
-import io.osmia.wire.StagingLabels;
 import io.osmia.wire.VolumeKeys;
 import io.osmia.wire.swarmkit.ClusterSpec;
 import io.osmia.wire.swarmkit.PortConfig;

@@ -3,7 +3,7 @@ package io.osmia.store;
 import com.google.protobuf.Any;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import io.osmia.wire.Autoscale;
+import io.osmia.settings.Autoscale;
 import io.osmia.wire.osmia.JobRuns;
 import io.osmia.wire.osmia.ScaleHistory;
 import io.osmia.wire.osmia.ServiceRevisions;

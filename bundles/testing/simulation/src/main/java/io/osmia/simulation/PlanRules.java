@@ -2,13 +2,13 @@ package io.osmia.simulation;
 
 import static io.osmia.store.ServiceRecords.STAGED_UPDATE;
 import io.osmia.orchestrator.Staging;
+import io.osmia.settings.StagingLabels;
 import io.osmia.store.By;
 import io.osmia.store.Commit;
 import io.osmia.store.Subscription;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.Rejections;
-import io.osmia.wire.StagingLabels;
 import io.osmia.wire.osmia.GetPlanResponse;
 import io.osmia.wire.osmia.PendingTasks;
 import io.osmia.wire.osmia.PlanChange;

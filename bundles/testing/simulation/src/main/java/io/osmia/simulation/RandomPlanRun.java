@@ -1,9 +1,9 @@
 package io.osmia.simulation;
 
+import io.osmia.settings.StagingLabels;
 import io.osmia.store.By;
 import io.osmia.store.Subscription;
 import io.osmia.store.Table;
-import io.osmia.wire.StagingLabels;
 import io.osmia.wire.osmia.GetPlanRequest;
 import io.osmia.wire.osmia.GetPlanResponse;
 import io.osmia.wire.osmia.PlanChange;

@@ -1,16 +1,16 @@
 package io.osmia.simulation;
 
 import static io.osmia.simulation.Rules.require;
+import io.osmia.settings.MinRunning;
+import io.osmia.settings.NodeLossPolicy;
+import io.osmia.settings.RolloutLabels;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.MinRunning;
-import io.osmia.wire.NodeLossPolicy;
 import io.osmia.wire.Rebalance;
 import io.osmia.wire.Rejections;
-import io.osmia.wire.RolloutLabels;
 import io.osmia.wire.TaskRole;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeSpec;

@@ -1,9 +1,9 @@
 package io.osmia.simulation;
 
 import static io.osmia.store.ServiceRecords.SCALE_HISTORY;
+import io.osmia.settings.Autoscale;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
-import io.osmia.wire.Autoscale;
 import io.osmia.wire.osmia.ScaleChange;
 import io.osmia.wire.osmia.ScaleHistory;
 import io.osmia.wire.swarmkit.Service;

@@ -1,11 +1,11 @@
 package io.osmia.simulation;
 
 import static io.osmia.store.ServiceRecords.JOB_RUNS;
+import io.osmia.settings.ScheduleLabels;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.ScheduleLabels;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.JobRun;
 import io.osmia.wire.osmia.JobRun.Result;

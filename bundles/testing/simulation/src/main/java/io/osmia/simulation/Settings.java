@@ -1,9 +1,9 @@
 package io.osmia.simulation;
 
-import io.osmia.wire.Autoscale;
-import io.osmia.wire.DockerSocket;
-import io.osmia.wire.ScheduleLabels;
-import io.osmia.wire.StagingLabels;
+import io.osmia.settings.Autoscale;
+import io.osmia.settings.DockerSocket;
+import io.osmia.settings.ScheduleLabels;
+import io.osmia.settings.StagingLabels;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.DiscreteGenericResource;
 import io.osmia.wire.swarmkit.GenericResource;

@@ -2,7 +2,7 @@ package io.osmia.docker.api;
 
 import com.google.protobuf.Any;
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.osmia.wire.DockerSocket;
+import io.osmia.settings.DockerSocket;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.Endpoint;
 import io.osmia.wire.swarmkit.Network;

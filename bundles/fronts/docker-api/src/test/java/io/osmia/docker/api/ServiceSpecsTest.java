@@ -6,7 +6,7 @@ import com.google.gson.JsonObject;
 import io.osmia.docker.api.json.InvalidJsonException;
 import io.osmia.docker.api.json.Json;
 import io.osmia.listener.http.HttpException;
-import io.osmia.wire.DockerSocket;
+import io.osmia.settings.DockerSocket;
 import io.osmia.wire.swarmkit.RestartPolicy;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.TaskSpec;

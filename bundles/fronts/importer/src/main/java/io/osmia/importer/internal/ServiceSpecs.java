@@ -1,6 +1,6 @@
 package io.osmia.importer.internal;
 
-import io.osmia.wire.DockerSocket;
+import io.osmia.settings.DockerSocket;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.PortConfig;

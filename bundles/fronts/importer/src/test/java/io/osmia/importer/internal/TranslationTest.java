@@ -3,7 +3,7 @@ package io.osmia.importer.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.TextFormat;
 import io.osmia.importer.Finding;
-import io.osmia.wire.DockerSocket;
+import io.osmia.settings.DockerSocket;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.StoreSnapshot;
 import io.osmia.wire.swarmkit.UpdateNodeRequest;

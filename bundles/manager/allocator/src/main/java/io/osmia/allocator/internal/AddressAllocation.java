@@ -1,9 +1,9 @@
 package io.osmia.allocator.internal;
 
+import io.osmia.settings.PortAddresses;
 import io.osmia.store.NetworkUse;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.PortAddresses;
 import io.osmia.wire.PredefinedNetworks;
 import io.osmia.wire.swarmkit.Network;
 import io.osmia.wire.swarmkit.NetworkAttachment;

@@ -1,8 +1,8 @@
 package io.osmia.allocator.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.settings.PortAddresses;
 import io.osmia.store.Table;
-import io.osmia.wire.PortAddresses;
 import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.PortConfig.PublishMode;
 import io.osmia.wire.swarmkit.ServiceSpec;

@@ -1,6 +1,7 @@
 package io.osmia.autoscaler.internal;
 
 import static io.osmia.store.ServiceRecords.SCALE_HISTORY;
+import io.osmia.settings.Autoscale;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
@@ -10,7 +11,6 @@ import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
 import io.osmia.store.loop.Reconciler;
 import io.osmia.store.loop.Result;
-import io.osmia.wire.Autoscale;
 import io.osmia.wire.swarmkit.Service;
 import java.time.Instant;
 import java.util.ArrayList;

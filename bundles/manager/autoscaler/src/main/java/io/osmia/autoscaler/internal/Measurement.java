@@ -1,7 +1,7 @@
 package io.osmia.autoscaler.internal;
 
 import io.osmia.api.scaling.Reading;
-import io.osmia.wire.Autoscale;
+import io.osmia.settings.Autoscale;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;

@@ -4,7 +4,7 @@ import io.osmia.api.ResourceAmounts;
 import io.osmia.api.scaling.ScaledService;
 import io.osmia.api.scaling.ScaledService.TaskLoad;
 import io.osmia.roles.ClusterUsage;
-import io.osmia.wire.Autoscale;
+import io.osmia.settings.Autoscale;
 import io.osmia.wire.TaskFacts;
 import io.osmia.wire.osmia.TaskUsage;
 import io.osmia.wire.swarmkit.Resources;

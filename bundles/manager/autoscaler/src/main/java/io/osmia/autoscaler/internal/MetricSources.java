@@ -7,7 +7,7 @@ import io.osmia.containment.Attempts;
 import io.osmia.containment.Containment;
 import io.osmia.containment.InstalledPlugin;
 import io.osmia.containment.PluginFault;
-import io.osmia.wire.Autoscale;
+import io.osmia.settings.Autoscale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.osmia.autoscaler.internal;
 
-import io.osmia.wire.Autoscale;
+import io.osmia.settings.Autoscale;
 import io.osmia.wire.TaskFacts;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;

@@ -1,10 +1,10 @@
 package io.osmia.autoscaler.internal;
 
 import static io.osmia.store.ServiceRecords.SCALE_HISTORY;
+import io.osmia.settings.Autoscale;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.loop.Edit;
-import io.osmia.wire.Autoscale;
 import io.osmia.wire.osmia.ScaleChange;
 import io.osmia.wire.osmia.ScaleHistory;
 import io.osmia.wire.swarmkit.Service;

@@ -1,10 +1,10 @@
 package io.osmia.autoscaler.internal;
 
+import io.osmia.settings.Autoscale;
 import io.osmia.store.By;
 import io.osmia.store.ServiceRecords;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.Autoscale;
 import io.osmia.wire.GoDuration;
 import io.osmia.wire.TaskFacts;
 import io.osmia.wire.TaskRole;

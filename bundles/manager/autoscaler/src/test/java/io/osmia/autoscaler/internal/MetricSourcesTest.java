@@ -7,7 +7,7 @@ import io.osmia.api.scaling.Reading;
 import io.osmia.api.scaling.ScaledService;
 import io.osmia.containment.Attempts;
 import io.osmia.containment.WatchedAttempts;
-import io.osmia.wire.Autoscale;
+import io.osmia.settings.Autoscale;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;

@@ -2,8 +2,8 @@ package io.osmia.autoscaler.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.api.scaling.Reading;
+import io.osmia.settings.Autoscale;
 import io.osmia.store.LocalStore;
-import io.osmia.wire.Autoscale;
 import io.osmia.wire.swarmkit.Service;
 import java.time.Instant;
 import java.util.Optional;

@@ -2,10 +2,10 @@ package io.osmia.orchestrator.periodic;
 
 import static io.osmia.store.ServiceRecords.JOB_RUNS;
 import io.osmia.orchestrator.JobIteration;
+import io.osmia.settings.ScheduleLabels;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
-import io.osmia.wire.ScheduleLabels;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.JobRun;
 import io.osmia.wire.osmia.JobRun.Result;

@@ -1,13 +1,13 @@
 package io.osmia.orchestrator.periodic;
 
-import static io.osmia.wire.ScheduleLabels.MISSED;
-import static io.osmia.wire.ScheduleLabels.OVERLAP;
-import static io.osmia.wire.ScheduleLabels.SCHEDULE;
-import static io.osmia.wire.ScheduleLabels.SUSPENDED;
-import static io.osmia.wire.ScheduleLabels.TIMEOUT;
-import static io.osmia.wire.ScheduleLabels.ZONE;
+import static io.osmia.settings.ScheduleLabels.MISSED;
+import static io.osmia.settings.ScheduleLabels.OVERLAP;
+import static io.osmia.settings.ScheduleLabels.SCHEDULE;
+import static io.osmia.settings.ScheduleLabels.SUSPENDED;
+import static io.osmia.settings.ScheduleLabels.TIMEOUT;
+import static io.osmia.settings.ScheduleLabels.ZONE;
+import io.osmia.settings.ScheduleLabels;
 import io.osmia.wire.GoDuration;
-import io.osmia.wire.ScheduleLabels;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.time.DateTimeException;

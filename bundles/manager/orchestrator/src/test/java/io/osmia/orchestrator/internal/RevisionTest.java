@@ -2,7 +2,7 @@ package io.osmia.orchestrator.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.orchestrator.Revision;
-import io.osmia.wire.PortAddresses;
+import io.osmia.settings.PortAddresses;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.UpdateConfig;

@@ -1,7 +1,7 @@
 package io.osmia.orchestrator.periodic;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.wire.ScheduleLabels;
+import io.osmia.settings.ScheduleLabels;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.time.Duration;
 import java.time.Instant;

@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The socket of a task with {@link io.osmia.wire.DockerSocket#SWARM}. On a manager the task has the manager's rights. */
+/** The socket of a task with {@link io.osmia.settings.DockerSocket#SWARM}. On a manager the task has the manager's rights. */
 record SwarmSocket(HttpFront front, Task task, DockerSockets.Node node, Supplier<Optional<Endpoints>> manager)
         implements Entrance {
 

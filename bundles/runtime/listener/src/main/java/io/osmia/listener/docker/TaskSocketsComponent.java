@@ -6,7 +6,7 @@ import io.osmia.listener.http.internal.HttpListener;
 import io.osmia.roles.DockerSockets;
 import io.osmia.roles.Endpoints;
 import io.osmia.roles.Registration;
-import io.osmia.wire.DockerSocket;
+import io.osmia.settings.DockerSocket;
 import io.osmia.wire.swarmkit.Task;
 import java.nio.channels.ServerSocketChannel;
 import java.util.Optional;

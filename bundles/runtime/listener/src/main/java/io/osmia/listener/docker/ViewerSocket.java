@@ -11,7 +11,7 @@ import io.osmia.listener.http.internal.Entrance;
 import io.osmia.listener.http.internal.Exchange;
 import io.osmia.roles.DockerSockets;
 import io.osmia.roles.memory.MemoryShare;
-import io.osmia.wire.DockerSocket;
+import io.osmia.settings.DockerSocket;
 import io.osmia.wire.osmia.AuditGrpc;
 import io.osmia.wire.osmia.RefuseRequest;
 import io.osmia.wire.swarmkit.Task;

@@ -1,7 +1,7 @@
 package io.osmia.network.internal;
 
 import io.osmia.network.internal.PortPublication.Port;
-import io.osmia.wire.PortAddresses;
+import io.osmia.settings.PortAddresses;
 import io.osmia.wire.Subnet;
 import io.osmia.wire.osmia.TaskHostPorts;
 import io.osmia.wire.osmia.TaskHostPorts.Subnets;

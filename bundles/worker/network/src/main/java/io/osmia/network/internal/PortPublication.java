@@ -1,6 +1,6 @@
 package io.osmia.network.internal;
 
-import io.osmia.wire.PortAddresses;
+import io.osmia.settings.PortAddresses;
 import io.osmia.wire.Subnet;
 import io.osmia.wire.osmia.NetworkService;
 import io.osmia.wire.osmia.PublishedPort;

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class HostAccessFieldsTest {
 
     @Test
-    void gpusAndCdiNamesAreDeviceRequests() {
+    void gpusAndHostAccessLabelsAreDeviceRequests() {
         ObjectNode host = Engine.JSON.createObjectNode();
         HostAccessFields.put(host,
                 new HostAccess(List.of(), List.of("a.b/c=0"), List.of("GPU-1"), false, 0, false, false));

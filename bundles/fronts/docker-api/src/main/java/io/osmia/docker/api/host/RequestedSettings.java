@@ -5,10 +5,10 @@ import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.osmia.docker.api.json.Json;
+import io.osmia.settings.HostAccessRequest;
 import io.osmia.wire.ContainerTasks;
 import io.osmia.wire.engine.EngineLabels;
 import io.osmia.wire.engine.GoJson;
-import io.osmia.wire.engine.HostAccessRequest;
 import java.util.List;
 
 /**

@@ -1,6 +1,6 @@
 package io.osmia.shell.internal.command;
 
-import io.osmia.wire.StagingLabels;
+import io.osmia.settings.StagingLabels;
 import io.osmia.wire.TaskFacts;
 import io.osmia.wire.TaskRole;
 import io.osmia.wire.osmia.StagedUpdate;

@@ -2,8 +2,8 @@ package io.osmia.shell.internal.service;
 
 import io.osmia.client.text.Amount;
 import io.osmia.client.text.Numbers;
+import io.osmia.settings.HostAccessLabels;
 import io.osmia.shell.internal.command.Heading;
-import io.osmia.wire.HostAccessLabels;
 import io.osmia.wire.swarmkit.GenericResource;
 import io.osmia.wire.swarmkit.Resources;
 import io.osmia.wire.swarmkit.TaskSpec;

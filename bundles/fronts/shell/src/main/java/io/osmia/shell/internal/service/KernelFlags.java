@@ -2,8 +2,8 @@ package io.osmia.shell.internal.service;
 
 import io.osmia.client.text.Pairs;
 import io.osmia.client.text.SecurityOptions;
+import io.osmia.settings.HostAccessLabels;
 import io.osmia.shell.internal.command.Heading;
-import io.osmia.wire.HostAccessLabels;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.List;

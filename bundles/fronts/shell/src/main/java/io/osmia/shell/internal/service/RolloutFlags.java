@@ -1,7 +1,7 @@
 package io.osmia.shell.internal.service;
 
+import io.osmia.settings.RolloutLabels;
 import io.osmia.shell.internal.command.Heading;
-import io.osmia.wire.RolloutLabels;
 import io.osmia.wire.swarmkit.Annotations;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.osmia.shell.internal.service;
 
+import io.osmia.settings.ScheduleLabels;
 import io.osmia.shell.internal.command.Heading;
-import io.osmia.wire.ScheduleLabels;
 import io.osmia.wire.swarmkit.Annotations;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

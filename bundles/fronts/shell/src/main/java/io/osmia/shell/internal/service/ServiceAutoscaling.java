@@ -1,11 +1,11 @@
 package io.osmia.shell.internal.service;
 
+import io.osmia.settings.Autoscale;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.OutputOptions;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.text.TextTable;
 import io.osmia.text.VisibleText;
-import io.osmia.wire.Autoscale;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.GetAutoscalingRequest;
 import io.osmia.wire.osmia.GetAutoscalingResponse;

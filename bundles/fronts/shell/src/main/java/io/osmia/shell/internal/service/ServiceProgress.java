@@ -1,8 +1,8 @@
 package io.osmia.shell.internal.service;
 
+import io.osmia.settings.WaitingTasks;
 import io.osmia.shell.internal.text.Words;
 import io.osmia.text.VisibleText;
-import io.osmia.wire.WaitingTasks;
 import io.osmia.wire.osmia.WaitingTask;
 import io.osmia.wire.swarmkit.TaskState;
 import java.io.PrintStream;

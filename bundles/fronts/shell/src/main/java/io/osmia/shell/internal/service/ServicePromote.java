@@ -1,11 +1,11 @@
 package io.osmia.shell.internal.service;
 
+import io.osmia.settings.StagingLabels;
 import io.osmia.shell.internal.command.ChangeOutput;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.plan.Changes;
 import io.osmia.shell.internal.plan.PlanOptions;
-import io.osmia.wire.StagingLabels;
 import io.osmia.wire.osmia.PromoteServiceRequest;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;

@@ -1,5 +1,6 @@
 package io.osmia.shell.internal.service;
 
+import io.osmia.settings.ScheduleLabels;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.OutputOptions;
@@ -7,7 +8,6 @@ import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.text.Age;
 import io.osmia.shell.internal.text.TextTable;
 import io.osmia.wire.GoDuration;
-import io.osmia.wire.ScheduleLabels;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.JobRun;
 import io.osmia.wire.osmia.JobRuns;

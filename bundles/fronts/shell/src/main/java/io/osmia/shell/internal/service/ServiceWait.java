@@ -1,8 +1,8 @@
 package io.osmia.shell.internal.service;
 
 import io.osmia.client.ConvergenceWait;
+import io.osmia.settings.StagingLabels;
 import io.osmia.shell.internal.command.Failure;
-import io.osmia.wire.StagingLabels;
 import io.osmia.wire.osmia.ServiceConvergence;
 import io.osmia.wire.osmia.ServiceConvergence.State;
 import io.osmia.wire.osmia.WaitingTask;

@@ -1,7 +1,7 @@
 package io.osmia.shell.internal.service;
 
+import io.osmia.settings.StagingLabels;
 import io.osmia.shell.internal.command.Heading;
-import io.osmia.wire.StagingLabels;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.Set;

@@ -1,14 +1,14 @@
 package io.osmia.stack.internal.compose;
 
 import io.osmia.client.text.PortText;
+import io.osmia.settings.PortAddresses;
+import io.osmia.settings.PortAddresses.Binding;
 import io.osmia.stack.StackException;
 import io.osmia.stack.internal.yaml.Findings;
 import io.osmia.stack.internal.yaml.Value;
 import io.osmia.stack.internal.yaml.Value.Style;
 import io.osmia.stack.internal.yaml.YamlNumbers;
 import io.osmia.text.EnvFile;
-import io.osmia.wire.PortAddresses;
-import io.osmia.wire.PortAddresses.Binding;
 import io.osmia.wire.swarmkit.PortConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.osmia.stack.internal.spec;
 
+import io.osmia.settings.RolloutLabels;
 import io.osmia.stack.internal.spec.StackSpecs.Declared;
 import io.osmia.stack.internal.yaml.Findings;
 import io.osmia.stack.internal.yaml.Value;
-import io.osmia.wire.RolloutLabels;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.osmia.stack.internal.spec;
 
+import io.osmia.settings.DockerSocket;
 import io.osmia.stack.internal.yaml.YamlWriter;
-import io.osmia.wire.DockerSocket;
 import io.osmia.wire.swarmkit.Config;
 import io.osmia.wire.swarmkit.ConfigReference;
 import io.osmia.wire.swarmkit.ConfigSpec;

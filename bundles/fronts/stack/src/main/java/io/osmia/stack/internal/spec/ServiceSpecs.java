@@ -1,12 +1,12 @@
 package io.osmia.stack.internal.spec;
 
 import io.osmia.client.text.Amount;
+import io.osmia.settings.PortAddresses;
+import io.osmia.settings.PortAddresses.Binding;
 import io.osmia.stack.internal.yaml.Findings;
 import io.osmia.stack.internal.yaml.Value;
 import io.osmia.wire.ExecutorClaims;
 import io.osmia.wire.ImageReference;
-import io.osmia.wire.PortAddresses;
-import io.osmia.wire.PortAddresses.Binding;
 import io.osmia.wire.PredefinedNetworks;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.EndpointSpec;

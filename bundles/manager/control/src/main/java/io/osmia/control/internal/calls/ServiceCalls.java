@@ -1,7 +1,7 @@
 package io.osmia.control.internal.calls;
 
+import static io.osmia.settings.StagingLabels.PROMOTE;
 import static io.osmia.store.ServiceRecords.STAGED_UPDATE;
-import static io.osmia.wire.StagingLabels.PROMOTE;
 import io.osmia.control.internal.rules.ConstraintRules;
 import io.osmia.control.internal.rules.Refusal;
 import io.osmia.control.internal.rules.RolloutRules;
@@ -14,6 +14,8 @@ import io.osmia.orchestrator.Revision;
 import io.osmia.orchestrator.SpecHistory;
 import io.osmia.orchestrator.Staging;
 import io.osmia.scheduler.PlacementRules;
+import io.osmia.settings.Autoscale;
+import io.osmia.settings.StagingLabels;
 import io.osmia.store.By;
 import io.osmia.store.Names;
 import io.osmia.store.StoreException;
@@ -21,9 +23,7 @@ import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
 import io.osmia.transport.Caller;
-import io.osmia.wire.Autoscale;
 import io.osmia.wire.ServiceDefaults;
-import io.osmia.wire.StagingLabels;
 import io.osmia.wire.osmia.ListRevisionsRequest;
 import io.osmia.wire.osmia.ListRevisionsResponse;
 import io.osmia.wire.swarmkit.CreateServiceRequest;

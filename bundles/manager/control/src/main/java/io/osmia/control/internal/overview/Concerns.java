@@ -1,7 +1,7 @@
 package io.osmia.control.internal.overview;
 
 import io.osmia.roles.Membership;
-import io.osmia.wire.ConvergenceRules;
+import io.osmia.settings.ConvergenceRules;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.Concern;
 import io.osmia.wire.osmia.NodeSummary;

@@ -1,11 +1,11 @@
 package io.osmia.control.internal.plan;
 
+import io.osmia.settings.StagingLabels;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.Rejections;
-import io.osmia.wire.StagingLabels;
 import io.osmia.wire.osmia.NodeTasks;
 import io.osmia.wire.osmia.PlanStep;
 import io.osmia.wire.osmia.ServicePlan;

@@ -1,6 +1,6 @@
 package io.osmia.control.internal.rules;
 
-import io.osmia.wire.DockerSocket;
+import io.osmia.settings.DockerSocket;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.Map;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.osmia.control.internal.rules;
 
+import io.osmia.settings.PortAddresses;
 import io.osmia.store.NetworkUse;
 import io.osmia.wire.ExecutorNeed;
 import io.osmia.wire.NetworkLabels;
-import io.osmia.wire.PortAddresses;
 import io.osmia.wire.PortNumber;
 import io.osmia.wire.PredefinedNetworks;
 import io.osmia.wire.swarmkit.ContainerSpec.DNSConfig;

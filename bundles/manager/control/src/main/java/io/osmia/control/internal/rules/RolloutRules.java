@@ -1,15 +1,15 @@
 package io.osmia.control.internal.rules;
 
-import static io.osmia.wire.RolloutLabels.DEPENDS_ON;
-import static io.osmia.wire.RolloutLabels.MIN_RUNNING;
-import static io.osmia.wire.RolloutLabels.ON_NODE_LOST;
+import static io.osmia.settings.RolloutLabels.DEPENDS_ON;
+import static io.osmia.settings.RolloutLabels.MIN_RUNNING;
+import static io.osmia.settings.RolloutLabels.ON_NODE_LOST;
 import io.osmia.orchestrator.JobIteration;
+import io.osmia.settings.MinRunning;
+import io.osmia.settings.NodeLossPolicy;
+import io.osmia.settings.RolloutLabels;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.MinRunning;
-import io.osmia.wire.NodeLossPolicy;
-import io.osmia.wire.RolloutLabels;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.ArrayDeque;
 import java.util.Deque;

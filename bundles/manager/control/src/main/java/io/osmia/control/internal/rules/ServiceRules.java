@@ -1,7 +1,7 @@
 package io.osmia.control.internal.rules;
 
 import io.osmia.orchestrator.periodic.Schedule;
-import io.osmia.wire.Autoscale;
+import io.osmia.settings.Autoscale;
 import io.osmia.wire.swarmkit.ReplicatedJob;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.UpdateConfig;

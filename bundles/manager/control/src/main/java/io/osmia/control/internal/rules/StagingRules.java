@@ -1,18 +1,18 @@
 package io.osmia.control.internal.rules;
 
-import static io.osmia.wire.StagingLabels.CANARY;
-import static io.osmia.wire.StagingLabels.KEEP_OLD;
-import static io.osmia.wire.StagingLabels.ORDER;
-import static io.osmia.wire.StagingLabels.PROMOTE;
-import static io.osmia.wire.StagingLabels.PROMOTE_AFTER;
+import static io.osmia.settings.StagingLabels.CANARY;
+import static io.osmia.settings.StagingLabels.KEEP_OLD;
+import static io.osmia.settings.StagingLabels.ORDER;
+import static io.osmia.settings.StagingLabels.PROMOTE;
+import static io.osmia.settings.StagingLabels.PROMOTE_AFTER;
 import io.osmia.orchestrator.JobIteration;
+import io.osmia.settings.EndpointSpecs;
+import io.osmia.settings.StagingLabels;
 import io.osmia.store.By;
 import io.osmia.store.NetworkUse;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.EndpointSpecs;
 import io.osmia.wire.HostPorts;
-import io.osmia.wire.StagingLabels;
 import io.osmia.wire.swarmkit.Mount;
 import io.osmia.wire.swarmkit.NetworkAttachmentConfig;
 import io.osmia.wire.swarmkit.PortConfig;

@@ -1,9 +1,9 @@
 package io.osmia.control.internal.rules;
 
 import com.google.protobuf.Any;
+import io.osmia.settings.HostAccessLabels;
 import io.osmia.wire.ContainerTasks;
 import io.osmia.wire.ExecutorNeed;
-import io.osmia.wire.HostAccessLabels;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.GenericRuntimeSpec;
 import io.osmia.wire.swarmkit.Placement;

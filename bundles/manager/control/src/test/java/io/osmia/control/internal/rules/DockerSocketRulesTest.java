@@ -1,7 +1,7 @@
 package io.osmia.control.internal.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.wire.DockerSocket;
+import io.osmia.settings.DockerSocket;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import org.junit.jupiter.api.Test;
 

@@ -1,8 +1,8 @@
 package io.osmia.control.internal.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.settings.PortAddresses;
 import io.osmia.wire.NetworkLabels;
-import io.osmia.wire.PortAddresses;
 import io.osmia.wire.swarmkit.PortConfig.PublishMode;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.function.Consumer;

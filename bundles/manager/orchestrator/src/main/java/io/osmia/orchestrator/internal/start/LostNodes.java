@@ -2,11 +2,11 @@ package io.osmia.orchestrator.internal.start;
 
 import io.osmia.orchestrator.internal.task.DeadlineQueue;
 import io.osmia.orchestrator.internal.task.TaskStates;
+import io.osmia.settings.NodeLossPolicy;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.NodeLossPolicy;
 import io.osmia.wire.Rejections;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.Node;

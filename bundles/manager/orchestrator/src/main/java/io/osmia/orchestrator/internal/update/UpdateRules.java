@@ -1,7 +1,7 @@
 package io.osmia.orchestrator.internal.update;
 
+import io.osmia.settings.MinRunning;
 import io.osmia.wire.HostPorts;
-import io.osmia.wire.MinRunning;
 import io.osmia.wire.Rebalance;
 import io.osmia.wire.ServiceDefaults;
 import io.osmia.wire.Times;

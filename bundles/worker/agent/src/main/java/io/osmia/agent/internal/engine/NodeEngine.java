@@ -4,7 +4,7 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.api.executor.EngineSocket;
-import io.osmia.wire.HostAccessLabels;
+import io.osmia.settings.HostAccessLabels;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskSpec;

@@ -9,7 +9,7 @@ import io.osmia.api.executor.Mount;
 import io.osmia.roles.DockerSockets;
 import io.osmia.roles.ManagerLink;
 import io.osmia.roles.Registration;
-import io.osmia.wire.DockerSocket;
+import io.osmia.settings.DockerSocket;
 import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.osmia.agent.internal.task;
 import io.osmia.api.executor.HostAccess;
 import io.osmia.api.executor.Privileges;
 import io.osmia.api.executor.Workload;
-import io.osmia.wire.HostAccessLabels;
+import io.osmia.settings.HostAccessLabels;
 import io.osmia.wire.swarmkit.Task;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,8 @@
-package io.osmia.wire;
+package io.osmia.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import io.osmia.wire.GenericResources;
 import io.osmia.wire.swarmkit.TaskSpec;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

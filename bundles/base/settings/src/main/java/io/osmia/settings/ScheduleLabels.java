@@ -1,4 +1,4 @@
-package io.osmia.wire;
+package io.osmia.settings;
 
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.List;

@@ -1,5 +1,6 @@
-package io.osmia.wire;
+package io.osmia.settings;
 
+import io.osmia.wire.Subnet;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.PortConfig.Protocol;

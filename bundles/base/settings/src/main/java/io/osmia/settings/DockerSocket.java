@@ -1,4 +1,4 @@
-package io.osmia.wire;
+package io.osmia.settings;
 
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.Mount;

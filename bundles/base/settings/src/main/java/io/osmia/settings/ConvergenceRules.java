@@ -1,6 +1,8 @@
-package io.osmia.wire;
+package io.osmia.settings;
 
 import com.google.protobuf.Timestamp;
+import io.osmia.wire.TaskFacts;
+import io.osmia.wire.Times;
 import io.osmia.wire.osmia.ServiceConvergence;
 import io.osmia.wire.osmia.ServiceConvergence.State;
 import io.osmia.wire.swarmkit.Node;

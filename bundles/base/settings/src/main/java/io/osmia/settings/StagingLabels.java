@@ -1,5 +1,7 @@
-package io.osmia.wire;
+package io.osmia.settings;
 
+import io.osmia.wire.GoDuration;
+import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.UpdateStatus;

@@ -1,5 +1,7 @@
-package io.osmia.wire;
+package io.osmia.settings;
 
+import io.osmia.wire.GoDuration;
+import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;

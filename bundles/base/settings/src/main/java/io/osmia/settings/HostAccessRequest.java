@@ -1,8 +1,8 @@
-package io.osmia.wire.engine;
+package io.osmia.settings;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import io.osmia.wire.HostAccessLabels;
+import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.osmia.EnginePair;
 import java.util.List;
 import java.util.Locale;

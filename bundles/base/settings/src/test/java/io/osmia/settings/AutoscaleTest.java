@@ -1,4 +1,4 @@
-package io.osmia.wire;
+package io.osmia.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.wire.swarmkit.ServiceSpec;
