@@ -100,16 +100,25 @@ final class FaultInjector {
 
     /** Ends all faults: machines and network work, and all nodes accept tasks. */
     void end() {
+        heal();
+        cluster.run(Duration.ofMinutes(1));
+        Outcome.requireReasons(cluster);
+        activateNodes();
+        cluster.run(Duration.ofSeconds(30));
+    }
+
+    /** Ends the faults of machines, network and leaders. */
+    void heal() {
         cluster.history().add("the trouble ends");
         cluster.faults(Faults.NONE);
         cluster.agents().forEach(agent -> {
             agent.cutOff(false);
             agent.start();
         });
-        cluster.run(Duration.ofMinutes(1));
-        Outcome.requireReasons(cluster);
+    }
+
+    void activateNodes() {
         cluster.agents().forEach(agent -> users.change(agent.id(), spec -> spec.setAvailability(Availability.ACTIVE)));
-        cluster.run(Duration.ofSeconds(30));
     }
 
     /** Injects one more fault, possibly with a crash of the leader. The cluster has to recover without users. */

@@ -1,5 +1,6 @@
 package io.osmia.simulation;
 
+import static io.osmia.simulation.Rules.require;
 import io.osmia.store.Change;
 import io.osmia.store.Table;
 import io.osmia.store.View;
@@ -68,11 +69,5 @@ final class JobRules {
     static String place(Service job, Task task) {
         ServiceSpec spec = job.getSpec();
         return spec.hasGlobalJob() ? task.getNodeId() : Long.toString(task.getSlot());
-    }
-
-    private static void require(boolean so, String rule, Object what) {
-        if (!so) {
-            throw new BrokenRule(rule + ": " + what);
-        }
     }
 }

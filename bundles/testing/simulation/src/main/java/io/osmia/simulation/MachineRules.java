@@ -31,7 +31,7 @@ final class MachineRules {
         Rules.require(fits(task, others, machine.resources()), "the reservations on a machine fit into it", what);
         Rules.require(hasFreePorts(task, others), "a port of a machine has one workload", what);
         Service service = cluster.view().get(Table.SERVICES, task.getServiceId());
-        if (service != null && !Rules.startsFirst(service.getSpec())) {
+        if (service != null && !cluster.rules().limits(service).startsFirst()) {
             Rules.require(others.stream().noneMatch(other -> Rules.sameSlot(other, task)),
                     "a slot runs once on a machine", what);
         }

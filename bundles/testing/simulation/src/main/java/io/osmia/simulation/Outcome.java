@@ -1,5 +1,6 @@
 package io.osmia.simulation;
 
+import static io.osmia.simulation.Rules.require;
 import io.osmia.orchestrator.JobIteration;
 import io.osmia.orchestrator.SpecHistory;
 import io.osmia.scheduler.PlacementRules.Match;
@@ -7,16 +8,21 @@ import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.Rejections;
+import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeSpec;
 import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskSpec;
 import io.osmia.wire.swarmkit.TaskState;
+import io.osmia.wire.swarmkit.UpdateStatus;
+import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -34,6 +40,10 @@ final class Outcome {
 
     /** Longer than every timer of the control loops. */
     private static final Duration QUIET = Duration.ofSeconds(75);
+
+    private static final Duration LASTING = Duration.ofMinutes(1);
+    /** Longer than the time between two failures of a task that always crashes. */
+    private static final Duration RECENT = Duration.ofSeconds(35);
 
     private Outcome() {}
 
@@ -72,13 +82,57 @@ final class Outcome {
                 && MachineRules.isBelowLimit(task, there);
     }
 
+    /** Waits until the service has converged, or has shown for a minute why it does not. No user helps. */
+    static void awaitOrReason(SimulatedCluster cluster, String name) {
+        Instant end = cluster.now().plus(PATIENCE);
+        Instant unexplained = cluster.now();
+        while (cluster.now().isBefore(unexplained.plus(LASTING))) {
+            cluster.run(STEP);
+            Service service = Objects.requireNonNull(cluster.view().get(Table.SERVICES, name));
+            List<Task> tasks = cluster.view().find(Table.TASKS, By.service(name));
+            List<Task> wanted = tasks.stream().filter(Rules::wanted).toList();
+            if (hasConverged(cluster, service, wanted)) {
+                return;
+            }
+            if (!hasReason(service, tasks, cluster.clock().now())) {
+                unexplained = cluster.now();
+                require(unexplained.isBefore(end), "a service converges or says why not",
+                        service.getUpdateStatus().getState() + " " + wanted.stream().map(Outcome::state).toList());
+            }
+        }
+    }
+
+    private static boolean hasConverged(SimulatedCluster cluster, Service service, List<Task> wanted) {
+        TaskSpec spec = service.getSpec().getTask();
+        long asked = service.getSpec().hasReplicated()
+                ? service.getSpec().getReplicated().getReplicas()
+                : cluster.view().find(Table.NODES, By.ALL).stream()
+                        .filter(node -> cluster.placement().check(spec.getPlacement(), node) == Match.YES).count();
+        UpdateState state = service.getUpdateStatus().getState();
+        return state != UpdateState.UPDATING && state != UpdateState.ROLLBACK_STARTED && wanted.size() == asked
+                && wanted.stream().allMatch(task -> task.getStatus().getState() == TaskState.RUNNING
+                        && task.getSpec().getContainer().equals(spec.getContainer()));
+    }
+
+    /** The status of the update is a reason, and so is the error of a task that waits, has just failed, or is the last of its slot. */
+    private static boolean hasReason(Service service, List<Task> tasks, Instant now) {
+        UpdateStatus status = service.getUpdateStatus();
+        return status.getState() == UpdateState.PAUSED || status.getState() == UpdateState.ROLLBACK_PAUSED
+                || status.getMessage().startsWith("waiting")
+                || tasks.stream().filter(task -> !task.getStatus().getErr().isEmpty()).anyMatch(task -> Rules
+                        .wanted(task)
+                        || Times.of(task.getStatus().getTimestamp()).plus(RECENT).isAfter(now)
+                        || tasks.stream().noneMatch(
+                                other -> Rules.sameSlot(other, task) && other.getId().compareTo(task.getId()) > 0));
+    }
+
     /** Waits until each service has its desired tasks, no other workloads run, and no loop writes any more. */
     static void await(SimulatedCluster cluster) {
         Instant end = cluster.now().plus(PATIENCE);
         while (true) {
             cluster.run(STEP);
             try {
-                require(cluster);
+                requireConverged(cluster);
                 break;
             } catch (BrokenRule notYet) {
                 if (cluster.now().isAfter(end)) {
@@ -88,14 +142,14 @@ final class Outcome {
         }
         // An update completes only after it has monitored its last tasks.
         cluster.run(QUIET);
-        require(cluster);
+        requireConverged(cluster);
         long version = cluster.view().version();
         cluster.run(QUIET);
         require(cluster.view().version() == version, "a cluster at rest writes nothing",
                 cluster.view().version() - version + " commits");
     }
 
-    private static void require(SimulatedCluster cluster) {
+    private static void requireConverged(SimulatedCluster cluster) {
         View view = cluster.view();
         long nodes = cluster.agents().stream().filter(Agent::running).count();
         nodes(cluster);
@@ -183,11 +237,5 @@ final class Outcome {
     private static String state(Task task) {
         return Rules.slot(task) + " " + Rules.id(task) + " is " + task.getStatus().getState() + " ("
                 + task.getStatus().getErr() + ")";
-    }
-
-    private static void require(boolean so, String rule, String what) {
-        if (!so) {
-            throw new BrokenRule(rule + ": " + what);
-        }
     }
 }

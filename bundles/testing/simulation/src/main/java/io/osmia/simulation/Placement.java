@@ -5,16 +5,17 @@ import io.osmia.api.scheduling.SchedulingStrategy;
 import io.osmia.constraint.node.NodeConstraints;
 import io.osmia.containment.CallTracker;
 import io.osmia.containment.InstalledPlugin;
-import io.osmia.scheduler.PlacementRules.Match;
+import io.osmia.scheduler.PlacementRules;
 import io.osmia.scheduler.internal.cluster.Facts;
 import io.osmia.scheduler.internal.plugin.ConstraintCompiler;
 import io.osmia.scheduler.internal.plugin.PluginSet;
 import io.osmia.strategy.spread.SpreadStrategy;
 import io.osmia.wire.swarmkit.Node;
+import java.util.Optional;
 import org.osgi.framework.Version;
 
 /** The placement plugins of the distribution, for the simulated scheduler. */
-final class Placement {
+final class Placement implements PlacementRules {
 
     private final ConstraintCompiler plugins;
 
@@ -33,7 +34,19 @@ final class Placement {
         return plugins;
     }
 
-    Match check(io.osmia.wire.swarmkit.Placement placement, Node node) {
+    /** The simulation uses valid constraints only. */
+    @Override
+    public Optional<String> objection(String constraint) {
+        return Optional.empty();
+    }
+
+    @Override
+    public AutoCloseable onChange(Runnable listener) {
+        return () -> {};
+    }
+
+    @Override
+    public Match check(io.osmia.wire.swarmkit.Placement placement, Node node) {
         return placement.getConstraintsCount() == 0
                 ? Match.YES
                 : plugins.compile(placement.getConstraintsList(), new CallTracker()).check(Facts.of(node),

@@ -24,16 +24,12 @@ import org.jspecify.annotations.Nullable;
  * The same as {@link RandomRun} for containers of {@code docker run}, which compete with a service for memory and a port.
  * In every third run the store also loses containers, as by a restore from an old backup.
  */
-public final class RandomContainerRun {
+final class RandomContainerRun extends SeededRun {
 
     private static final List<String> NAMES = List.of("one", "two", "three", "four", "five", "six");
 
     private static final String NETWORK = "back";
 
-    private final SimulatedCluster cluster;
-    private final Users users;
-    private final FaultInjector injector;
-    private final Chance chance;
     private final boolean forgetful;
     private final SortedMap<String, Engine> engines = new TreeMap<>();
 
@@ -42,36 +38,20 @@ public final class RandomContainerRun {
 
     private int joined;
 
-    private RandomContainerRun(long seed) {
-        cluster = new SimulatedCluster(seed);
-        users = new Users(cluster);
-        injector = new FaultInjector(cluster, users);
-        chance = cluster.chance();
+    RandomContainerRun(long seed) {
+        super(seed);
         forgetful = seed % 3 == 0;
     }
 
-    /** @throws BrokenRun with the history, when a rule was broken */
-    public static void of(long seed) {
-        RandomContainerRun run = new RandomContainerRun(seed);
-        try {
-            run.all();
-        } catch (RuntimeException e) {
-            throw new BrokenRun(seed, run.cluster.toString(), e);
-        }
-    }
-
-    private void all() {
+    @Override
+    void play() {
         cluster.haveContainers();
         FaultInjector.NODES.forEach(this::join);
         users.network(NETWORK, false);
-        users.create("web", false,
-                spec -> Settings.set(Settings.usual(spec), List.of("memory=1g", "port=80", "replicas=2")));
+        users.create("web", "memory=1g", "port=80", "replicas=2");
         cluster.run(Duration.ofSeconds(3));
         injector.begin();
-        for (int left = 25 + chance.below(30); left > 0; left--) {
-            something();
-            cluster.run(chance.in(5) ? chance.millis(5_000, 60_000) : chance.millis(0, 2_500));
-        }
+        steps(25 + chance.below(30), 5, Duration.ofSeconds(60));
         engines.values().forEach(engine -> engine.refuse(false));
         injector.end();
         ContainerInvariants.atRest(cluster.view(), engines);
@@ -101,7 +81,8 @@ public final class RandomContainerRun {
         }));
     }
 
-    private void something() {
+    @Override
+    void step() {
         String name = chance.of(NAMES);
         Optional<Task> named = cluster.view().find(Table.TASKS, By.name(name)).stream().findFirst();
         switch (chance.below(24)) {

@@ -14,42 +14,22 @@ import java.util.function.UnaryOperator;
  * Like {@link RandomRun}, for jobs: {@link JobRules} hold throughout, and each job completes after the faults have
  * ended.
  */
-public final class RandomJobRun {
+final class RandomJobRun extends SeededRun {
 
     private static final List<String> JOBS = List.of("sum", "backup", "sweep");
     private static final List<String> IMAGES =
             List.of("finishing-1", "finishing-2", "steady", "slow", "crashing", "broken");
 
-    private final SimulatedCluster cluster;
-    private final Users users;
-    private final FaultInjector injector;
-    private final Chance chance;
-
-    private RandomJobRun(long seed) {
-        this.cluster = new SimulatedCluster(seed);
-        this.users = new Users(cluster);
-        this.injector = new FaultInjector(cluster, users);
-        this.chance = cluster.chance();
+    RandomJobRun(long seed) {
+        super(seed);
     }
 
-    /** @throws BrokenRun with the history, when a rule was broken */
-    public static void of(long seed) {
-        RandomJobRun run = new RandomJobRun(seed);
-        try {
-            run.all();
-        } catch (RuntimeException e) {
-            throw new BrokenRun(seed, run.cluster.toString(), e);
-        }
-    }
-
-    private void all() {
+    @Override
+    void play() {
         FaultInjector.NODES.forEach(users::join);
         cluster.run(Duration.ofSeconds(3));
         injector.begin();
-        for (int left = 5 + chance.below(30); left > 0; left--) {
-            something();
-            cluster.run(chance.in(4) ? chance.millis(5_000, 90_000) : chance.millis(0, 3_000));
-        }
+        steps(5 + chance.below(30), 4, Duration.ofSeconds(90));
         injector.end();
         runAll();
         Outcome.await(cluster);
@@ -58,11 +38,12 @@ public final class RandomJobRun {
         Outcome.await(cluster);
     }
 
-    private void something() {
+    @Override
+    void step() {
         String job = chance.of(JOBS);
         switch (chance.below(20)) {
             case 0, 1, 2, 3, 4, 5 -> run(job);
-            case 6 -> remove(job);
+            case 6 -> users.attempt(() -> users.removeService(job));
             case 7, 8, 9 -> injector.node();
             case 10, 11, 12 -> injector.machine();
             case 13 -> injector.label();
@@ -103,13 +84,6 @@ public final class RandomJobRun {
             spec.getReplicatedJobBuilder().setTotalCompletions(completions).setMaxConcurrent(concurrent);
         }
         return spec;
-    }
-
-    private void remove(String job) {
-        if (users.hasService(job)) {
-            cluster.history().add("%s is removed", job);
-            users.removeService(job);
-        }
     }
 
     /** Runs each job again, with a program that eventually succeeds. */

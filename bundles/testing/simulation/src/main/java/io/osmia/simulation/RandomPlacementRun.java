@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * and change their role. The services ask for more than the machines have, so that {@link MachineRules} see every mistake in the
  * accounting.
  */
-public final class RandomPlacementRun {
+final class RandomPlacementRun extends SeededRun {
 
     private static final List<String> MACHINE = List.of("memory=4g", "cpus=2", "gpus=1");
 
@@ -33,30 +33,14 @@ public final class RandomPlacementRun {
     private static final List<String> CONSTRAINTS =
             List.of("", "node.role==manager", "node.role==worker", "node.labels.colour==red", "node.hostname==a");
 
-    private final SimulatedCluster cluster;
-    private final Users users;
-    private final FaultInjector injector;
-    private final Chance chance;
     private int joined;
 
-    private RandomPlacementRun(long seed) {
-        this.cluster = new SimulatedCluster(seed);
-        this.users = new Users(cluster);
-        this.injector = new FaultInjector(cluster, users);
-        this.chance = cluster.chance();
+    RandomPlacementRun(long seed) {
+        super(seed);
     }
 
-    /** @throws BrokenRun with the history, when a rule was broken */
-    public static void of(long seed) {
-        RandomPlacementRun run = new RandomPlacementRun(seed);
-        try {
-            run.all();
-        } catch (RuntimeException e) {
-            throw new BrokenRun(seed, run.cluster.toString(), e);
-        }
-    }
-
-    private void all() {
+    @Override
+    void play() {
         FaultInjector.NODES.forEach(this::join);
         users.network("back", false);
         users.network("ingress", true);
@@ -65,10 +49,7 @@ public final class RandomPlacementRun {
         users.volume("shared", "", Sharing.ALL);
         cluster.run(Duration.ofSeconds(3));
         injector.begin();
-        for (int left = 15 + chance.below(30); left > 0; left--) {
-            something();
-            cluster.run(chance.in(4) ? chance.millis(5_000, 60_000) : chance.millis(0, 3_000));
-        }
+        steps(15 + chance.below(30), 4, Duration.ofSeconds(60));
         injector.end();
         cluster.view().find(Table.SERVICES, By.ALL).forEach(service -> set(service.getId(), 2, "steady-last", ""));
         Outcome.await(cluster);
@@ -84,12 +65,13 @@ public final class RandomPlacementRun {
         users.join(node);
     }
 
-    private void something() {
+    @Override
+    void step() {
         String service = chance.of(List.copyOf(SERVICES.keySet()));
         switch (chance.below(20)) {
             case 0, 1, 2, 3, 4, 5, 6, 7 ->
                 set(service, chance.below(9), chance.of(IMAGES), chance.in(2) ? "" : chance.of(CONSTRAINTS));
-            case 8 -> remove(service);
+            case 8 -> users.attempt(() -> users.removeService(service));
             case 9, 10 -> injector.node();
             case 11, 12, 13 -> injector.machine();
             case 14 -> injector.label();
@@ -115,13 +97,6 @@ public final class RandomPlacementRun {
             users.update(service, spec -> Settings.set(spec, settings));
         } else {
             users.create(service, global, spec -> Settings.set(Settings.set(Settings.usual(spec), fixed), settings));
-        }
-    }
-
-    private void remove(String service) {
-        if (users.hasService(service)) {
-            cluster.history().add("%s is removed", service);
-            users.removeService(service);
         }
     }
 

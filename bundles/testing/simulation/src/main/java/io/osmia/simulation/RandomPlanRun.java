@@ -17,43 +17,38 @@ import java.time.Duration;
 import java.util.List;
 
 /** Random changes of a quiet cluster: the plan that is made before each change equals what then happens. */
-public final class RandomPlanRun {
+final class RandomPlanRun extends SeededRun {
 
     private static final List<String> SERVICES = List.of("web", "db", "agent");
     private static final Duration QUIET = Duration.ofMinutes(3);
 
-    private final SimulatedCluster cluster;
     private final SimulatedPlans plans;
-    private final Chance chance;
 
-    private RandomPlanRun(SimulatedCluster cluster, SimulatedPlans plans) {
-        this.cluster = cluster;
-        this.plans = plans;
-        this.chance = cluster.chance();
+    RandomPlanRun(long seed) {
+        super(seed);
+        plans = new SimulatedPlans(cluster);
     }
 
-    /** @throws BrokenRun with the history, when a plan was wrong */
-    public static void of(long seed) {
-        SimulatedCluster cluster = new SimulatedCluster(seed);
-        try (SimulatedPlans plans = new SimulatedPlans(cluster)) {
-            new RandomPlanRun(cluster, plans).all();
-        } catch (RuntimeException e) {
-            throw new BrokenRun(seed, cluster.toString(), e);
+    @Override
+    void play() {
+        FaultInjector.NODES.forEach(users::join);
+        cluster.run(Duration.ofSeconds(10));
+        try (plans) {
+            for (int left = 12; left > 0; left--) {
+                step();
+            }
         }
     }
 
-    private void all() {
-        FaultInjector.NODES.forEach(new Users(cluster)::join);
-        cluster.run(Duration.ofSeconds(10));
-        for (int left = 12; left > 0; left--) {
-            PlanChange change = chance.in(4) ? ofNode() : ofService(chance.of(SERVICES));
-            GetPlanResponse plan = plans.plan(GetPlanRequest.newBuilder().addChanges(change).build(), false);
-            cluster.history().add("%s is planned as %s", change, plan);
-            try (Subscription commits = cluster.store().subscribe("plan", Integer.MAX_VALUE)) {
-                plans.carryOut(change);
-                cluster.run(QUIET);
-                new PlanRules(commits).check(change, plan);
-            }
+    @Override
+    void step() {
+        PlanChange change = chance.in(4) ? ofNode() : ofService(chance.of(SERVICES));
+        GetPlanResponse plan = plans.plan(GetPlanRequest.newBuilder().addChanges(change).build(), false);
+        cluster.history().add("%s is planned as %s", change, plan);
+        try (Subscription commits = cluster.store().subscribe("plan", Integer.MAX_VALUE)) {
+            plans.carryOut(change);
+            cluster.run(QUIET);
+            new PlanRules(commits).check(change, plan);
         }
     }
 
@@ -111,9 +106,9 @@ public final class RandomPlanRun {
         ServiceSpec.Builder spec = Settings.usual(ServiceSpec.newBuilder());
         spec.getAnnotationsBuilder().setName(name);
         Settings.set(spec,
-                List.of("image=steady", "parallelism=" + chance.below(3), "delay=" + chance.of(List.of("0s", "5s")),
-                        "order=" + chance.of(List.of("stop-first", "start-first")),
-                        "constraint=" + chance.of(List.of("", "", "node.id!=a", "node.id==b"))));
+                List.of("image=steady", "parallelism=" + chance.below(3), "delay=" + oneOf("0s", "5s"),
+                        "order=" + oneOf("stop-first", "start-first"),
+                        "constraint=" + oneOf("", "", "node.id!=a", "node.id==b")));
         Settings.set(spec, chance.of(List.of(List.of(), List.of(), List.of("canary=1"),
                 List.of("canary=2", "promote-after=20s"), List.of("blue-green", "keep-old=30s"))));
         if (name.equals("agent")) {

@@ -19,58 +19,37 @@ import java.util.function.UnaryOperator;
  * to converge. It has to converge again after one more fault, without help from users. The seed determines the whole
  * run.
  */
-public final class RandomRun {
+final class RandomRun extends SeededRun {
 
     private static final List<String> SERVICES = List.of("web", "db", "gentle", "everywhere");
     private static final List<String> IMAGES =
             List.of("steady-1", "steady-2", "slow", "crashing", "broken", "flaky");
 
-    private final long seed;
-    private final SimulatedCluster cluster;
-    private final Users users;
-    private final FaultInjector injector;
-    private final Chance chance;
-
-    private RandomRun(long seed) {
-        this.seed = seed;
-        this.cluster = new SimulatedCluster(seed);
-        this.users = new Users(cluster);
-        this.injector = new FaultInjector(cluster, users);
-        this.chance = cluster.chance();
+    RandomRun(long seed) {
+        super(seed);
     }
 
-    /** @throws BrokenRun with the history, when a rule was broken */
-    public static void of(long seed) {
-        RandomRun run = new RandomRun(seed);
-        try {
-            run.all();
-        } catch (RuntimeException e) {
-            throw new BrokenRun(run.seed, run.cluster.toString(), e);
-        }
-    }
-
-    private void all() {
+    @Override
+    void play() {
         FaultInjector.NODES.forEach(users::join);
         users.network("back", false);
         users.network("ingress", true);
         cluster.run(Duration.ofSeconds(3));
         injector.begin();
-        for (int left = 5 + chance.below(30); left > 0; left--) {
-            something();
-            cluster.run(chance.in(4) ? chance.millis(5_000, 90_000) : chance.millis(0, 3_000));
-        }
+        steps(5 + chance.below(30), 4, Duration.ofSeconds(90));
         heal();
         Outcome.await(cluster);
         injector.once();
         Outcome.await(cluster);
     }
 
-    private void something() {
+    @Override
+    void step() {
         String service = chance.of(SERVICES);
         switch (chance.below(20)) {
             case 0, 1, 2, 3 -> deploy(service);
             case 4, 5, 6 -> change(service);
-            case 7 -> remove(service);
+            case 7 -> users.attempt(() -> users.removeService(service));
             case 8, 9, 10, 11 -> injector.node();
             case 12, 13, 14 -> injector.machine();
             case 15 -> injector.label();
@@ -123,12 +102,9 @@ public final class RandomRun {
             return;
         }
         switch (chance.below(4)) {
-            case 0 -> {
-                cluster.history().add("%s goes back", service);
-                users.rollBack(service);
-            }
+            case 0 -> users.attempt(() -> users.rollBack(service));
             case 1 -> {
-                String colour = chance.of(List.of("red", "blue", "green"));
+                String colour = oneOf("red", "blue", "green");
                 cluster.history().add("%s only where it is %s", service, colour);
                 users.update(service, constraints(List.of("node.labels.colour==" + colour)));
             }
@@ -143,13 +119,6 @@ public final class RandomRun {
                     users.update(service, replicas(replicas));
                 }
             }
-        }
-    }
-
-    private void remove(String service) {
-        if (users.hasService(service)) {
-            cluster.history().add("%s is removed", service);
-            users.removeService(service);
         }
     }
 

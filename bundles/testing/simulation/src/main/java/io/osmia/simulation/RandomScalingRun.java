@@ -3,51 +3,30 @@ package io.osmia.simulation;
 import io.osmia.store.Table;
 import io.osmia.wire.swarmkit.Service;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 
 /**
  * A service with autoscaling under random loads, updates and failures: {@link ScalingRules} hold throughout. Afterwards a
  * load that steps to eight times its size gets its replicas within three periods, and keeps them for fifty.
  */
-public final class RandomScalingRun {
+final class RandomScalingRun extends SeededRun {
 
     private static final String WEB = "web";
     private static final Duration PERIOD = Duration.ofSeconds(15);
 
-    private final SimulatedCluster cluster;
-    private final Users users;
-    private final FaultInjector injector;
-    private final Chance chance;
-
-    private RandomScalingRun(long seed) {
-        this.cluster = new SimulatedCluster(seed);
-        this.users = new Users(cluster);
-        this.injector = new FaultInjector(cluster, users);
-        this.chance = cluster.chance();
+    RandomScalingRun(long seed) {
+        super(seed);
     }
 
-    /** @throws BrokenRun with the history, when a rule was broken */
-    public static void of(long seed) {
-        RandomScalingRun run = new RandomScalingRun(seed);
-        try {
-            run.all();
-        } catch (RuntimeException e) {
-            throw new BrokenRun(seed, run.cluster.toString(), e);
-        }
-    }
-
-    private void all() {
+    @Override
+    void play() {
         FaultInjector.NODES.forEach(users::join);
-        users.create(WEB, false, spec -> Settings.set(Settings.usual(spec), List.of(anyBounds())));
+        users.create(WEB, anyBounds());
         injector.begin();
-        for (int left = 5 + chance.below(20); left > 0; left--) {
-            something();
-            cluster.run(chance.in(2) ? chance.millis(5_000, 40_000) : chance.millis(0, 3_000));
-        }
+        steps(5 + chance.below(20), 2, Duration.ofSeconds(40));
         injector.end();
         FaultInjector.NODES.forEach(node -> cluster.load().silence(node, false));
-        step();
+        loadSteps();
     }
 
     private String anyBounds() {
@@ -57,13 +36,14 @@ public final class RandomScalingRun {
                 + "s,down=" + chance.below(3) * 10 + "s";
     }
 
-    private void something() {
+    @Override
+    void step() {
         switch (chance.below(16)) {
             case 0, 1, 2, 3, 4 -> cluster.load().set(WEB, chance.below(800));
-            case 5 -> set(chance.in(4) ? "autoscale=" : anyBounds());
-            case 6, 7 -> set("image=" + chance.of(List.of("steady", "slow", "crashing", "broken")),
-                    "on-failure=" + chance.of(List.of("pause", "rollback")));
-            case 8 -> users.rollBack(WEB);
+            case 5 -> users.set(WEB, chance.in(4) ? "autoscale=" : anyBounds());
+            case 6, 7 -> users.set(WEB, "image=" + oneOf("steady", "slow", "crashing", "broken"),
+                    "on-failure=" + oneOf("pause", "rollback"));
+            case 8 -> users.attempt(() -> users.rollBack(WEB));
             case 9 -> cluster.load().silence(injector.anyNode(), chance.in(2));
             case 10 -> injector.node();
             case 11 -> injector.machine();
@@ -73,13 +53,9 @@ public final class RandomScalingRun {
         }
     }
 
-    private void set(String... settings) {
-        cluster.history().add("%s: %s", WEB, List.of(settings));
-        users.update(WEB, spec -> Settings.set(spec, List.of(settings)));
-    }
-
-    private void step() {
-        set("autoscale=cpu=70%,max=20,down=30s", "image=steady-last", "parallelism=0", "on-failure=continue");
+    private void loadSteps() {
+        users.set(WEB, "autoscale=cpu=70%,max=20,down=30s", "image=steady-last", "parallelism=0",
+                "on-failure=continue");
         cluster.load().set(WEB, 130);
         cluster.run(Duration.ofMinutes(4).plus(chance.millis(0, 15_000)));
         requireReplicas(2, "the replicas follow the load");

@@ -8,60 +8,38 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /** Periodic jobs under random failures: {@link ScheduleRules} hold throughout, and afterwards each job succeeds again. */
-public final class RandomScheduleRun {
+final class RandomScheduleRun extends SeededRun {
 
     private static final List<String> JOBS = List.of("backup", "sweep");
 
-    private final SimulatedCluster cluster;
-    private final Users users;
-    private final FaultInjector injector;
-    private final Chance chance;
-
-    private RandomScheduleRun(long seed) {
-        this.cluster = new SimulatedCluster(seed);
-        this.users = new Users(cluster);
-        this.injector = new FaultInjector(cluster, users);
-        this.chance = cluster.chance();
+    RandomScheduleRun(long seed) {
+        super(seed);
     }
 
-    /** @throws BrokenRun with the history, when a rule was broken */
-    public static void of(long seed) {
-        RandomScheduleRun run = new RandomScheduleRun(seed);
-        try {
-            run.all();
-        } catch (RuntimeException e) {
-            throw new BrokenRun(seed, run.cluster.toString(), e);
-        }
-    }
-
-    private void all() {
+    @Override
+    void play() {
         FaultInjector.NODES.forEach(users::join);
         cluster.run(Duration.ofSeconds(3));
         injector.begin();
-        for (int left = 5 + chance.below(20); left > 0; left--) {
-            something(chance.of(JOBS));
-            cluster.run(chance.in(4) ? chance.millis(5_000, 60_000) : chance.millis(0, 3_000));
-        }
+        steps(5 + chance.below(20), 4, Duration.ofSeconds(60));
         injector.end();
         JOBS.stream().filter(users::hasService).forEach(this::succeeds);
     }
 
-    private void something(String job) {
+    @Override
+    void step() {
+        String job = chance.of(JOBS);
         switch (chance.below(16)) {
             case 0, 1, 2, 3 -> set(job, List.of(
-                    "every=" + chance.of(List.of("7s", "30s", "2m")),
-                    "image=" + chance.of(List.of("finishing-1", "finishing-2", "steady", "slow", "crashing", "broken")),
-                    "overlap=" + chance.of(List.of("skip", "queue", "replace")),
-                    "missed=" + chance.of(List.of("skip", "once")),
-                    "timeout=" + chance.of(List.of("0", "10s")),
+                    "every=" + oneOf("7s", "30s", "2m"),
+                    "image=" + oneOf("finishing-1", "finishing-2", "steady", "slow", "crashing", "broken"),
+                    "overlap=" + oneOf("skip", "queue", "replace"),
+                    "missed=" + oneOf("skip", "once"),
+                    "timeout=" + oneOf("0", "10s"),
                     "suspended=" + chance.in(5),
-                    "restart=" + chance.of(List.of("none", "on-failure"))));
-            case 4 -> users.run(job);
-            case 5 -> {
-                if (users.hasService(job)) {
-                    users.removeService(job);
-                }
-            }
+                    "restart=" + oneOf("none", "on-failure")));
+            case 4 -> users.attempt(() -> users.run(job));
+            case 5 -> users.attempt(() -> users.removeService(job));
             case 6, 7 -> injector.node();
             case 8, 9 -> injector.machine();
             case 10, 11, 12 -> injector.leader();

@@ -1,6 +1,8 @@
 package io.osmia.simulation;
 
 import static io.osmia.simulation.Rules.require;
+import static io.osmia.store.ServiceRecords.STAGED_UPDATE;
+import io.osmia.orchestrator.Staging;
 import io.osmia.settings.MinRunning;
 import io.osmia.settings.NodeLossPolicy;
 import io.osmia.settings.RolloutLabels;
@@ -16,9 +18,11 @@ import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeSpec;
 import io.osmia.wire.swarmkit.RestartPolicy;
 import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +32,7 @@ final class RolloutRules {
 
     private RolloutRules() {}
 
-    static void look(Commit commit) {
+    static void look(Commit commit, Function<Service, UpdateLimits> limits) {
         View view = commit.after();
         for (Change<?> change : commit.changes()) {
             if (change.object() instanceof Task task
@@ -36,8 +40,13 @@ final class RolloutRules {
                     && view.get(Table.SERVICES, task.getServiceId()) instanceof Service service) {
                 Task former = change.former() instanceof Task before ? before : null;
                 startOrder(view, service, former, task);
-                singleTask(view, service, former, task);
+                boolean single = !limits.apply(service).startsFirst();
+                if (single) {
+                    singleTask(view, service, former, task);
+                }
                 if (former != null && Rules.wanted(former) && task.getDesiredState() == TaskState.SHUTDOWN) {
+                    require(!single || !isKept(view, service, task) || task.getStatus().getState() != TaskState.RUNNING,
+                            "a kept task is not stopped", Rules.slot(task));
                     stopped(view, service, task, StagingRules.isLive(commit, task));
                 }
             }
@@ -60,8 +69,7 @@ final class RolloutRules {
 
     private static void singleTask(View view, Service service, @Nullable Task former, Task task) {
         if (task.getDesiredState() == TaskState.RUNNING
-                && (former == null || former.getDesiredState() != TaskState.RUNNING)
-                && !Rules.startsFirst(service.getSpec())) {
+                && (former == null || former.getDesiredState() != TaskState.RUNNING)) {
             require(slot(view, task)
                     .noneMatch(other -> !other.getId().equals(task.getId()) && isKept(view, service, other)),
                     "no task starts beside one that is kept on a lost node", Rules.slot(task));
@@ -69,8 +77,6 @@ final class RolloutRules {
     }
 
     private static void stopped(View view, Service service, Task task, boolean live) {
-        require(!isKept(view, service, task) || task.getStatus().getState() != TaskState.RUNNING
-                || Rules.startsFirst(service.getSpec()), "a kept task is not stopped", Rules.slot(task));
         boolean moved = live && task.getStatus().getState() == TaskState.RUNNING
                 && (isDrained(view, task) || Rebalance.moves(service, task))
                 && !Rules.isOnDownNode(task, view)
@@ -82,7 +88,10 @@ final class RolloutRules {
                     .map(Task::getSlot)
                     .distinct()
                     .count();
-            require(running >= MinRunning.of(service.getSpec()).orElse(0), "a drain or a rebalance keeps the minimum",
+            // Rule 3.16.4: the old set has the settings of the previous spec.
+            ServiceSpec spec = Staging.isTrial(STAGED_UPDATE.get(view, service.getId())) ? service.getPreviousSpec()
+                    : service.getSpec();
+            require(running >= MinRunning.of(spec).orElse(0), "a drain or a rebalance keeps the minimum",
                     Rules.slot(task));
         }
     }

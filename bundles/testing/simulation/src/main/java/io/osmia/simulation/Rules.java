@@ -21,11 +21,8 @@ import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.Placement;
 import io.osmia.wire.swarmkit.Resources;
 import io.osmia.wire.swarmkit.Service;
-import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
-import io.osmia.wire.swarmkit.UpdateConfig;
-import io.osmia.wire.swarmkit.UpdateConfig.UpdateOrder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -56,6 +53,7 @@ final class Rules {
     /** Replacement tasks that are being prepared while their predecessors stop. */
     private final Map<String, Successor> successors = new HashMap<>();
 
+    private final Map<String, UpdateLimits> limits = new HashMap<>();
     private final StagingRules staging = new StagingRules();
 
     private long seen;
@@ -78,7 +76,8 @@ final class Rules {
                 look(commit);
                 ScheduleRules.look(commit);
                 ScalingRules.look(commit);
-                RolloutRules.look(commit);
+                RolloutRules.look(commit, this::limits);
+                ApiRules.look(cluster, commit);
                 staging.look(commit);
             }
         }
@@ -105,6 +104,13 @@ final class Rules {
             }
             if (change.object() instanceof Service service && change.kind() == Change.Kind.REMOVE) {
                 emptied.remove(service.getId()); // a new service may get the same id here
+                limits.remove(service.getId());
+            } else if (change.object() instanceof Service service) {
+                limits.merge(service.getId(), UpdateLimits.of(service.getSpec()), UpdateLimits::or);
+                cluster.history().add("  %s has %d of %s: %s %s", service.getId(),
+                        service.getSpec().getReplicated().getReplicas(),
+                        service.getSpec().getTask().getContainer().getImage(), service.getUpdateStatus().getState(),
+                        service.getUpdateStatus().getMessage());
             }
             if (change.object() instanceof Task task) {
                 Task former = change.former() instanceof Task before ? before : null;
@@ -129,7 +135,7 @@ final class Rules {
             return;
         }
         List<Task> tasks = view.find(Table.TASKS, By.service(id));
-        if (!startsFirst(service.getSpec())) {
+        if (!limits(service).startsFirst()) {
             changes.forEach(change -> succeeds(change, changes, tasks, view));
         }
         if (JobIteration.isJob(service.getSpec())) {
@@ -159,8 +165,9 @@ final class Rules {
         @Override
         public String toString() {
             String why = task.getStatus().getErr();
-            return "%s %s on %s is %s, to be %s%s".formatted(
-                    slot(task), id(task), task.getNodeId().isEmpty() ? "no node" : task.getNodeId(),
+            return "%s %s (%s) on %s is %s, to be %s%s".formatted(
+                    slot(task), id(task), task.getSpec().getContainer().getImage(),
+                    task.getNodeId().isEmpty() ? "no node" : task.getNodeId(),
                     task.getStatus().getState(), task.getDesiredState(), why.isEmpty() ? "" : ": " + why);
         }
     }
@@ -312,10 +319,8 @@ final class Rules {
     }
 
     /** Requires one desired task per slot, or two while a start-first update replaces the first; that in each set. */
-    private static void slots(Service service, List<Change<Task>> changes, List<Task> tasks, View view) {
-        // The promotion of canaries joins two sets, in each of which a drain may be moving a task.
-        boolean joined = StagingLabels.canaries(service.getSpec()) > 0 && MinRunning.of(service.getSpec()).isPresent();
-        int most = startsFirst(service.getSpec()) ? (joined ? 4 : 2) : 1;
+    private void slots(Service service, List<Change<Task>> changes, List<Task> tasks, View view) {
+        int most = limits(service).tasksInSlot();
         for (Change<Task> change : changes) {
             int count = 0;
             TaskRole role = StagingRules.role(view, change.object());
@@ -332,11 +337,8 @@ final class Rules {
         }
     }
 
-    static boolean startsFirst(ServiceSpec spec) {
-        return spec.getUpdate().getOrder() == UpdateOrder.START_FIRST
-                || spec.getAnnotations().containsLabels(RolloutLabels.MIN_RUNNING)
-                || StagingLabels.isStaged(spec)
-                || spec.getRollback().getOrder() == UpdateOrder.START_FIRST;
+    UpdateLimits limits(Service service) {
+        return limits.computeIfAbsent(service.getId(), _ -> UpdateLimits.of(service.getSpec()));
     }
 
     /** Requires that an update stops no more tasks at once than its parallelism allows. */
@@ -353,15 +355,11 @@ final class Rules {
         slots.removeIf(slot -> tasks.stream().noneMatch(task -> wanted(task)
                 && task.getStatus().getStateValue() < TaskState.RUNNING_VALUE
                 && sameSlot(task, slot)));
-        long most = Math.max(parallelism(service.getSpec().getUpdate()), parallelism(service.getSpec().getRollback()));
+        long most = limits(service).parallelism();
         if (slots.size() > most) {
             throw new BrokenRule("an update takes down no more than " + most + " at once: "
                     + slots.stream().map(Rules::slot).toList());
         }
-    }
-
-    private static long parallelism(UpdateConfig config) {
-        return config.getParallelism() == 0 ? Long.MAX_VALUE : config.getParallelism();
     }
 
     /** Whether a working task was shut down for a task with another spec. */

@@ -1,5 +1,6 @@
 package io.osmia.simulation;
 
+import static io.osmia.simulation.Rules.require;
 import static io.osmia.store.ServiceRecords.SCALE_HISTORY;
 import io.osmia.settings.Autoscale;
 import io.osmia.store.Change;
@@ -50,11 +51,5 @@ final class ScalingRules {
             rest.getPreviousSpecBuilder().clearReplicated();
         }
         return rest.build();
-    }
-
-    private static void require(boolean so, String rule, Object what) {
-        if (!so) {
-            throw new BrokenRule(rule + ": " + what);
-        }
     }
 }

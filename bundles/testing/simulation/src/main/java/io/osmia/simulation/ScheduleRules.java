@@ -1,5 +1,6 @@
 package io.osmia.simulation;
 
+import static io.osmia.simulation.Rules.require;
 import static io.osmia.store.ServiceRecords.JOB_RUNS;
 import io.osmia.settings.ScheduleLabels;
 import io.osmia.store.Change;
@@ -86,11 +87,5 @@ final class ScheduleRules {
         return Stream.concat(record.getRunsList().stream(), Stream.of(record.getQueued()))
                 .filter(run -> run.hasDue() && !run.getRequested())
                 .toList();
-    }
-
-    private static void require(boolean so, String rule, Object what) {
-        if (!so) {
-            throw new BrokenRule(rule + ": " + what);
-        }
     }
 }

@@ -38,7 +38,7 @@ public final class Script {
     private Script() {}
 
     /**
-     * The same text with what came of it.
+     * The same text with the state under each {@code show}, and the reason under each command that the API refuses.
      *
      * <pre>
      * new cluster                      another scene: nothing of the former one is left
@@ -81,7 +81,8 @@ public final class Script {
                 script.show(line).forEach(shown -> transcript.add(INDENT + shown));
             } else if (!line.isBlank() && !line.startsWith("#")) {
                 try {
-                    script.run(List.of(line.split(" +")));
+                    script.users.attempt(() -> script.run(List.of(line.split(" +"))))
+                            .ifPresent(refusal -> transcript.add(INDENT + refusal));
                 } catch (RuntimeException e) {
                     throw new IllegalArgumentException(line + ": " + e.getMessage(), e);
                 }

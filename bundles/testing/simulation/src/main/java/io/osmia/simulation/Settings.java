@@ -102,6 +102,10 @@ final class Settings {
     }
 
     private static void port(ServiceSpec.Builder spec, PortConfig.PublishMode mode, String number) {
+        if (number.isEmpty()) {
+            spec.clearEndpoint();
+            return;
+        }
         spec.getEndpointBuilder()
                 .clearPorts()
                 .addPorts(PortConfig.newBuilder()

@@ -86,6 +86,10 @@ final class SimulatedCluster {
         return placement;
     }
 
+    Rules rules() {
+        return rules;
+    }
+
     History history() {
         return history;
     }

@@ -5,7 +5,9 @@ import io.osmia.control.internal.calls.StoreAccess;
 import io.osmia.control.internal.plan.PlanChanges;
 import io.osmia.control.internal.plan.Planner;
 import io.osmia.roles.MemberChanges;
+import io.osmia.roles.MemberChanges.QuorumLoss;
 import io.osmia.roles.Membership;
+import io.osmia.roles.Membership.Member;
 import io.osmia.roles.Registration;
 import io.osmia.scheduler.internal.DryRunPlugins;
 import io.osmia.wire.osmia.GetPlanRequest;
@@ -55,7 +57,7 @@ final class SimulatedPlans implements AutoCloseable {
     }
 
     /** The simulation has no raft group. */
-    private static final class NoManagers implements Membership, MemberChanges {
+    static final class NoManagers implements Membership, MemberChanges {
 
         @Override
         public List<Member> members() {

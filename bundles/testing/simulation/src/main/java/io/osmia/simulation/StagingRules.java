@@ -63,7 +63,7 @@ final class StagingRules {
         if (!Staging.isTrial(update)) {
             return;
         }
-        boolean isNew = task.getSpec().getContainer().equals(service.getSpec().getTask().getContainer());
+        boolean isNew = task.getSpec().equals(service.getSpec().getTask());
         require(!isNew || role(view, task) != TaskRole.LIVE, "no new spec goes live before the promotion",
                 Rules.slot(task));
         require(role(view, task) != TaskRole.CANARY
@@ -91,8 +91,9 @@ final class StagingRules {
         if (STAGED_UPDATE.get(before, service.getId()).getPhase() == Phase.PREVIEW
                 && STAGED_UPDATE.get(view, service.getId()).getPhase() == Phase.STANDBY) {
             for (Task task : view.find(Table.TASKS, By.service(service.getId()))) {
-                require(!Rules.wanted(task) || role(view, task).getsTraffic() == task.getSpec().getContainer()
-                        .equals(service.getSpec().getTask().getContainer()),
+                require(!Rules.wanted(task) || (role(view, task).getsTraffic()
+                        ? task.getSpec().equals(service.getSpec().getTask())
+                        : role(before, task) != TaskRole.PREVIEW),
                         "a promotion moves all traffic in one commit", Rules.slot(task));
             }
         }

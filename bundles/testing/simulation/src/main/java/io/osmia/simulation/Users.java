@@ -1,40 +1,54 @@
 package io.osmia.simulation;
 
-import static io.osmia.store.ServiceRecords.STAGED_UPDATE;
+import io.grpc.Context;
+import io.osmia.control.internal.calls.JobCalls;
+import io.osmia.control.internal.calls.NetworkCalls;
+import io.osmia.control.internal.calls.NodeCalls;
+import io.osmia.control.internal.calls.PromotionCalls;
+import io.osmia.control.internal.calls.ServiceCalls;
+import io.osmia.control.internal.calls.StoreAccess;
+import io.osmia.control.internal.calls.VolumeCalls;
+import io.osmia.control.internal.rules.RefusedException;
 import io.osmia.orchestrator.JobIteration;
-import io.osmia.orchestrator.Revision;
-import io.osmia.orchestrator.SpecHistory;
-import io.osmia.orchestrator.Staging;
-import io.osmia.orchestrator.periodic.PeriodicJob;
 import io.osmia.settings.Autoscale;
 import io.osmia.settings.ScheduleLabels;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
-import io.osmia.wire.Rejections;
+import io.osmia.transport.Caller;
 import io.osmia.wire.osmia.PlanChange;
-import io.osmia.wire.osmia.StagedUpdate;
+import io.osmia.wire.osmia.PromoteServiceRequest;
+import io.osmia.wire.osmia.RunJobRequest;
 import io.osmia.wire.swarmkit.Cluster;
+import io.osmia.wire.swarmkit.CreateNetworkRequest;
+import io.osmia.wire.swarmkit.CreateServiceRequest;
+import io.osmia.wire.swarmkit.CreateVolumeRequest;
+import io.osmia.wire.swarmkit.GetServiceRequest;
 import io.osmia.wire.swarmkit.GlobalService;
-import io.osmia.wire.swarmkit.Network;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeRole;
 import io.osmia.wire.swarmkit.NodeSpec;
 import io.osmia.wire.swarmkit.Placement;
+import io.osmia.wire.swarmkit.RemoveNodeRequest;
+import io.osmia.wire.swarmkit.RemoveServiceRequest;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
-import io.osmia.wire.swarmkit.Task;
-import io.osmia.wire.swarmkit.TaskState;
-import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
+import io.osmia.wire.swarmkit.UpdateNodeRequest;
+import io.osmia.wire.swarmkit.UpdateServiceRequest;
 import io.osmia.wire.swarmkit.Volume;
 import io.osmia.wire.swarmkit.VolumeAccessMode.Sharing;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** The changes that users make, stored as the control API stores them. An object's name is also its id. */
+/** The changes that users make, through the calls of the control API. An object's name is also its id. */
 final class Users {
+
+    private static final Caller USER =
+            new Caller("user", "osmia-operator", SimulatedCluster.ID, "192.0.2.9:5000", false);
 
     private final SimulatedCluster cluster;
 
@@ -42,10 +56,42 @@ final class Users {
         this.cluster = cluster;
     }
 
+    /** A real client would retry until there is a leader; the delay does not matter, so the call is made at once. */
+    private StoreAccess access(String... firstIds) {
+        Iterator<String> ids = List.of(firstIds).iterator();
+        return new StoreAccess(cluster.store(), cluster.term(), cluster.clock(),
+                () -> ids.hasNext() ? ids.next() : cluster.ids().next());
+    }
+
+    private ServiceCalls services(String... firstIds) {
+        return new ServiceCalls(access(firstIds), cluster.placement());
+    }
+
+    private NodeCalls nodes() {
+        SimulatedPlans.NoManagers none = new SimulatedPlans.NoManagers();
+        return new NodeCalls(access(), none, none, SimulatedCluster.ID);
+    }
+
+    /** The history of a service names its callers. */
+    private static void asUser(Runnable call) {
+        Context.current().withValue(Caller.KEY, USER).run(call);
+    }
+
+    /** Makes calls that the API may refuse, and returns its reason. Elsewhere a refusal breaks the run. */
+    Optional<String> attempt(Runnable calls) {
+        try {
+            calls.run();
+            return Optional.empty();
+        } catch (RefusedException e) {
+            String reason = "refused: " + e.getMessage();
+            cluster.history().add("%s", reason);
+            return Optional.of(reason);
+        }
+    }
+
+    /** Stands in for the parts that the simulation lacks: the CA, the raft group and storage drivers. */
     private void write(Consumer<Tx> body) {
-        Leader leader = cluster.leader();
-        // A real client would retry until there is a leader; the delay does not matter, so the write is made at once.
-        cluster.store().update(leader == null ? cluster.term() : leader.term(), tx -> {
+        cluster.store().update(cluster.term(), tx -> {
             body.accept(tx);
             return 0;
         });
@@ -68,6 +114,13 @@ final class Users {
         return cluster.view().get(Table.SERVICES, name) != null;
     }
 
+    /** Creates a service from the words of {@link Settings}. */
+    void create(String name, String... settings) {
+        List<String> words = List.of(settings);
+        cluster.history().add("%s: %s", name, words);
+        create(name, words.contains("global"), spec -> Settings.set(Settings.usual(spec), words));
+    }
+
     void create(String name, boolean global, UnaryOperator<ServiceSpec.Builder> more) {
         ServiceSpec.Builder spec = ServiceSpec.newBuilder();
         spec.getAnnotationsBuilder().setName(name);
@@ -77,7 +130,12 @@ final class Users {
         } else {
             spec.getReplicatedBuilder().setReplicas(1);
         }
-        ServiceSpec wanted = Autoscale.bounded(more.apply(spec).build());
+        ServiceSpec wanted = more.apply(spec).build();
+        enableLoops(wanted);
+        asUser(() -> services(name).create(CreateServiceRequest.newBuilder().setSpec(wanted).build()));
+    }
+
+    private void enableLoops(ServiceSpec wanted) {
         if (Autoscale.isWanted(wanted)) {
             cluster.haveAutoscaling();
         }
@@ -87,79 +145,68 @@ final class Users {
         if (ScheduleLabels.isPeriodic(wanted)) {
             cluster.haveSchedules();
         }
-        Service service = Service.newBuilder()
-                .setId(name)
-                .setSpec(wanted)
-                .setSpecVersion(io.osmia.wire.swarmkit.Version.getDefaultInstance())
-                .build();
-        write(tx -> SpecHistory.begin(tx, tx.create(Table.SERVICES, JobIteration.first(service, tx.now())), "user"));
     }
 
     void network(String name, boolean ingress) {
-        Network.Builder network = Network.newBuilder().setId(name);
+        CreateNetworkRequest.Builder network = CreateNetworkRequest.newBuilder();
         network.getSpecBuilder().setIngress(ingress).getAnnotationsBuilder().setName(name);
-        write(tx -> tx.create(Table.NETWORKS, network.build()));
+        new NetworkCalls(access(name)).create(network.build());
     }
 
     /** A volume for one node at a time, which its driver has made. */
     void volume(String name, String group, Sharing sharing) {
         cluster.haveVolumes();
-        Volume.Builder volume = Volume.newBuilder().setId(name);
-        volume.getVolumeInfoBuilder().setVolumeId(name);
+        CreateVolumeRequest.Builder volume = CreateVolumeRequest.newBuilder();
         volume.getSpecBuilder().setGroup(group).getAnnotationsBuilder().setName(name);
         volume.getSpecBuilder().getDriverBuilder().setName(Storage.DRIVER);
         volume.getSpecBuilder().getAccessModeBuilder().setSharing(sharing).getMountBuilder();
-        write(tx -> tx.create(Table.VOLUMES, volume.build()));
+        Volume.Builder made = new VolumeCalls(access(name)).create(volume.build()).getVolume().toBuilder();
+        made.getVolumeInfoBuilder().setVolumeId(name);
+        write(tx -> tx.update(Table.VOLUMES, made.build()));
     }
 
-    /** Rule 1.4.18. */
+    /** Updates a service with the words of {@link Settings}. */
+    void set(String name, String... settings) {
+        cluster.history().add("%s: %s", name, List.of(settings));
+        update(name, spec -> Settings.set(spec, List.of(settings)));
+    }
+
     @SafeVarargs
     final void update(String name, UnaryOperator<ServiceSpec.Builder>... changes) {
-        write(tx -> {
-            Service service = there(tx.get(Table.SERVICES, name), name);
-            ServiceSpec.Builder spec = service.getSpec().toBuilder();
-            for (UnaryOperator<ServiceSpec.Builder> change : changes) {
-                spec = change.apply(spec);
-            }
-            Service changed =
-                    Revision.of(service, spec.build(), service.getMeta().getVersion(), STAGED_UPDATE.get(tx, name));
-            Staging.updated(tx, service, changed);
-            tx.update(Table.SERVICES, JobIteration.next(changed, tx.now()));
-            SpecHistory.add(tx, service, changed.getSpec(), "user");
-        });
+        UpdateServiceRequest.Builder request = request(service(name));
+        for (UnaryOperator<ServiceSpec.Builder> change : changes) {
+            request.setSpec(change.apply(request.getSpec().toBuilder()));
+        }
+        enableLoops(request.getSpec());
+        asUser(() -> services().update(request.build()));
     }
 
-    /** Rolls the service back (rule 1.4.18); does nothing without a previous spec. */
+    private Service service(String name) {
+        return services().get(GetServiceRequest.newBuilder().setServiceId(name).build()).getService();
+    }
+
+    /** The request that submits the service as it is. */
+    static UpdateServiceRequest.Builder request(Service service) {
+        return UpdateServiceRequest.newBuilder()
+                .setServiceId(service.getId())
+                .setServiceVersion(service.getMeta().getVersion())
+                .setSpec(service.getSpec());
+    }
+
     void rollBack(String name) {
-        write(tx -> {
-            Service service = there(tx.get(Table.SERVICES, name), name);
-            if (service.hasPreviousSpec()) {
-                Service.Builder back = service.toBuilder()
-                        .setSpec(service.getPreviousSpec())
-                        .setSpecVersion(service.getPreviousSpecVersion())
-                        .setPreviousSpec(service.getSpec())
-                        .setPreviousSpecVersion(service.getSpecVersion());
-                back.clearUpdateStatus().getUpdateStatusBuilder().setState(UpdateState.ROLLBACK_STARTED);
-                tx.update(Table.SERVICES, JobIteration.next(back.build(), tx.now()));
-                Staging.rolledBack(tx, name);
-                SpecHistory.add(tx, service, back.getSpec(), "user");
-            }
-        });
+        cluster.history().add("%s is rolled back", name);
+        asUser(() -> services()
+                .update(request(service(name)).setRollback(UpdateServiceRequest.Rollback.PREVIOUS).build()));
     }
 
-    /** Rule 3.16.5; does nothing where the control API would refuse. */
     void promote(String name) {
-        write(tx -> {
-            StagedUpdate update = STAGED_UPDATE.get(tx, name);
-            if (Staging.isTrial(update) && update.hasSince()) {
-                Staging.promote(tx, there(tx.get(Table.SERVICES, name), name));
-            }
-        });
+        cluster.history().add("%s is promoted", name);
+        new PromotionCalls(access()).promote(PromoteServiceRequest.newBuilder().setServiceId(name).build());
     }
 
-    /** Rule 3.3.11, for a periodic job. */
     void run(String name) {
-        write(tx -> PeriodicJob.of(tx, name).ifPresent(PeriodicJob::request));
+        cluster.history().add("%s is run by hand", name);
+        new JobCalls(access()).run(RunJobRequest.newBuilder().setServiceId(name).build());
     }
 
     void rebalance(List<String> services, long maxMoves) {
@@ -172,11 +219,8 @@ final class Users {
     }
 
     void removeService(String name) {
-        write(tx -> {
-            tx.delete(Table.SERVICES, name);
-            SpecHistory.remove(tx, name);
-            STAGED_UPDATE.remove(tx, name);
-        });
+        cluster.history().add("%s is removed", name);
+        services().remove(RemoveServiceRequest.newBuilder().setServiceId(name).build());
     }
 
     static UnaryOperator<ServiceSpec.Builder> replicas(long replicas) {
@@ -223,16 +267,7 @@ final class Users {
 
     /** Switches the machine off, then removes the node by force (rule 1.5.4). */
     void removeNode(String name) {
-        write(tx -> {
-            for (Task task : tx.find(Table.TASKS, By.node(name))) {
-                if (!Rejections.isOver(task)) {
-                    Task.Builder orphan = task.toBuilder();
-                    orphan.getStatusBuilder().setState(TaskState.ORPHANED).setTimestamp(tx.now());
-                    tx.update(Table.TASKS, orphan.build());
-                }
-            }
-            tx.delete(Table.NODES, name);
-        });
+        nodes().remove(RemoveNodeRequest.newBuilder().setNodeId(name).setForce(true).build());
         cluster.removeMachine(name);
     }
 
@@ -246,10 +281,10 @@ final class Users {
     }
 
     void change(String node, Consumer<NodeSpec.Builder> change) {
-        write(tx -> {
-            Node.Builder changed = there(tx.get(Table.NODES, node), node).toBuilder();
-            change.accept(changed.getSpecBuilder());
-            tx.update(Table.NODES, changed.build());
-        });
+        Node stored = there(cluster.view().get(Table.NODES, node), node);
+        NodeSpec.Builder spec = stored.getSpec().toBuilder();
+        change.accept(spec);
+        nodes().update(UpdateNodeRequest.newBuilder().setNodeId(node).setNodeVersion(stored.getMeta().getVersion())
+                .setSpec(spec).build());
     }
 }

@@ -1,0 +1,45 @@
+package io.osmia.simulation;
+
+import io.osmia.control.internal.calls.ServiceCalls;
+import io.osmia.control.internal.calls.StoreAccess;
+import io.osmia.control.internal.rules.RefusedException;
+import io.osmia.store.Change;
+import io.osmia.store.Commit;
+import io.osmia.store.ForkedStore;
+import io.osmia.store.Store;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.UpdateServiceRequest.Rollback;
+
+/** Invariants between the control API and the stored services. The calls are tried on a fork after each change of a spec. */
+final class ApiRules {
+
+    private ApiRules() {}
+
+    static void look(SimulatedCluster cluster, Commit commit) {
+        for (Change<?> change : commit.changes()) {
+            if (change.object() instanceof Service service && change.kind() != Change.Kind.REMOVE
+                    && !(change.former() instanceof Service former && former.getSpec().equals(service.getSpec()))) {
+                accepted(fork(cluster, commit), service, Rollback.NONE, "the API accepts each stored spec");
+                if (service.hasPreviousSpec()) {
+                    ServiceCalls calls = fork(cluster, commit);
+                    Service back = accepted(calls, service, Rollback.PREVIOUS, "a rollback is always possible");
+                    accepted(calls, back, Rollback.NONE, "the API accepts the spec that a rollback restores");
+                }
+            }
+        }
+    }
+
+    private static ServiceCalls fork(SimulatedCluster cluster, Commit commit) {
+        Store fork = new ForkedStore(commit.after(), cluster.clock());
+        return new ServiceCalls(new StoreAccess(fork, cluster.term(), cluster.clock(), () -> "forked"),
+                cluster.placement());
+    }
+
+    private static Service accepted(ServiceCalls calls, Service service, Rollback rollback, String rule) {
+        try {
+            return calls.update(Users.request(service).setRollback(rollback).build()).getService();
+        } catch (RefusedException e) {
+            throw new BrokenRule(rule + ": " + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,38 @@
+package io.osmia.simulation;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongFunction;
+import java.util.stream.LongStream;
+
+/**
+ * The seeds of a random test. They count from 1, or from {@code -Dosmia.seeds.from=S}. {@code -Dosmia.seeds=N} sets their number,
+ * and {@code -Dosmia.seed=S} repeats a single run.
+ */
+final class Seeds {
+
+    private Seeds() {}
+
+    /** Plays all runs. A failure lists each broken one, and has the history of one of them as its cause. */
+    static void check(int usualCount, LongFunction<SeededRun> runs) {
+        Long one = Long.getLong("osmia.seed");
+        long first = one != null ? one : Long.getLong("osmia.seeds.from", 1);
+        long count = one != null ? 1 : Long.getLong("osmia.seeds", usualCount);
+        Map<Long, String> broken = new ConcurrentSkipListMap<>();
+        AtomicReference<BrokenRun> example = new AtomicReference<>();
+        LongStream.range(0, count).map(index -> first + index).parallel().forEach(seed -> {
+            try {
+                runs.apply(seed).check();
+            } catch (BrokenRun e) {
+                broken.put(seed, e.summary());
+                example.compareAndSet(null, e);
+            }
+        });
+        if (!broken.isEmpty()) {
+            throw new AssertionError(
+                    broken.size() + " of " + count + " runs broke a rule:\n" + String.join("\n", broken.values()),
+                    example.get());
+        }
+    }
+}
