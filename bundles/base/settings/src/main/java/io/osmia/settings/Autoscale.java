@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 /**
  * The settings by which a service scales (rule 3.11.1), from its label {@value #LABEL}.
  *
+ * @param min the fewest replicas: as given, or more for a {@link MinRunning minimum of running tasks}
  * @param targets at least one
  * @param tolerance the fraction by which the load may differ from its target without a change
  * @param up how long the load must ask for more replicas before the service gets them
@@ -119,7 +120,8 @@ public record Autoscale(long min, long max, List<Target> targets, double toleran
         require(tolerance < 100, "tolerance must be below 100%");
         Duration period = time("period", given.getOrDefault("period", "15s"));
         require(period.toSeconds() >= 2, "period must be at least 2s");
-        return new Autoscale(min, max, targets, tolerance / 100, time("up", given.getOrDefault("up", "0s")),
+        return new Autoscale(Math.clamp(MinRunning.fewestReplicas(spec), min, max), max, targets, tolerance / 100,
+                time("up", given.getOrDefault("up", "0s")),
                 time("down", given.getOrDefault("down", "5m")), period);
     }
 

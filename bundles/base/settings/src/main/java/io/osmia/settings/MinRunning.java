@@ -25,6 +25,11 @@ public final class MinRunning {
         return stated.isEmpty() && startsFirst ? OptionalLong.of(replicas) : stated;
     }
 
+    /** The fewest replicas that the minimum allows. A percentage allows any number. */
+    public static long fewestReplicas(ServiceSpec spec) {
+        return parse(spec.getAnnotations().getLabelsOrDefault(RolloutLabels.MIN_RUNNING, ""), 0).orElse(0);
+    }
+
     /** Reads a number, or a percentage of the replicas, which is rounded up. Empty if the text is invalid. */
     public static OptionalLong parse(String text, long replicas) {
         if (text.matches("(100|[0-9]{1,2})%")) {

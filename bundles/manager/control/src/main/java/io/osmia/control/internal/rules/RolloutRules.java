@@ -4,6 +4,7 @@ import static io.osmia.settings.RolloutLabels.DEPENDS_ON;
 import static io.osmia.settings.RolloutLabels.MIN_RUNNING;
 import static io.osmia.settings.RolloutLabels.ON_NODE_LOST;
 import io.osmia.orchestrator.JobIteration;
+import io.osmia.settings.Autoscale;
 import io.osmia.settings.MinRunning;
 import io.osmia.settings.NodeLossPolicy;
 import io.osmia.settings.RolloutLabels;
@@ -55,7 +56,7 @@ public final class RolloutRules {
     }
 
     private static Optional<String> minimum(ServiceSpec spec, String value) {
-        long replicas = spec.getReplicated().getReplicas();
+        long replicas = Autoscale.bounded(spec).getReplicated().getReplicas();
         OptionalLong minimum = MinRunning.parse(value, replicas);
         if (minimum.isEmpty()) {
             return Optional.of("give a number of tasks, or a percentage from 0% to 100%");

@@ -157,7 +157,16 @@ final class StagedUpdates {
 
     /** The commit of these edits leads to the next step of a large diff. */
     private List<Edit> edits(TaskSet set, TaskDiff diff, Instant now) {
-        return orchestrator.edits(set.view(), set.service(), diff.step(0), now);
+        List<Edit> edits = orchestrator.edits(set.view(), set.service(), diff.step(0), now);
+        // No rolling update runs that would end the second task of an abandoned move or start-first update.
+        for (Slot slot : diff.keep()) {
+            List<Task> running = slot.tasks().stream().filter(task -> TaskStates.serves(set.view(), task))
+                    .sorted(TaskStates.BY_CREATION).toList();
+            if (running.size() > 1) {
+                edits.add(new TaskEdits.Retire(List.of(running.getFirst().getId()), running.getLast()));
+            }
+        }
+        return edits;
     }
 
     /** Whether each slot of the set has a running task. Slots that wait for a lost or paused node do not count. */
