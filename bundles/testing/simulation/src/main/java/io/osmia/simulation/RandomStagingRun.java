@@ -23,7 +23,7 @@ final class RandomStagingRun extends SeededRun {
         create("web", "replicas=3", "canary=" + (1 + chance.below(2)),
                 oneOf("order=stop-first", "order=start-first", "min-running=50%"));
         create("api", "replicas=2", "blue-green", "keep-old=40s");
-        create("edge", "global", oneOf("canary=1", "blue-green"), "keep-old=40s");
+        create("edge", ("global " + oneOf("canary=1", "blue-green keep-old=40s")).split(" "));
         cluster.run(chance.millis(0, 5_000));
         injector.begin();
         steps(10 + chance.below(25), 3, Duration.ofSeconds(30));

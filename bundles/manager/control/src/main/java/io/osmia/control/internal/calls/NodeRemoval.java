@@ -50,7 +50,7 @@ final class NodeRemoval {
         blacklist(tx, node, now);
         for (Task task : tx.find(Table.TASKS, By.node(node.getId()))) {
             if (!Rejections.isOver(task)) {
-                tx.update(Table.TASKS, task.toBuilder().setStatus(orphaned(now)).build());
+                tx.update(Table.TASKS, task.toBuilder().setStatus(orphaned(task, now)).build());
             }
         }
         tx.delete(Table.NODES, node.getId());
@@ -68,8 +68,9 @@ final class NodeRemoval {
         tx.update(Table.CLUSTERS, changed.build());
     }
 
-    private static TaskStatus orphaned(Timestamp now) {
-        return TaskStatus.newBuilder()
+    /** A task without a service keeps the id of its container; without one it would count as never created, and not be rescheduled. */
+    private static TaskStatus orphaned(Task task, Timestamp now) {
+        return (task.getServiceId().isEmpty() ? task.getStatus().toBuilder() : TaskStatus.newBuilder())
                 .setTimestamp(now)
                 .setState(TaskState.ORPHANED)
                 .setMessage(ORPHANED)
