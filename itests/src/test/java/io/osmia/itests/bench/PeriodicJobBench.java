@@ -1,7 +1,7 @@
 package io.osmia.itests.bench;
 
 import io.osmia.itests.harness.Node;
-import io.osmia.settings.ScheduleLabels;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.JobsGrpc;
 import io.osmia.wire.osmia.ListJobRunsRequest;
@@ -75,8 +75,8 @@ public final class PeriodicJobBench {
 
     private static String create(Node node, String name, String schedule) {
         ServiceSpec.Builder spec = ServiceSpec.newBuilder();
-        spec.getAnnotationsBuilder().setName(name).putLabels(ScheduleLabels.SCHEDULE, schedule)
-                .putLabels(ScheduleLabels.OVERLAP, "replace");
+        spec.getAnnotationsBuilder().setName(name).putLabels(ServiceSettings.SCHEDULE.key(), schedule)
+                .putLabels(ServiceSettings.OVERLAP.key(), "replace");
         spec.getReplicatedJobBuilder().setTotalCompletions(1).setMaxConcurrent(1);
         spec.getTaskBuilder().getContainerBuilder().setImage("osmia/host").addCommand("true");
         spec.getTaskBuilder().getPlacementBuilder().addConstraints("node.labels.nowhere==true");

@@ -7,7 +7,7 @@ import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.harness.Services;
-import io.osmia.settings.PortAddresses;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.wire.FeatureLevel;
 import io.osmia.wire.swarmkit.Task;
 import java.nio.file.Path;
@@ -101,7 +101,7 @@ class RollingUpgradeIT {
      */
     private static Distribution.Result useFeature(Node manager) throws Exception {
         return manager.cli("service", "create", "--name", "listed", "--image", "osmia/host", "--command", "true",
-                "--replicas", "0", "--label", PortAddresses.LABEL + "=127.0.0.1");
+                "--replicas", "0", "--label", ServiceSettings.PORT_ADDRESSES.key() + "=127.0.0.1");
     }
 
     private void theReleasedBuildRefuses(Node node) throws Exception {

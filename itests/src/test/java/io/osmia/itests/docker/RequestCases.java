@@ -50,6 +50,16 @@ abstract class RequestCases {
         assertThat(osmia.call("GET", "/events?until=yesterday", "").body()).contains("use Unix time or RFC 3339");
     }
 
+    @Test
+    void theDockerCommandShowsAMistypedLabel() throws Exception {
+        assertThat(
+                osmia.sh("docker service create -d --no-resolve-image --name typo --replicas 0 -l osmia.update.canry=1 "
+                        + PrivateDocker.IMAGE + " 2>&1"))
+                .contains("did you mean 'osmia.update.canary'?");
+        assertThat(osmia.sh("docker service update -d --label-add osmia.team=a typo 2>&1; docker service rm typo"))
+                .contains("unknown label osmia.team");
+    }
+
     private void assertRefused(byte[] body, String cause) throws IOException {
         DockerHost.Answer answer = osmia.call("POST", "/services/create", body);
         assertThat(answer.status()).isEqualTo(400);

@@ -3,13 +3,12 @@ package io.osmia.itests.network;
 import static io.osmia.itests.network.HostCluster.await;
 import static io.osmia.itests.network.HostCluster.inside;
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.settings.PortAddresses;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Published ports. */
 abstract class PortCases {
@@ -121,7 +120,7 @@ abstract class PortCases {
         hosts.dnsmasq(2, "--port=8063", "--bind-interfaces", "--listen-address=127.0.0.1");
         Task task = cluster.task("bound", 2, Perl.GREETER, "-p", "127.0.0.1:8060:80", "-p", "10.0.5.2/31:8061:80",
                 "-p", "published=8062,target=80,mode=host", "-p", "published=8063,target=80,mode=host,address=10.0.5.2",
-                "--label", PortAddresses.LABEL + "=127.0.0.1");
+                "--label", ServiceSettings.PORT_ADDRESSES.key() + "=127.0.0.1");
         await("loopback answers", () -> hosts.ask(1, "127.0.0.1:8060").startsWith(task.getId()));
         await("the subnet answers", () -> hosts.ask(hosts.client(), "10.0.5.3:8061").startsWith(task.getId()));
         assertThat(hosts.ask(2, "127.0.0.1:8062")).startsWith(task.getId());

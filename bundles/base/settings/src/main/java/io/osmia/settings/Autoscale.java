@@ -11,10 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
- * The settings by which a service scales (rule 3.11.1), from its label {@value #LABEL}.
+ * The settings by which a service scales (rule 3.11.1), from {@link ServiceSettings#AUTOSCALE}.
  *
  * @param min the fewest replicas: as given, or more for a {@link MinRunning minimum of running tasks}
  * @param targets at least one
@@ -26,16 +25,10 @@ import java.util.stream.Collectors;
 public record Autoscale(long min, long max, List<Target> targets, double tolerance, Duration up, Duration down,
         Duration period) {
 
-    /** The settings as {@code KEY=VALUE}, separated by commas. */
-    public static final String LABEL = "osmia.autoscale";
-
-    /** A text for the source of the metric. It has its own label because it may contain commas. */
-    public static final String QUERY = LABEL + ".query";
-
     /** The kind of the resources that hold the last changes of each service. */
     public static final String HISTORY = "osmia.autoscaling";
 
-    private static final String EXAMPLE = "min=2,max=20,cpu=70%";
+    static final String EXAMPLE = "min=2,max=20,cpu=70%";
     private static final String CPU = "cpu";
     private static final String MEMORY = "memory";
     private static final List<String> KEYS =
@@ -50,34 +43,31 @@ public record Autoscale(long min, long max, List<Target> targets, double toleran
         targets = List.copyOf(targets);
     }
 
-    /** Whether the service has the label, valid or not. */
-    public static boolean isWanted(ServiceSpec spec) {
-        return spec.getAnnotations().containsLabels(LABEL);
-    }
-
     /** Empty without the label, and with an invalid one, which an older manager may have stored. */
     public static Optional<Autoscale> of(ServiceSpec spec) {
-        try {
-            return isWanted(spec) ? Optional.of(parse(spec)) : Optional.empty();
-        } catch (IllegalArgumentException invalid) {
-            return Optional.empty();
-        }
+        return ServiceSettings.AUTOSCALE.find(spec).filter(scale -> scale.problem(spec).isEmpty())
+                .map(scale -> scale.atLeast(MinRunning.fewestReplicas(spec)));
     }
 
-    /** Why the labels of the spec are invalid, with an example. */
-    public static Optional<String> problem(ServiceSpec spec) {
-        if (!isWanted(spec)) {
-            return spec.getAnnotations().containsLabels(QUERY)
-                    ? Optional.of(QUERY + " needs " + LABEL + ", such as max=20,metric=prometheus,target=100")
-                    : Optional.empty();
+    private Autoscale atLeast(long replicas) {
+        return new Autoscale(clamp(replicas), max, targets, tolerance, up, down, period);
+    }
+
+    Optional<String> problem(ServiceSpec spec) {
+        if (!hasOwnMetric(targets) && ServiceSettings.AUTOSCALE_QUERY.isSet(spec)) {
+            return Optional.of(ServiceSettings.AUTOSCALE_QUERY.key() + " needs metric=NAME");
         }
-        try {
-            var _ = parse(spec);
-            return Optional.empty();
-        } catch (IllegalArgumentException e) {
-            return Optional.of(LABEL + "='" + spec.getAnnotations().getLabelsOrThrow(LABEL) + "': " + e.getMessage()
-                    + "; example: " + EXAMPLE);
-        }
+        ResourceRequirements resources = spec.getTask().getResources();
+        return targets.stream().anyMatch(target -> target.metric().equals(MEMORY))
+                && resources.getReservations().getMemoryBytes() <= 0 && resources.getLimits().getMemoryBytes() <= 0
+                        ? Optional.of(
+                                "memory is a percentage of the task's memory reservation or limit, and it has neither; example: "
+                                        + EXAMPLE)
+                        : Optional.empty();
+    }
+
+    private static boolean hasOwnMetric(List<Target> targets) {
+        return targets.stream().anyMatch(target -> !Set.of(CPU, MEMORY).contains(target.metric()));
     }
 
     /** The spec with its replicas moved to the nearest bound, if it scales and they are outside. */
@@ -98,29 +88,21 @@ public record Autoscale(long min, long max, List<Target> targets, double toleran
         return Math.clamp(replicas, min, max);
     }
 
-    private static Autoscale parse(ServiceSpec spec) {
-        require(spec.hasReplicated(), "only a replicated service can scale, not a global service or a job");
-        Map<String, String> given = pairs(spec.getAnnotations().getLabelsOrThrow(LABEL));
+    static Autoscale parse(String text) {
+        Map<String, String> given = pairs(text);
         require(given.containsKey("max"), "max is missing");
         long min = count("min", given.getOrDefault("min", "1"));
         long max = count("max", given.getOrDefault("max", ""));
         require(max > 0, "max must be at least 1");
         require(min <= max, "min " + min + " is above max " + max);
         List<Target> targets = targets(given);
-        Set<String> metrics = targets.stream().map(Target::metric).collect(Collectors.toSet());
-        boolean ownMetric = !Set.of(CPU, MEMORY).containsAll(metrics);
-        require(min > 0 || ownMetric,
+        require(min > 0 || hasOwnMetric(targets),
                 "min=0 needs metric=NAME, because a service without tasks uses no processor or memory");
-        require(ownMetric || !spec.getAnnotations().containsLabels(QUERY), QUERY + " needs metric=NAME");
-        ResourceRequirements resources = spec.getTask().getResources();
-        require(!metrics.contains(MEMORY) || resources.getReservations().getMemoryBytes() > 0
-                || resources.getLimits().getMemoryBytes() > 0,
-                "memory is a percentage of the task's memory reservation or limit, and it has neither");
         double tolerance = percent("tolerance", given.getOrDefault("tolerance", "10%"));
         require(tolerance < 100, "tolerance must be below 100%");
         Duration period = time("period", given.getOrDefault("period", "15s"));
         require(period.toSeconds() >= 2, "period must be at least 2s");
-        return new Autoscale(Math.clamp(MinRunning.fewestReplicas(spec), min, max), max, targets, tolerance / 100,
+        return new Autoscale(min, max, targets, tolerance / 100,
                 time("up", given.getOrDefault("up", "0s")),
                 time("down", given.getOrDefault("down", "5m")), period);
     }
@@ -177,7 +159,7 @@ public record Autoscale(long min, long max, List<Target> targets, double toleran
         try {
             time = Times.of(GoDuration.parse(text));
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(rule, e);
+            throw new IllegalArgumentException(rule + "; example: " + EXAMPLE, e);
         }
         require(!time.isNegative() && time.compareTo(LONGEST) <= 0, rule);
         return time;
@@ -185,7 +167,7 @@ public record Autoscale(long min, long max, List<Target> targets, double toleran
 
     private static void require(boolean condition, String problem) {
         if (!condition) {
-            throw new IllegalArgumentException(problem);
+            throw new IllegalArgumentException(problem + "; example: " + EXAMPLE);
         }
     }
 }

@@ -66,7 +66,7 @@ public final class ConvergenceRules {
             List<Node> nodes,
             Predicate<Node> meetsConstraints) {
         ConvergenceRules rules = new ConvergenceRules(service, tasks, nodes, meetsConstraints);
-        if (ScheduleLabels.isPeriodic(service.getSpec())) {
+        if (Schedule.isPeriodic(service.getSpec())) {
             // A change starts no run, and the next one may be a month away.
             return rules.result(State.CONVERGED, List.of(), List.of(), new WaitingTasks(service, List.of()))
                     .setJob(true).build();
@@ -99,7 +99,7 @@ public final class ConvergenceRules {
         if (update == UpdateStatus.UpdateState.PAUSED || update == UpdateStatus.UpdateState.ROLLBACK_PAUSED) {
             state = State.PAUSED;
         } else if (StagingLabels.awaitsPromotion(service)
-                && StagingLabels.time(service.getSpec(), StagingLabels.PROMOTE_AFTER).isEmpty()) {
+                && ServiceSettings.PROMOTE_AFTER.find(service.getSpec()).isEmpty()) {
             state = State.AWAITING_PROMOTION;
         } else if (!updating && waiting.isEmpty() && done == desired) {
             state = State.CONVERGED;

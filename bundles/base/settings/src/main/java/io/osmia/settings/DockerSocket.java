@@ -1,15 +1,16 @@
 package io.osmia.settings;
 
+import static io.osmia.settings.ServiceSettings.DOCKER_SOCKET;
+import static io.osmia.settings.ServiceSettings.DOCKER_SOCKET_MARK;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.Mount;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskSpec;
-import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The socket that a task gets for a bind mount of {@code /var/run/docker.sock}. The service label {@link #LABEL} chooses it.
+ * The socket that a task gets for a bind mount of {@code /var/run/docker.sock}. The service label {@link ServiceSettings#DOCKER_SOCKET} chooses it.
  * Without the label, services in Docker's formats get {@link #SWARM}, and others {@link #AS_WRITTEN}. Fronts for Docker's
  * formats therefore {@link #mark} each spec that they submit, and {@link #unmark} each spec that they show.
  */
@@ -23,22 +24,17 @@ public enum DockerSocket {
     /** The socket of an engine in swarm mode: swarm routes on managers, and the other routes of the node's engine. */
     SWARM;
 
-    public static final String LABEL = "osmia.docker-socket";
-
-    /** The service label that {@link #mark} adds. {@link #LABEL} overrides it. */
-    public static final String MARK = "osmia.docker-socket.default";
-
     public static final String PATH = "/var/run/docker.sock";
 
     private static final Pattern SOURCE = Pattern.compile("(/+var)?/+run/+docker\\.sock/*");
 
     /** The socket for a value of the label. */
-    public static Optional<DockerSocket> named(String value) {
+    private static DockerSocket named(String value) {
         return switch (value) {
-            case "engine" -> Optional.of(ENGINE);
-            case "viewer" -> Optional.of(VIEWER);
-            case "swarm" -> Optional.of(SWARM);
-            default -> Optional.empty();
+            case "engine" -> ENGINE;
+            case "viewer" -> VIEWER;
+            case "swarm" -> SWARM;
+            default -> AS_WRITTEN;
         };
     }
 
@@ -51,8 +47,9 @@ public enum DockerSocket {
     }
 
     private static DockerSocket of(Annotations service, TaskSpec task) {
-        String value = service.getLabelsOrDefault(LABEL, service.getLabelsOrDefault(MARK, ""));
-        return value.isEmpty() || !isMounted(task) ? AS_WRITTEN : named(value).orElse(AS_WRITTEN);
+        String value = service.getLabelsOrDefault(DOCKER_SOCKET.key(),
+                service.getLabelsOrDefault(DOCKER_SOCKET_MARK.key(), ""));
+        return value.isEmpty() || !isMounted(task) ? AS_WRITTEN : named(value);
     }
 
     /** Whether the node serves this socket itself. */
@@ -75,7 +72,8 @@ public enum DockerSocket {
         if (!isMounted(spec.getTask())) {
             return unmark(spec);
         }
-        return spec.toBuilder().setAnnotations(spec.getAnnotations().toBuilder().putLabels(MARK, "swarm")).build();
+        return spec.toBuilder()
+                .setAnnotations(spec.getAnnotations().toBuilder().putLabels(DOCKER_SOCKET_MARK.key(), "swarm")).build();
     }
 
     /**
@@ -83,13 +81,17 @@ public enum DockerSocket {
      * {@code docker service scale} would replace its tasks and give them the rights of a manager.
      */
     public static ServiceSpec mark(ServiceSpec spec, ServiceSpec stored) {
-        return isMounted(stored.getTask()) && !stored.getAnnotations().containsLabels(MARK) ? unmark(spec) : mark(spec);
+        return isMounted(stored.getTask()) && !stored.getAnnotations().containsLabels(DOCKER_SOCKET_MARK.key())
+                ? unmark(spec)
+                : mark(spec);
     }
 
     /** The spec as its author wrote it. */
     public static ServiceSpec unmark(ServiceSpec spec) {
-        return spec.getAnnotations().containsLabels(MARK)
-                ? spec.toBuilder().setAnnotations(spec.getAnnotations().toBuilder().removeLabels(MARK)).build()
+        return spec.getAnnotations().containsLabels(DOCKER_SOCKET_MARK.key())
+                ? spec.toBuilder()
+                        .setAnnotations(spec.getAnnotations().toBuilder().removeLabels(DOCKER_SOCKET_MARK.key()))
+                        .build()
                 : spec;
     }
 }

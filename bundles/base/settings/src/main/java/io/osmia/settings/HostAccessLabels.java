@@ -1,7 +1,13 @@
 package io.osmia.settings;
 
+import static io.osmia.settings.ServiceSettings.DEVICES;
+import static io.osmia.settings.ServiceSettings.IPC;
+import static io.osmia.settings.ServiceSettings.PID;
+import static io.osmia.settings.ServiceSettings.PRIVILEGED;
+import static io.osmia.settings.ServiceSettings.SHM_SIZE;
 import io.osmia.wire.swarmkit.GenericResource;
 import io.osmia.wire.swarmkit.NamedGenericResource;
+import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.TaskSpec;
 import java.util.List;
 import java.util.Locale;
@@ -21,13 +27,6 @@ import java.util.stream.Stream;
  */
 public record HostAccessLabels(List<String> devices, boolean privileged, long shmBytes, boolean hostPid,
         boolean hostIpc) {
-
-    public static final String DEVICES = "osmia.devices";
-    public static final String PRIVILEGED = "osmia.privileged";
-    public static final String SHM_SIZE = "osmia.shm-size";
-    public static final String PID = "osmia.pid";
-    public static final String IPC = "osmia.ipc";
-    public static final List<String> ALL = List.of(DEVICES, PRIVILEGED, SHM_SIZE, PID, IPC);
 
     /** Prefix of a device entry that stands for generic resources. */
     public static final String RESOURCE = "resource:";
@@ -50,23 +49,19 @@ public record HostAccessLabels(List<String> devices, boolean privileged, long sh
 
     /** Whether the container has one of the labels. */
     public static boolean isUsed(TaskSpec task) {
-        return task.getContainer().getLabelsCount() > 0 && ALL.stream().anyMatch(task.getContainer()::containsLabels);
+        return task.getContainer().getLabelsCount() > 0 && Stream.of(DEVICES, PRIVILEGED, SHM_SIZE, PID, IPC)
+                .anyMatch(setting -> task.getContainer().containsLabels(setting.key()));
     }
 
     /** @throws IllegalArgumentException with a message for the user */
     public static HostAccessLabels of(TaskSpec task) {
         Map<String, String> labels = task.getContainer().getLabelsMap();
-        HostAccessLabels access = new HostAccessLabels(
-                entries(labels.getOrDefault(DEVICES, "")).stream().map(entry -> device(entry, task)).toList(),
-                is(labels, PRIVILEGED, "true", "false"),
-                labels.containsKey(SHM_SIZE) ? size(labels.get(SHM_SIZE)) : 0,
-                is(labels, PID, "host", "private"),
-                is(labels, IPC, "host", "private"));
-        if (access.hostIpc && access.shmBytes > 0) {
-            throw invalid(SHM_SIZE,
-                    "with " + IPC + "=host the container uses the machine's /dev/shm; leave out one of them");
-        }
-        return access;
+        ServiceSpec spec = ServiceSpec.newBuilder().setTask(task).build();
+        DEVICES.problem(spec).or(() -> SHM_SIZE.problem(spec)).ifPresent(problem -> {
+            throw new IllegalArgumentException(problem);
+        });
+        return new HostAccessLabels(DEVICES.parse(labels), PRIVILEGED.parse(labels), SHM_SIZE.parse(labels),
+                PID.parse(labels).equals("host"), IPC.parse(labels).equals("host"));
     }
 
     /** The parts of a list with commas. */
@@ -74,45 +69,37 @@ public record HostAccessLabels(List<String> devices, boolean privileged, long sh
         return Stream.of(list.split(",", -1)).map(String::strip).filter(entry -> !entry.isEmpty()).toList();
     }
 
-    private static String device(String entry, TaskSpec task) {
-        if (entry.startsWith(RESOURCE)) {
-            String kind = entry.substring(RESOURCE.length());
-            if (task.getResources().getReservations().getGenericList().stream()
-                    .noneMatch(reserved -> reserved.getDiscreteResourceSpec().getKind().equals(kind))) {
-                throw invalid(DEVICES, entry + " needs a reservation of the generic resource " + kind);
+    static List<String> parseDevices(String list) {
+        for (String entry : entries(list)) {
+            if (!entry.startsWith(RESOURCE)
+                    && (entry.length() > LONGEST_ENTRY || !(DEVICE.matcher(entry).matches() || isCdiName(entry)))) {
+                throw new IllegalArgumentException("'" + entry + "' is no device below /dev; write it like /dev/dri,"
+                        + " /dev/ttyUSB0:/dev/modem:rw, vendor.example/class=name (CDI) or resource:gpu");
             }
-        } else if (entry.length() > LONGEST_ENTRY || !(DEVICE.matcher(entry).matches() || isCdiName(entry))) {
-            throw invalid(DEVICES,
-                    "'" + entry + "' is no device below /dev; write it like /dev/dri, /dev/ttyUSB0:/dev/modem:rw,"
-                            + " vendor.example/class=name (CDI) or resource:gpu");
         }
-        return entry;
+        return entries(list);
+    }
+
+    static Optional<String> unreserved(List<String> devices, ServiceSpec spec) {
+        List<String> reserved = spec.getTask().getResources().getReservations().getGenericList().stream()
+                .map(resource -> RESOURCE + resource.getDiscreteResourceSpec().getKind()).toList();
+        return devices.stream().filter(entry -> entry.startsWith(RESOURCE) && !reserved.contains(entry)).findFirst()
+                .map(entry -> entry + " needs a reservation of the generic resource "
+                        + entry.substring(RESOURCE.length()));
     }
 
     public static boolean isCdiName(String name) {
         return CDI_NAME.matcher(name).matches();
     }
 
-    private static boolean is(Map<String, String> labels, String key, String on, String off) {
-        String value = labels.getOrDefault(key, off);
-        if (!value.equals(on) && !value.equals(off)) {
-            throw invalid(key, "use " + on + " or " + off + ", not '" + value + "'");
-        }
-        return value.equals(on);
-    }
-
-    private static long size(String text) {
+    static long size(String text) {
         Matcher size = SIZE.matcher(text.toLowerCase(Locale.ROOT));
         if (!size.matches()) {
-            throw invalid(SHM_SIZE, "'" + text + "' is no size; write it like 512m or 2g");
+            throw new IllegalArgumentException("this is no size; write it like 512m or 2g");
         }
         return size.group(1) != null
                 ? Long.parseLong(size.group(1))
                 : Long.parseLong(size.group(2)) << (10 * ("kmg".indexOf(size.group(3)) + 1));
-    }
-
-    private static IllegalArgumentException invalid(String label, String problem) {
-        return new IllegalArgumentException("container label " + label + ": " + problem);
     }
 
     /** The permissions among the fields that an executor honours. */

@@ -5,10 +5,9 @@ import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
-import java.util.Optional;
 
 /**
- * The value of {@link RolloutLabels#ON_NODE_LOST} (rule 3.13).
+ * The value of {@link ServiceSettings#ON_NODE_LOST} (rule 3.13).
  *
  * @param patience how long a node may be DOWN before the tasks of the service there are replaced
  */
@@ -21,26 +20,18 @@ public record NodeLossPolicy(Duration patience) {
 
     /** The policy of a service. An invalid label, which an earlier version may have stored, counts as absent. */
     public static NodeLossPolicy of(ServiceSpec spec) {
-        String label = spec.getAnnotations().getLabelsOrDefault(RolloutLabels.ON_NODE_LOST, "");
-        return label.isEmpty() || spec.hasReplicatedJob() || spec.hasGlobalJob() ? REPLACE
-                : parse(label).orElse(REPLACE);
+        return ServiceSettings.ON_NODE_LOST.of(spec);
     }
 
-    /** Empty if the text is invalid. */
-    public static Optional<NodeLossPolicy> parse(String text) {
+    static NodeLossPolicy parse(String text) {
         return switch (text) {
-            case "replace" -> Optional.of(REPLACE);
-            case "keep" -> Optional.of(KEEP);
-            default -> text.startsWith(AFTER) ? after(text.substring(AFTER.length())) : Optional.empty();
+            case "replace" -> REPLACE;
+            case "keep" -> KEEP;
+            case String _ when text.startsWith(AFTER) ->
+                new NodeLossPolicy(Times.of(GoDuration.parse(text.substring(AFTER.length()))));
+            default ->
+                throw new IllegalArgumentException("give replace, keep, or replace-after=TIME with a time such as 10m");
         };
-    }
-
-    private static Optional<NodeLossPolicy> after(String time) {
-        try {
-            return Optional.of(new NodeLossPolicy(Times.of(GoDuration.parse(time))));
-        } catch (IllegalArgumentException noDuration) {
-            return Optional.empty();
-        }
     }
 
     public boolean replacesAtOnce() {

@@ -1,5 +1,6 @@
 package io.osmia.settings;
 
+import static io.osmia.settings.ServiceSettings.PORT_ADDRESSES;
 import io.osmia.wire.Subnet;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.PortConfig;
@@ -29,8 +30,6 @@ import java.util.stream.Stream;
  * whose number the cluster chooses, and an address alone holds for all ports that no entry names. Immutable.
  */
 public final class PortAddresses {
-
-    public static final String LABEL = "osmia.port-addresses";
 
     private static final Subnet ALL = new Subnet(0, 0);
     private static final int ADDRESS_BITS = 32;
@@ -83,9 +82,9 @@ public final class PortAddresses {
     /** An invalid label, which only an older manager accepts, leaves the ports open on loopback alone. */
     public static PortAddresses in(Annotations service) {
         try {
-            return service.containsLabels(LABEL) ? new PortAddresses(parse(service.getLabelsOrThrow(LABEL))) : NONE;
+            return service.containsLabels(PORT_ADDRESSES.key()) ? PORT_ADDRESSES.parse(service.getLabelsMap()) : NONE;
         } catch (IllegalArgumentException e) {
-            return new PortAddresses(parse("127.0.0.1"));
+            return parse("127.0.0.1");
         }
     }
 
@@ -116,7 +115,8 @@ public final class PortAddresses {
 
     /** Whether both annotations give these ports the same addresses. */
     public static boolean same(Annotations one, Annotations other, Stream<PortConfig> ports) {
-        if (one.getLabelsOrDefault(LABEL, "").equals(other.getLabelsOrDefault(LABEL, ""))) {
+        if (one.getLabelsOrDefault(PORT_ADDRESSES.key(), "")
+                .equals(other.getLabelsOrDefault(PORT_ADDRESSES.key(), ""))) {
             return true;
         }
         PortAddresses first = in(one);
@@ -126,24 +126,20 @@ public final class PortAddresses {
 
     /** The annotations with the label of the source. Wherever ports are copied, their addresses have to go with them. */
     public static Annotations copied(Annotations source, Annotations to) {
-        String label = source.getLabelsOrDefault(LABEL, "");
-        if (label.equals(to.getLabelsOrDefault(LABEL, ""))) {
+        String label = source.getLabelsOrDefault(PORT_ADDRESSES.key(), "");
+        if (label.equals(to.getLabelsOrDefault(PORT_ADDRESSES.key(), ""))) {
             return to;
         }
-        return (label.isEmpty() ? to.toBuilder().removeLabels(LABEL) : to.toBuilder().putLabels(LABEL, label)).build();
+        return (label.isEmpty() ? to.toBuilder().removeLabels(PORT_ADDRESSES.key())
+                : to.toBuilder().putLabels(PORT_ADDRESSES.key(), label)).build();
     }
 
-    /** Why the label is invalid. An entry without its port is a mistake, since the port that was meant would be open to all. */
-    public static Optional<String> problem(ServiceSpec spec) {
-        try {
-            Set<Key> named = parse(spec.getAnnotations().getLabelsOrDefault(LABEL, "")).keySet();
-            Set<Key> published = keys(spec.getEndpoint().getPortsList());
-            return named.stream().filter(key -> !key.equals(Key.OTHERS) && !published.contains(key)).findFirst()
-                    .map(key -> "label " + LABEL + " names the port '" + key.text(0)
-                            + "', which the service does not publish; correct or remove that entry");
-        } catch (IllegalArgumentException e) {
-            return Optional.of(String.valueOf(e.getMessage()));
-        }
+    /** An entry without its port is a mistake, since the port that was meant would be open to all. */
+    Optional<String> problem(ServiceSpec spec) {
+        Set<Key> published = keys(spec.getEndpoint().getPortsList());
+        return entries.keySet().stream().filter(key -> !key.equals(Key.OTHERS) && !published.contains(key)).findFirst()
+                .map(key -> "it names the port '" + key.text(0)
+                        + "', which the service does not publish; correct or remove that entry");
     }
 
     /** The ports; one that is written for several addresses appears once. */
@@ -159,8 +155,8 @@ public final class PortAddresses {
      * @throws IllegalArgumentException if the label is invalid
      */
     public static void publish(ServiceSpec.Builder spec, List<PortConfig> ports, List<Binding> written) {
-        String label = spec.getAnnotations().getLabelsOrDefault(LABEL, "");
-        Map<Key, Set<Subnet>> entries = parse(label);
+        String label = spec.getAnnotations().getLabelsOrDefault(PORT_ADDRESSES.key(), "");
+        Map<Key, Set<Subnet>> entries = PORT_ADDRESSES.parse(spec.getAnnotations().getLabelsMap()).entries;
         Set<Key> removed = keys(spec.getEndpoint().getPortsList());
         removed.removeAll(keys(ports));
         entries.keySet().removeAll(removed);
@@ -172,9 +168,9 @@ public final class PortAddresses {
         }
         spec.getEndpointBuilder().clearPorts().addAllPorts(ports);
         if (entries.isEmpty()) {
-            spec.getAnnotationsBuilder().removeLabels(LABEL);
-        } else if (!entries.equals(parse(label))) {
-            spec.getAnnotationsBuilder().putLabels(LABEL, label(entries));
+            spec.getAnnotationsBuilder().removeLabels(PORT_ADDRESSES.key());
+        } else if (!entries.equals(parse(label).entries)) {
+            spec.getAnnotationsBuilder().putLabels(PORT_ADDRESSES.key(), label(entries));
         }
     }
 
@@ -199,20 +195,16 @@ public final class PortAddresses {
         return ports.stream().map(Key::of).collect(Collectors.toCollection(HashSet::new));
     }
 
-    private static Map<Key, Set<Subnet>> parse(String label) {
+    static PortAddresses parse(String label) {
         Map<Key, Set<Subnet>> entries = new TreeMap<>(Key.ORDER);
-        try {
-            int pairs = 0;
-            for (String entry : label.isBlank() ? new String[0] : label.split(",", -1)) {
-                pairs += parseEntry(entry.strip(), entries);
-                if (pairs > HIGHEST_PORT) {
-                    throw new IllegalArgumentException("it names more than " + HIGHEST_PORT + " ports");
-                }
+        int pairs = 0;
+        for (String entry : label.isBlank() ? new String[0] : label.split(",", -1)) {
+            pairs += parseEntry(entry.strip(), entries);
+            if (pairs > HIGHEST_PORT) {
+                throw new IllegalArgumentException("it names more than " + HIGHEST_PORT + " ports");
             }
-            return entries;
-        } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("label " + LABEL + ": " + e.getMessage(), e);
         }
+        return new PortAddresses(entries);
     }
 
     /** Returns the number of ports that the entry names. */

@@ -12,7 +12,7 @@ class AutoscaleTest {
 
     private static ServiceSpec.Builder spec(String settings) {
         ServiceSpec.Builder spec = ServiceSpec.newBuilder();
-        spec.getAnnotationsBuilder().putLabels(Autoscale.LABEL, settings);
+        spec.getAnnotationsBuilder().putLabels(ServiceSettings.AUTOSCALE.key(), settings);
         spec.getReplicatedBuilder().setReplicas(1);
         return spec;
     }
@@ -56,7 +56,7 @@ class AutoscaleTest {
         "max=2,cpu=70%,period=0s ~ period must be at least 2s",
         "max=2,cpu=70%,tolerance=100% ~ tolerance must be below 100%"})
     void badSettingsAreNamedWithAnExample(String settings, String problem) {
-        assertThat(Autoscale.problem(spec(settings).build()).orElseThrow()).contains(problem)
+        assertThat(ServiceSettings.TABLE.problem(spec(settings).build()).orElseThrow()).contains(problem)
                 .endsWith("example: min=2,max=20,cpu=70%");
         assertThat(Autoscale.of(spec(settings).build())).isEmpty();
     }
@@ -64,11 +64,12 @@ class AutoscaleTest {
     @Test
     void aQueryNeedsASourceThatReadsIt() {
         ServiceSpec.Builder spec = spec("max=2,cpu=70%");
-        spec.getAnnotationsBuilder().putLabels(Autoscale.QUERY, "up");
-        assertThat(Autoscale.problem(spec.build()).orElseThrow()).contains("osmia.autoscale.query needs metric=NAME");
+        spec.getAnnotationsBuilder().putLabels(ServiceSettings.AUTOSCALE_QUERY.key(), "up");
+        assertThat(ServiceSettings.TABLE.problem(spec.build()).orElseThrow())
+                .contains("osmia.autoscale.query needs metric=NAME");
 
-        spec.getAnnotationsBuilder().removeLabels(Autoscale.LABEL);
-        assertThat(Autoscale.problem(spec.build()).orElseThrow())
-                .startsWith("osmia.autoscale.query needs osmia.autoscale");
+        spec.getAnnotationsBuilder().removeLabels(ServiceSettings.AUTOSCALE.key());
+        assertThat(ServiceSettings.TABLE.problem(spec.build()).orElseThrow())
+                .startsWith("label osmia.autoscale.query needs the label osmia.autoscale");
     }
 }

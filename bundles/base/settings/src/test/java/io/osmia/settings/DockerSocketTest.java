@@ -27,7 +27,7 @@ class DockerSocketTest {
     @Test
     void theLabelOverridesTheMark() {
         ServiceSpec.Builder viewer = PROXY.toBuilder();
-        viewer.getAnnotationsBuilder().putLabels(DockerSocket.LABEL, "viewer");
+        viewer.getAnnotationsBuilder().putLabels(ServiceSettings.DOCKER_SOCKET.key(), "viewer");
 
         assertThat(DockerSocket.of(DockerSocket.mark(viewer.build()))).isEqualTo(DockerSocket.VIEWER);
     }

@@ -21,9 +21,6 @@ public final class NetworkLabels {
      */
     public static final String ROUTES = "osmia.networks.routes";
 
-    /** Service label, {@code true} or {@code false}: whether {@code tasks.NAME} includes tasks that are not healthy yet. */
-    public static final String LIST_STARTING = "osmia.list-starting-tasks";
-
     /** Cluster label: the ranges from which networks get their subnets, separated by commas. */
     public static final String POOL = "osmia.default-addr-pool";
 

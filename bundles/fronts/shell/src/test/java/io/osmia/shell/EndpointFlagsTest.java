@@ -1,7 +1,7 @@
 package io.osmia.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.settings.PortAddresses;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
 import io.osmia.wire.swarmkit.EndpointSpec;
 import io.osmia.wire.swarmkit.EndpointSpec.ResolutionMode;
@@ -290,11 +290,13 @@ class EndpointFlagsTest {
             """)
     void theLabelWithAddressesFollowsThePorts(String flags, String label) {
         Service.Builder web = web();
-        web.getSpecBuilder().getAnnotationsBuilder().putLabels(PortAddresses.LABEL, "127.0.0.1:8080,127.0.0.1::443");
+        web.getSpecBuilder().getAnnotationsBuilder().putLabels(ServiceSettings.PORT_ADDRESSES.key(),
+                "127.0.0.1:8080,127.0.0.1::443");
         cli.control.services.add(web.build());
 
         assertThat(cli.run("service", "inspect", "web").out()).contains("127.0.0.1:8080->80/tcp",
                 "127.0.0.1:30000->443/tcp");
-        assertThat(updated(flags.split(" ")).getAnnotations().getLabelsMap().get(PortAddresses.LABEL)).isEqualTo(label);
+        assertThat(updated(flags.split(" ")).getAnnotations().getLabelsMap().get(ServiceSettings.PORT_ADDRESSES.key()))
+                .isEqualTo(label);
     }
 }

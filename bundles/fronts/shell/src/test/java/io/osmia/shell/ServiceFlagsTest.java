@@ -310,4 +310,9 @@ class ServiceFlagsTest {
         assertThat(refused("--restart-condition", "never")).contains("any, failure or none");
         assertThat(refused("--mode", "both")).contains("--mode");
     }
+
+    @Test
+    void aMistypedLabelIsRefusedWithTheNearestOne() {
+        assertThat(refused("--label", "osmia.update.canry=1")).contains("did you mean 'osmia.update.canary'?");
+    }
 }

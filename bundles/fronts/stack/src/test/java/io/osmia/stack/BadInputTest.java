@@ -168,4 +168,13 @@ class BadInputTest {
     private static String chain(String first, String next) {
         return first + IntStream.range(0, 100).mapToObj(i -> next.formatted(i, i + 1)).collect(Collectors.joining());
     }
+
+    @Test
+    void aMistypedLabelIsRefusedAndAMisplacedOneGetsAWarning() {
+        assertThat(folder.problems(StackFolder.service("deploy:\n  labels:\n    - osmia.update.canry=1")))
+                .startsWith("a.yml, line 6").endsWith("did you mean 'osmia.update.canary'?");
+
+        folder.spec("labels:\n  osmia.update.canary: 1");
+        assertThat(folder.warnings).singleElement().asString().startsWith("a.yml, line 5").contains("deploy.labels");
+    }
 }

@@ -1,8 +1,7 @@
 package io.osmia.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.settings.PortAddresses;
-import io.osmia.settings.RolloutLabels;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.ServiceSpec;
@@ -53,7 +52,7 @@ class ComposeTest {
                 """));
 
         assertThat(stack.services())
-                .map(spec -> spec.getAnnotations().getName() + ":" + RolloutLabels.dependencies(spec))
+                .map(spec -> spec.getAnnotations().getName() + ":" + ServiceSettings.DEPENDS_ON.of(spec))
                 .containsExactly("s_store:[]", "s_migrate:[s_store]", "s_app:[s_migrate, s_store]");
         assertThat(folder.warnings).singleElement().asString().contains("line 3", "'missing' has no effect");
     }
@@ -225,7 +224,7 @@ class ComposeTest {
 
         assertThat(spec.getEndpoint().getPortsList()).map(PortConfig::getPublishedPort).containsExactly(0, 53, 80, 90,
                 91);
-        assertThat(spec.getAnnotations().getLabelsMap()).containsEntry(PortAddresses.LABEL,
+        assertThat(spec.getAnnotations().getLabelsMap()).containsEntry(ServiceSettings.PORT_ADDRESSES.key(),
                 "127.0.0.1:90-91,127.0.0.1::81,10.0.0.0/24:53/udp,127.0.0.1:53/udp");
         assertThat(folder.warnings).isEmpty();
     }

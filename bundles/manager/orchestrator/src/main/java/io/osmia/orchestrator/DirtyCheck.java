@@ -2,7 +2,7 @@ package io.osmia.orchestrator;
 
 import io.osmia.settings.DockerSocket;
 import io.osmia.settings.EndpointSpecs;
-import io.osmia.settings.PortAddresses;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.store.Feature;
 import io.osmia.wire.FeatureLevel;
 import io.osmia.wire.Rebalance;
@@ -106,7 +106,7 @@ public final class DirtyCheck {
     /** Addresses of ports in mode ingress change under a running task, unless its node is too old to let such ports in. */
     private static boolean lacksPortAddresses(ServiceSpec spec, Task task, Supplier<@Nullable Node> place) {
         return !EndpointSpecs.sameHostAddresses(spec, task.getServiceAnnotations())
-                || (spec.getAnnotations().containsLabels(PortAddresses.LABEL) && place.get() instanceof Node node
+                || (ServiceSettings.PORT_ADDRESSES.isSet(spec) && place.get() instanceof Node node
                         && FeatureLevel.isBelow(node, Feature.PORT_ADDRESS.level()));
     }
 }

@@ -1,7 +1,7 @@
 package io.osmia.orchestrator;
 
 import com.google.protobuf.Timestamp;
-import io.osmia.settings.ScheduleLabels;
+import io.osmia.settings.Schedule;
 import io.osmia.wire.swarmkit.JobStatus;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
@@ -19,7 +19,7 @@ public final class JobIteration {
 
     /** Gives a new job its first iteration; returns other services unchanged. */
     public static Service first(Service created, Timestamp now) {
-        if (ScheduleLabels.isPeriodic(created.getSpec())) {
+        if (Schedule.isPeriodic(created.getSpec())) {
             JobStatus.Builder noRun = JobStatus.newBuilder().setJobIteration(Version.getDefaultInstance());
             return created.toBuilder().setJobStatus(noRun).build();
         }
@@ -28,7 +28,7 @@ public final class JobIteration {
 
     /** Gives an updated job its next iteration and no update status (rule 3.3.6); returns other services unchanged. */
     public static Service next(Service changed, Timestamp now) {
-        if (ScheduleLabels.isPeriodic(changed.getSpec())) {
+        if (Schedule.isPeriodic(changed.getSpec())) {
             return changed.toBuilder().clearUpdateStatus().build();
         }
         return isJob(changed.getSpec()) ? again(changed, now) : changed;

@@ -61,8 +61,9 @@ final class Handlers extends HandlerRegistry {
             case HERE -> own.orElse(absent);
             case READ -> services.knowsCluster() ? own.map(this::read).orElse(absent) : absent;
             case LEADER -> {
-                ServerMethodDefinition<?, ?> handler = own.map(forwarding::told).orElse(
-                        forwarding.leaders().canForward() ? forwarding.handler(method) : absent);
+                ServerMethodDefinition<?, ?> handler =
+                        own.<ServerMethodDefinition<?, ?>>map(LabelWarnings::of).map(forwarding::told).orElse(
+                                forwarding.leaders().canForward() ? forwarding.handler(method) : absent);
                 yield handler == absent ? absent : FeatureGate.of(handler, method, services);
             }
         };

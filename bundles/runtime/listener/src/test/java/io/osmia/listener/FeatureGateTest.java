@@ -3,7 +3,11 @@ package io.osmia.listener;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
+import io.grpc.Metadata;
+import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.store.LocalStore;
 import io.osmia.store.Table;
 import io.osmia.wire.FeatureLevel;
@@ -27,6 +31,7 @@ import io.osmia.wire.swarmkit.UpdateServiceResponse;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
@@ -47,7 +52,7 @@ class FeatureGateTest extends TwoManagers {
     private static final Consumer<ServiceSpec.Builder> SERVER =
             spec -> spec.getTaskBuilder().getContainerBuilder().getDnsConfigBuilder().addNameservers("10.0.0.53");
     private static final Consumer<ServiceSpec.Builder> LISTING =
-            spec -> spec.getAnnotationsBuilder().putLabels(NetworkLabels.LIST_STARTING, "true");
+            spec -> spec.getAnnotationsBuilder().putLabels(ServiceSettings.LIST_STARTING.key(), "true");
 
     private static final List<Consumer<ServiceSpec.Builder>> NEW = List.of(
             HOST, LISTING, OVERLAY.andThen(SERVER), OVERLAY.andThen(PORT), INGRESS.andThen(SERVER),
@@ -159,13 +164,26 @@ class FeatureGateTest extends TwoManagers {
         assertThat(calls).hasValue(1);
     }
 
+    @Test
+    void aMistypedLabelPassesAndIsNamedInATrailerThroughAFollower() {
+        AtomicReference<Metadata> trailers = new AtomicReference<>();
+        socket = ClientInterceptors.intercept(socket,
+                MetadataUtils.newCaptureMetadataInterceptor(new AtomicReference<>(), trailers));
+
+        create(spec -> spec.getAnnotationsBuilder().putLabels("osmia.update.cänary", "1"));
+
+        assertThat(trailers.get().getAll(Metadata.Key.of("osmia-warning", Metadata.ASCII_STRING_MARSHALLER)))
+                .containsExactly("unknown label osmia.update.c?nary; did you mean 'osmia.update.canary'?");
+    }
+
     /** Accepts every service. */
     private final class ServiceWrites extends ControlGrpc.ControlImplBase {
 
         @Override
         public void createService(CreateServiceRequest request, StreamObserver<CreateServiceResponse> answer) {
             calls.incrementAndGet();
-            answer.onNext(CreateServiceResponse.getDefaultInstance());
+            answer.onNext(CreateServiceResponse.newBuilder().setService(Service.newBuilder().setSpec(request.getSpec()))
+                    .build());
             answer.onCompleted();
         }
 

@@ -10,6 +10,7 @@ import io.grpc.stub.MetadataUtils;
 import io.osmia.listener.docker.ViewerSocket;
 import io.osmia.roles.Credentials;
 import io.osmia.settings.DockerSocket;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.WatchMessage;
@@ -33,7 +34,7 @@ class TaskViewersTest extends TwoManagers {
 
     private void store(Consumer<Task.Builder> change, String... removed) {
         Task.Builder task = Task.newBuilder().setId("t1").setNodeId(WORKER).setDesiredState(TaskState.RUNNING);
-        task.getServiceAnnotationsBuilder().putLabels(DockerSocket.LABEL, "viewer");
+        task.getServiceAnnotationsBuilder().putLabels(ServiceSettings.DOCKER_SOCKET.key(), "viewer");
         task.getSpecBuilder().getContainerBuilder().addMountsBuilder().setSource(DockerSocket.PATH);
         change.accept(task);
         List.of(leader, follower)
@@ -81,7 +82,7 @@ class TaskViewersTest extends TwoManagers {
         for (Consumer<Task.Builder> change : List.<Consumer<Task.Builder>>of(
                 task -> task.setId("another"),
                 task -> task.setNodeId("another"),
-                task -> task.getServiceAnnotationsBuilder().putLabels(DockerSocket.LABEL, "swarm"),
+                task -> task.getServiceAnnotationsBuilder().putLabels(ServiceSettings.DOCKER_SOCKET.key(), "swarm"),
                 task -> task.getStatusBuilder().setState(TaskState.FAILED))) {
             store(change);
             assertRefused(worker);

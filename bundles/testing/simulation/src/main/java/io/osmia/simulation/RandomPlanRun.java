@@ -1,5 +1,6 @@
 package io.osmia.simulation;
 
+import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.StagingLabels;
 import io.osmia.store.By;
 import io.osmia.store.Subscription;
@@ -90,7 +91,7 @@ final class RandomPlanRun extends SeededRun {
         UpdateServiceRequest.Builder update = change.getUpdateServiceBuilder()
                 .setServiceId(service.getId()).setServiceVersion(service.getMeta().getVersion());
         if (StagingLabels.awaitsPromotion(service) && chance.in(2)) {
-            spec.getAnnotationsBuilder().putLabels(StagingLabels.PROMOTE, StagingLabels.NOW);
+            spec.getAnnotationsBuilder().putLabels(ServiceSettings.PROMOTE.key(), StagingLabels.NOW);
         } else if (service.hasPreviousSpec() && chance.in(5)) {
             update.setRollback(UpdateServiceRequest.Rollback.PREVIOUS);
         } else if (spec.hasReplicated() && chance.in(2)) {

@@ -3,9 +3,10 @@ package io.osmia.simulation;
 import static io.osmia.simulation.Rules.require;
 import static io.osmia.store.ServiceRecords.STAGED_UPDATE;
 import io.osmia.orchestrator.Staging;
+import io.osmia.settings.Dependencies;
 import io.osmia.settings.MinRunning;
 import io.osmia.settings.NodeLossPolicy;
-import io.osmia.settings.RolloutLabels;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
@@ -54,13 +55,13 @@ final class RolloutRules {
     }
 
     private static void startOrder(View view, Service service, @Nullable Task former, Task task) {
-        require(!RolloutLabels.isHeld(task)
+        require(!Dependencies.isHeld(task)
                 || (task.getStatus().getState() == TaskState.NEW && !task.getStatus().getErr().isEmpty()),
                 "a held task is not placed, and has a reason", Rules.slot(task));
         boolean first = former == null
-                ? slot(view, task).count() == 1 && !RolloutLabels.isHeld(task)
-                : RolloutLabels.isHeld(former) && task.getDesiredState() == TaskState.READY;
-        for (String name : first ? RolloutLabels.dependencies(service.getSpec()) : List.<String>of()) {
+                ? slot(view, task).count() == 1 && !Dependencies.isHeld(task)
+                : Dependencies.isHeld(former) && task.getDesiredState() == TaskState.READY;
+        for (String name : first ? ServiceSettings.DEPENDS_ON.of(service.getSpec()) : List.<String>of()) {
             require(view.find(Table.TASKS, By.service(name)).stream()
                     .anyMatch(other -> serves(view, other) || other.getStatus().getState() == TaskState.COMPLETE),
                     "the first task of a slot waits for the dependencies", Rules.slot(task));

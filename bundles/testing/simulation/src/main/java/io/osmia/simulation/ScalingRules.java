@@ -3,6 +3,7 @@ package io.osmia.simulation;
 import static io.osmia.simulation.Rules.require;
 import static io.osmia.store.ServiceRecords.SCALE_HISTORY;
 import io.osmia.settings.Autoscale;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
 import io.osmia.wire.osmia.ScaleChange;
@@ -21,7 +22,7 @@ final class ScalingRules {
 
     static void look(Commit commit) {
         for (Change<?> change : commit.changes()) {
-            if (change.object() instanceof Service service && Autoscale.isWanted(service.getSpec())) {
+            if (change.object() instanceof Service service && ServiceSettings.AUTOSCALE.isSet(service.getSpec())) {
                 require(Autoscale.bounded(service.getSpec()).equals(service.getSpec()),
                         "replicas stay within their bounds", service);
                 ScaleHistory history = SCALE_HISTORY.get(commit.after(), service.getId());

@@ -2,7 +2,8 @@ package io.osmia.simulation;
 
 import static io.osmia.simulation.Rules.require;
 import static io.osmia.store.ServiceRecords.JOB_RUNS;
-import io.osmia.settings.ScheduleLabels;
+import io.osmia.settings.Schedule;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
 import io.osmia.store.Table;
@@ -32,7 +33,7 @@ final class ScheduleRules {
                 JOB_RUNS.serviceId(resource).map(id -> after.get(Table.SERVICES, id)).ifPresent(job -> recorded(
                         job, JOB_RUNS.get(before, job.getId()), JOB_RUNS.get(after, job.getId()),
                         Times.of(resource.getMeta().getUpdatedAt())));
-            } else if (change.object() instanceof Service job && ScheduleLabels.isPeriodic(job.getSpec())
+            } else if (change.object() instanceof Service job && Schedule.isPeriodic(job.getSpec())
                     && change.former() instanceof Service former && !former.getJobStatus().equals(job.getJobStatus())) {
                 long iteration = job.getJobStatus().getJobIteration().getIndex();
                 require(JOB_RUNS.get(after, job.getId()).getRunsList().stream()
@@ -40,7 +41,7 @@ final class ScheduleRules {
                         "each iteration is a run", job);
             } else if (change.object() instanceof Task task && change.kind() == Change.Kind.CREATE) {
                 Service job = after.get(Table.SERVICES, task.getServiceId());
-                require(job == null || !ScheduleLabels.isPeriodic(job.getSpec())
+                require(job == null || !Schedule.isPeriodic(job.getSpec())
                         || task.getJobIteration().getIndex() > 0,
                         "no task before the first run", task);
             }
@@ -65,15 +66,16 @@ final class ScheduleRules {
             require(added.isEmpty(), "no run without a due time", after);
             return;
         }
-        String every = labels.getOrDefault(ScheduleLabels.SCHEDULE, "").replace("@every ", "");
+        String every = labels.getOrDefault(ServiceSettings.SCHEDULE.key(), "").replace("@every ", "");
         Instant last = next.minus(Settings.time(every));
         require(!last.isAfter(now) && next.isAfter(now), "the last due time is taken, and no later one", after);
         boolean dropped =
-                labels.getOrDefault(ScheduleLabels.MISSED, "").equals("skip") && last.plusSeconds(60).isBefore(now);
+                labels.getOrDefault(ServiceSettings.MISSED.key(), "").equals("skip")
+                        && last.plusSeconds(60).isBefore(now);
         require(has(after, first, true) == (dropped || last.isAfter(first)), "missed due times are recorded", after);
         require(has(after, last, false) != dropped, "the last due time is not lost", after);
         if (added.stream().anyMatch(run -> run.getResult() == Result.SKIPPED)) {
-            require(!running.isEmpty() && !labels.getOrDefault(ScheduleLabels.OVERLAP, "").equals("replace"),
+            require(!running.isEmpty() && !labels.getOrDefault(ServiceSettings.OVERLAP.key(), "").equals("replace"),
                     "only another run causes a skip", after);
         }
     }

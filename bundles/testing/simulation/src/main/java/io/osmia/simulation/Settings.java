@@ -1,9 +1,7 @@
 package io.osmia.simulation;
 
-import io.osmia.settings.Autoscale;
 import io.osmia.settings.DockerSocket;
-import io.osmia.settings.ScheduleLabels;
-import io.osmia.settings.StagingLabels;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.DiscreteGenericResource;
 import io.osmia.wire.swarmkit.GenericResource;
@@ -74,17 +72,17 @@ final class Settings {
             case "replicas" -> spec.getReplicatedBuilder().setReplicas(Long.parseLong(value));
             case "label" -> spec.getAnnotationsBuilder().putLabels(value, "yes");
             case "docker-socket" -> {
-                spec.getAnnotationsBuilder().putLabels(DockerSocket.LABEL, value);
+                spec.getAnnotationsBuilder().putLabels(ServiceSettings.DOCKER_SOCKET.key(), value);
                 spec.getTaskBuilder().getContainerBuilder().clearMounts().addMountsBuilder()
                         .setSource(DockerSocket.PATH).setTarget(DockerSocket.PATH);
             }
-            case "autoscale" -> label(spec, Autoscale.LABEL, value);
-            case "every" -> spec.getAnnotationsBuilder().putLabels(ScheduleLabels.SCHEDULE, "@every " + value);
+            case "autoscale" -> label(spec, ServiceSettings.AUTOSCALE.key(), value);
+            case "every" -> spec.getAnnotationsBuilder().putLabels(ServiceSettings.SCHEDULE.key(), "@every " + value);
             case "overlap", "missed", "timeout", "suspended" ->
-                spec.getAnnotationsBuilder().putLabels(ScheduleLabels.SCHEDULE + "." + name, value);
+                spec.getAnnotationsBuilder().putLabels(ServiceSettings.SCHEDULE.key() + "." + name, value);
             case "depends-on", "on-node-lost", "min-running" -> label(spec, "osmia." + name, value);
             case "canary", "promote-after", "keep-old" -> label(spec, "osmia.update." + name, value);
-            case "blue-green" -> label(spec, StagingLabels.ORDER, value.equals("no") ? "" : name);
+            case "blue-green" -> label(spec, ServiceSettings.ORDER.key(), value.equals("no") ? "" : name);
             case "port" -> port(spec, PortConfig.PublishMode.HOST, value);
             case "publish" -> port(spec, PortConfig.PublishMode.INGRESS, value);
             default -> {

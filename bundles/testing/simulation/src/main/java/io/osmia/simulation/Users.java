@@ -10,8 +10,8 @@ import io.osmia.control.internal.calls.StoreAccess;
 import io.osmia.control.internal.calls.VolumeCalls;
 import io.osmia.control.internal.rules.RefusedException;
 import io.osmia.orchestrator.JobIteration;
-import io.osmia.settings.Autoscale;
-import io.osmia.settings.ScheduleLabels;
+import io.osmia.settings.Schedule;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
@@ -136,13 +136,13 @@ final class Users {
     }
 
     private void enableLoops(ServiceSpec wanted) {
-        if (Autoscale.isWanted(wanted)) {
+        if (ServiceSettings.AUTOSCALE.isSet(wanted)) {
             cluster.haveAutoscaling();
         }
         if (JobIteration.isJob(wanted)) {
             cluster.haveJobs();
         }
-        if (ScheduleLabels.isPeriodic(wanted)) {
+        if (Schedule.isPeriodic(wanted)) {
             cluster.haveSchedules();
         }
     }

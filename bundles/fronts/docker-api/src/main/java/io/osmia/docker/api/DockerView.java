@@ -3,6 +3,7 @@ package io.osmia.docker.api;
 import com.google.protobuf.Any;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.osmia.settings.DockerSocket;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.Endpoint;
 import io.osmia.wire.swarmkit.Network;
@@ -31,7 +32,8 @@ final class DockerView {
 
     static ServiceSpec of(ServiceSpec stored) {
         ServiceSpec spec =
-                stored.getAnnotations().containsLabels(ServiceSpecs.OLD_NETWORKS) ? withOldNetworks(stored) : stored;
+                stored.getAnnotations().containsLabels(ServiceSettings.OLD_NETWORKS.key()) ? withOldNetworks(stored)
+                        : stored;
         return spec.getTask().hasContainer() ? DockerSocket.unmark(spec)
                 : spec.toBuilder().setTask(withContainer(spec.getTask())).build();
     }
@@ -43,7 +45,7 @@ final class DockerView {
     private static ServiceSpec withOldNetworks(ServiceSpec spec) {
         ServiceSpec.Builder shown = spec.toBuilder().addAllNetworks(spec.getTask().getNetworksList());
         shown.getTaskBuilder().clearNetworks();
-        shown.getAnnotationsBuilder().removeLabels(ServiceSpecs.OLD_NETWORKS);
+        shown.getAnnotationsBuilder().removeLabels(ServiceSettings.OLD_NETWORKS.key());
         return shown.build();
     }
 

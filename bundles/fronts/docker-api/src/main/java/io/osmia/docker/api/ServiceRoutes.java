@@ -1,11 +1,13 @@
 package io.osmia.docker.api;
 
 import com.google.common.collect.Lists;
+import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.osmia.client.OsmiaClient;
 import io.osmia.docker.api.json.DockerJson;
 import io.osmia.listener.http.HttpException;
 import io.osmia.settings.DockerSocket;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.wire.osmia.ImagePlatform;
 import io.osmia.wire.osmia.RegistriesGrpc;
 import io.osmia.wire.osmia.ResolveImageRequest;
@@ -97,9 +99,23 @@ final class ServiceRoutes {
             spec.getAnnotationsBuilder().setName(ServiceSpecs.inventName(spec.getTask().getContainer().getImage()));
         }
         setRegistryAuth(spec, request.registryAuth());
-        request.response().created(request.control()
+        String id = request.control()
                 .createService(CreateServiceRequest.newBuilder().setSpec(DockerSocket.mark(spec.build())).build())
-                .getService().getId());
+                .getService().getId();
+        JsonObject answer = warnings(spec.build());
+        answer.addProperty("ID", id);
+        request.response().json(201, out -> out.jsonValue(answer.toString()));
+    }
+
+    /** An answer with the unknown labels as its member Warnings, which the docker command prints. */
+    private static JsonObject warnings(ServiceSpec spec) {
+        JsonArray texts = new JsonArray();
+        ServiceSettings.TABLE.unknown(spec).forEach(label -> texts.add(label.text()));
+        JsonObject answer = new JsonObject();
+        if (!texts.isEmpty()) {
+            answer.add("Warnings", texts);
+        }
+        return answer;
     }
 
     private static void update(Request request) throws IOException {
@@ -114,7 +130,8 @@ final class ServiceRoutes {
                     "unrecognized rollback option " + request.parameter("rollback") + "; use previous");
         }
         request.control().updateService(update.setServiceId(service.getId()).build());
-        request.response().json("{\"Warnings\":null}");
+        JsonObject answer = warnings(update.getSpec());
+        request.response().json(answer.isEmpty() ? "{\"Warnings\":null}" : answer.toString());
     }
 
     private static ServiceSpec changedSpec(Request request, JsonObject body, Service service) throws HttpException {

@@ -8,6 +8,7 @@ import io.osmia.docker.api.json.SpecMerge;
 import io.osmia.listener.http.HttpException;
 import io.osmia.settings.Autoscale;
 import io.osmia.settings.DockerSocket;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.wire.swarmkit.ReplicatedJob;
 import io.osmia.wire.swarmkit.RestartPolicy;
 import io.osmia.wire.swarmkit.ServiceSpec;
@@ -15,9 +16,6 @@ import java.util.concurrent.ThreadLocalRandom;
 
 /** The rules for reading the spec of a service that the table of shapes cannot express. */
 final class ServiceSpecs {
-
-    /** The hidden label of a service whose networks came in the member {@code Networks}, where its client looks for them. */
-    static final String OLD_NETWORKS = "osmia.docker-api.old-networks";
 
     private static final int LONGEST_NAME_STEM = 40;
 
@@ -39,7 +37,7 @@ final class ServiceSpecs {
         }
         // The place of networks before API 1.25, which Python's client still uses.
         if (spec.getTask().getNetworksCount() == 0 && spec.getNetworksCount() > 0) {
-            spec.getAnnotationsBuilder().putLabels(OLD_NETWORKS, "true");
+            ServiceSettings.OLD_NETWORKS.set(spec, "true");
             spec.getTaskBuilder().addAllNetworks(spec.getNetworksList());
         }
         addModeDefaults(spec.clearNetworks(), Json.at(json, "Mode"));

@@ -5,7 +5,7 @@ import io.osmia.allocator.internal.AllocationEdits.GiveNetwork;
 import io.osmia.allocator.internal.AllocationEdits.GiveNode;
 import io.osmia.allocator.internal.AllocationEdits.GiveService;
 import io.osmia.allocator.internal.AllocationEdits.GiveTask;
-import io.osmia.settings.RolloutLabels;
+import io.osmia.settings.Dependencies;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
@@ -42,7 +42,7 @@ public final class Allocator implements Reconciler {
             new AllocationQueue<>(Table.SERVICES, index::learn, service -> !ServiceEndpoints.allocated(service, index));
     private final AllocationQueue<Task> tasks =
             new AllocationQueue<>(Table.TASKS, index::learn,
-                    task -> AllocationEdits.awaitsAddresses(task) && !RolloutLabels.isHeld(task));
+                    task -> AllocationEdits.awaitsAddresses(task) && !Dependencies.isHeld(task));
     private final AllocationQueue<Node> nodes =
             new AllocationQueue<>(Table.NODES, index::learn, node -> !AddressAllocation.complete(node, index));
     private final List<AllocationQueue<?>> all = List.of(networks, services, tasks, nodes);

@@ -1,7 +1,7 @@
 package io.osmia.allocator.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.settings.PortAddresses;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.store.Table;
 import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.PortConfig.PublishMode;
@@ -111,10 +111,12 @@ class PortsTest extends AllocatedCluster {
         start();
         network("ingress", "");
         service("one", publishing(80)
-                .andThen(spec -> spec.getAnnotationsBuilder().putLabels(PortAddresses.LABEL, "127.0.0.1")));
+                .andThen(spec -> spec.getAnnotationsBuilder().putLabels(ServiceSettings.PORT_ADDRESSES.key(),
+                        "127.0.0.1")));
         task("t", "one");
         simulation.settle();
 
-        assertThat(task("t").getServiceAnnotations().getLabelsMap()).containsEntry(PortAddresses.LABEL, "127.0.0.1");
+        assertThat(task("t").getServiceAnnotations().getLabelsMap()).containsEntry(ServiceSettings.PORT_ADDRESSES.key(),
+                "127.0.0.1");
     }
 }

@@ -10,7 +10,7 @@ import io.osmia.roles.Clock;
 import io.osmia.roles.ClusterUsage;
 import io.osmia.roles.Leadership;
 import io.osmia.roles.PluginFaults;
-import io.osmia.settings.Autoscale;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.store.Store;
 import io.osmia.store.Table;
 import io.osmia.store.View;
@@ -111,13 +111,14 @@ public final class AutoscalerComponent extends AutoscalingGrpc.AutoscalingImplBa
         if (service == null) {
             answer.onError(
                     Status.NOT_FOUND.withDescription("service " + request.getServiceId() + " not found").asException());
-        } else if (!Autoscale.isWanted(service.getSpec())) {
+        } else if (!ServiceSettings.AUTOSCALE.isSet(service.getSpec())) {
             answer.onError(
                     Status.FAILED_PRECONDITION.withDescription("service " + service.getSpec().getAnnotations().getName()
                             + " has no autoscaling; turn it on with --autoscale").asException());
         } else {
             answer.onNext(GetAutoscalingResponse.newBuilder()
-                    .setState(Autoscale.problem(service.getSpec()).or(() -> autoscaler.state(service.getId()))
+                    .setState(ServiceSettings.AUTOSCALE.problem(service.getSpec())
+                            .or(() -> autoscaler.state(service.getId()))
                             .orElse(ServiceScaler.UNMEASURED))
                     .addAllChanges(SCALE_HISTORY.get(view, service.getId()).getChangesList())
                     .build());

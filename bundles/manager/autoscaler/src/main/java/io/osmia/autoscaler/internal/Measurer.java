@@ -4,7 +4,7 @@ import io.osmia.api.ResourceAmounts;
 import io.osmia.api.scaling.ScaledService;
 import io.osmia.api.scaling.ScaledService.TaskLoad;
 import io.osmia.roles.ClusterUsage;
-import io.osmia.settings.Autoscale;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.wire.TaskFacts;
 import io.osmia.wire.osmia.TaskUsage;
 import io.osmia.wire.swarmkit.Resources;
@@ -54,7 +54,7 @@ public final class Measurer {
         ServiceSpec spec = probe.service().getSpec();
         ScaledService service = new ScaledService(
                 spec.getAnnotations().getName(),
-                spec.getAnnotations().getLabelsOrDefault(Autoscale.QUERY, ""),
+                ServiceSettings.AUTOSCALE_QUERY.of(spec),
                 amounts(spec.getTask().getResources().getReservations()),
                 amounts(spec.getTask().getResources().getLimits()),
                 probe.tasks().stream()

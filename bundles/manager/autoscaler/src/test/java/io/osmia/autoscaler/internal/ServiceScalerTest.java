@@ -3,6 +3,7 @@ package io.osmia.autoscaler.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.api.scaling.Reading;
 import io.osmia.settings.Autoscale;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.store.LocalStore;
 import io.osmia.wire.swarmkit.Service;
 import java.time.Instant;
@@ -25,7 +26,7 @@ class ServiceScalerTest {
 
     private static ServiceScaler scaler(String settings, long replicas) {
         Service.Builder service = Service.newBuilder().setId("web");
-        service.getSpecBuilder().getAnnotationsBuilder().putLabels(Autoscale.LABEL, settings);
+        service.getSpecBuilder().getAnnotationsBuilder().putLabels(ServiceSettings.AUTOSCALE.key(), settings);
         service.getSpecBuilder().getReplicatedBuilder().setReplicas(replicas);
         return new ServiceScaler(service.build(), Autoscale.of(service.getSpec()).orElseThrow(), Instant.EPOCH);
     }

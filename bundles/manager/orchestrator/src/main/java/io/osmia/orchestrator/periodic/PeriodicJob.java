@@ -2,7 +2,7 @@ package io.osmia.orchestrator.periodic;
 
 import static io.osmia.store.ServiceRecords.JOB_RUNS;
 import io.osmia.orchestrator.JobIteration;
-import io.osmia.settings.ScheduleLabels;
+import io.osmia.settings.Schedule;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
@@ -59,7 +59,7 @@ public final class PeriodicJob {
 
     /** Whether the present iteration of a job may have tasks. False for a periodic job between its runs. */
     public static boolean isRunning(View view, Service job) {
-        return !ScheduleLabels.isPeriodic(job.getSpec())
+        return !Schedule.isPeriodic(job.getSpec())
                 || isRunning(JOB_RUNS.get(view, job.getId()).getRunsList(), job);
     }
 
@@ -83,7 +83,7 @@ public final class PeriodicJob {
         if (job == null || schedule == null) {
             return record.equals(JOB_RUNS.empty()) ? Optional.empty() : Optional.of(Instant.EPOCH);
         }
-        if (!record.getSchedule().equals(schedule.identity)) {
+        if (!record.getSchedule().equals(schedule.identity())) {
             return Optional.of(Instant.EPOCH);
         }
         Optional<Instant> due = record.hasNextDue() ? Optional.of(Times.of(record.getNextDue())) : Optional.empty();
@@ -92,8 +92,8 @@ public final class PeriodicJob {
 
     private static Optional<Instant> limit(Service job, Schedule schedule, List<JobRun> runs) {
         return present(runs, job)
-                .filter(run -> run.getResult() == Result.RUNNING && schedule.timeout.isPositive())
-                .map(run -> Times.of(run.getStarted()).plus(schedule.timeout));
+                .filter(run -> run.getResult() == Result.RUNNING && schedule.timeout().isPositive())
+                .map(run -> Times.of(run.getStarted()).plus(schedule.timeout()));
     }
 
     /** Does all that is due at the time of the transaction. A service that is gone or has no schedule loses its record. */
@@ -103,7 +103,7 @@ public final class PeriodicJob {
 
     private void advance() {
         Instant now = Times.of(tx.now());
-        if (!record.getSchedule().equals(schedule.identity)) {
+        if (!record.getSchedule().equals(schedule.identity())) {
             begin();
         }
         if (limit(job, schedule, record.getRunsList()).filter(limit -> !limit.isAfter(now)).isPresent()) {
@@ -111,26 +111,26 @@ public final class PeriodicJob {
         }
         if (record.hasNextDue() && !Times.of(record.getNextDue()).isAfter(now)) {
             Instant first = Times.of(record.getNextDue());
-            Instant last = schedule.times.latest(first, now);
-            boolean runs = schedule.catchesUp || !last.plus(LATE).isBefore(now);
+            Instant last = schedule.times().latest(first, now);
+            boolean runs = schedule.catchesUp() || !last.plus(LATE).isBefore(now);
             if (!runs || last.isAfter(first)) {
                 record.addRuns(JobRun.newBuilder().setDue(Times.of(first)).setResult(Result.MISSED));
             }
             if (runs) {
                 offer(JobRun.newBuilder().setDue(Times.of(last)));
             }
-            record.setNextDue(Times.of(schedule.times.next(last)));
+            record.setNextDue(Times.of(schedule.times().next(last)));
         }
         save();
     }
 
     /** The due times of a new or changed schedule count from the change, which may lie before this leader's term. */
     private void begin() {
-        record.setSchedule(schedule.identity).clearNextDue();
-        if (schedule.suspended) {
+        record.setSchedule(schedule.identity()).clearNextDue();
+        if (schedule.suspended()) {
             record.clearQueued();
         } else {
-            record.setNextDue(Times.of(schedule.times.next(Times.of(job.getMeta().getUpdatedAt()))));
+            record.setNextDue(Times.of(schedule.times().next(Times.of(job.getMeta().getUpdatedAt()))));
         }
     }
 
@@ -153,12 +153,12 @@ public final class PeriodicJob {
     }
 
     private Start offer(JobRun.Builder run) {
-        if (!isRunning(record.getRunsList(), job) || schedule.overlap == Schedule.Overlap.REPLACE) {
+        if (!isRunning(record.getRunsList(), job) || schedule.overlap() == Schedule.Overlap.REPLACE) {
             close(Result.REPLACED);
             start(run);
             return Start.STARTED;
         }
-        if (schedule.overlap == Schedule.Overlap.QUEUE && !record.hasQueued()) {
+        if (schedule.overlap() == Schedule.Overlap.QUEUE && !record.hasQueued()) {
             record.setQueued(run);
             return Start.QUEUED;
         }

@@ -3,7 +3,7 @@ package io.osmia.orchestrator.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.scheduler.PlacementRules.Match;
-import io.osmia.settings.PortAddresses;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.wire.FeatureLevel;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.Endpoint;
@@ -138,9 +138,11 @@ class DirtyCheckTest {
         ports.addPortsBuilder().setPublishedPort(81).setPublishMode(PortConfig.PublishMode.HOST);
         task.getEndpointBuilder().setSpec(ports);
 
-        service.getSpecBuilder().getAnnotationsBuilder().putLabels(PortAddresses.LABEL, "127.0.0.1:81");
+        service.getSpecBuilder().getAnnotationsBuilder().putLabels(ServiceSettings.PORT_ADDRESSES.key(),
+                "127.0.0.1:81");
         assertThat(dirty()).isTrue();
-        service.getSpecBuilder().getAnnotationsBuilder().putLabels(PortAddresses.LABEL, "127.0.0.1:80");
+        service.getSpecBuilder().getAnnotationsBuilder().putLabels(ServiceSettings.PORT_ADDRESSES.key(),
+                "127.0.0.1:80");
         assertThat(dirty()).isFalse();
         red.getDescriptionBuilder().getEngineBuilder().setEngineVersion("0.1.0").putLabels(FeatureLevel.LABEL, "3");
         assertThat(dirty()).isTrue();

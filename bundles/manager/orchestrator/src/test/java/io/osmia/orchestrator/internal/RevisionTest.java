@@ -2,7 +2,7 @@ package io.osmia.orchestrator.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.orchestrator.Revision;
-import io.osmia.settings.PortAddresses;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.UpdateConfig;
@@ -77,12 +77,13 @@ class RevisionTest {
     void theFormerPortsKeepTheirAddressesWhenLabelsChangeDuringAnUpdate() {
         Service.Builder stored = bad(UpdateState.UPDATING).toBuilder();
         stored.getPreviousSpecBuilder().getEndpointBuilder().addPortsBuilder().setPublishedPort(80);
-        stored.getPreviousSpecBuilder().getAnnotationsBuilder().putLabels(PortAddresses.LABEL, "127.0.0.1:80");
+        stored.getPreviousSpecBuilder().getAnnotationsBuilder().putLabels(ServiceSettings.PORT_ADDRESSES.key(),
+                "127.0.0.1:80");
         ServiceSpec.Builder labelled = BAD.toBuilder();
         labelled.getAnnotationsBuilder().putLabels("k", "v");
 
         assertThat(Revision.of(stored.build(), labelled.build(), version(3)).getPreviousSpec().getAnnotations()
                 .getLabelsMap())
-                .containsOnlyKeys("k", PortAddresses.LABEL);
+                .containsOnlyKeys("k", ServiceSettings.PORT_ADDRESSES.key());
     }
 }

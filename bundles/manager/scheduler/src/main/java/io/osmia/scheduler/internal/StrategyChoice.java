@@ -1,6 +1,7 @@
 package io.osmia.scheduler.internal;
 
 import io.osmia.api.scheduling.TaskGroup;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
@@ -16,9 +17,9 @@ import java.util.Optional;
  */
 record StrategyChoice(String name, boolean insists) {
 
-    static final String LABEL = "osmia.strategy";
+    static final String LABEL = ServiceSettings.STRATEGY.key();
     /** Names the strategy in shadow (rule 4.4.10). */
-    static final String SHADOW = "osmia.strategy.shadow";
+    static final String SHADOW = ServiceSettings.SHADOW.key();
     static final String DEFAULT = "spread";
 
     private static final StrategyChoice UNNAMED = new StrategyChoice(DEFAULT, false);

@@ -12,6 +12,7 @@ import io.osmia.listener.http.internal.Exchange;
 import io.osmia.roles.DockerSockets;
 import io.osmia.roles.memory.MemoryShare;
 import io.osmia.settings.DockerSocket;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.wire.osmia.AuditGrpc;
 import io.osmia.wire.osmia.RefuseRequest;
 import io.osmia.wire.swarmkit.Task;
@@ -47,7 +48,8 @@ public final class ViewerSocket implements Entrance {
         if (!List.of("GET", "HEAD").contains(exchange.method())) {
             record(exchange);
             throw new HttpException(403, "this socket is read-only, because service "
-                    + task.getServiceAnnotations().getName() + " has the label " + DockerSocket.LABEL + "=viewer");
+                    + task.getServiceAnnotations().getName() + " has the label " + ServiceSettings.DOCKER_SOCKET.key()
+                    + "=viewer");
         }
         ApiPath path = ApiPath.of(exchange.path());
         if (path.is("containers", ApiPath.ANY, "json")) {

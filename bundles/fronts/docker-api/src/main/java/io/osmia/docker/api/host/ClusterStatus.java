@@ -5,6 +5,7 @@ import io.grpc.StatusRuntimeException;
 import io.osmia.client.NodeName;
 import io.osmia.docker.api.Request;
 import io.osmia.listener.http.HttpException;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.wire.ContainerTasks;
 import io.osmia.wire.osmia.ContainersGrpc;
 import io.osmia.wire.osmia.CountContainersRequest;
@@ -42,7 +43,7 @@ public final class ClusterStatus {
         this.nodes = request.exchange().isFromTask()
                 ? List.of()
                 : nodes.stream().sorted(Comparator.comparing(NodeName::of)).toList();
-        strategy = cluster.getSpec().getAnnotations().getLabelsOrDefault("osmia.strategy", "spread");
+        strategy = cluster.getSpec().getAnnotations().getLabelsOrDefault(ServiceSettings.STRATEGY.key(), "spread");
         loads = this.nodes.isEmpty() ? Map.of() : loads(request);
         images = loads.isEmpty() ? 0 : imageCount.get(request, nodes);
     }

@@ -1,5 +1,6 @@
 package io.osmia.shell.internal.command;
 
+import io.osmia.settings.Setting;
 import java.lang.reflect.Member;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -51,6 +52,9 @@ final class HelpLayout {
     }
 
     private static String heading(OptionSpec option) {
+        if (option.userObject() instanceof Setting<?> setting) {
+            return setting.topic();
+        }
         return option.userObject() instanceof Member member
                 && member.getDeclaringClass().getAnnotation(Heading.class) instanceof Heading heading
                         ? heading.value()

@@ -1,5 +1,6 @@
 package io.osmia.shell.internal.command;
 
+import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.StagingLabels;
 import io.osmia.wire.TaskFacts;
 import io.osmia.wire.TaskRole;
@@ -22,7 +23,8 @@ public record TaskRoles(Map<String, StagedUpdate> updates) {
     /** Asks the leader only if one of the services, of which these are the annotations, can have such an update. */
     public static TaskRoles ask(NodeConnection session, Stream<Annotations> services) {
         boolean possible = services.anyMatch(
-                service -> service.containsLabels(StagingLabels.CANARY) || service.containsLabels(StagingLabels.ORDER));
+                service -> service.containsLabels(ServiceSettings.CANARY.key())
+                        || service.containsLabels(ServiceSettings.ORDER.key()));
         return new TaskRoles(possible ? OptionalQueries.stagedUpdates(session) : Map.of());
     }
 

@@ -1,5 +1,6 @@
 package io.osmia.shell.internal.plugin;
 
+import io.osmia.settings.ServiceSettings;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.ListClustersRequest;
@@ -16,7 +17,7 @@ import java.util.TreeMap;
  */
 record RequestedStrategies(Map<String, Long> services) {
 
-    private static final String LABEL = "osmia.strategy";
+    private static final String LABEL = ServiceSettings.STRATEGY.key();
     private static final String OTHERWISE = "spread";
 
     static RequestedStrategies ask(NodeConnection session) {

@@ -1,8 +1,8 @@
 package io.osmia.shell.internal.service;
 
+import io.osmia.settings.ServiceSettings;
 import io.osmia.shell.internal.command.Heading;
 import io.osmia.shell.internal.command.HostEntry;
-import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.ContainerSpec.DNSConfig;
 import io.osmia.wire.swarmkit.ServiceSpec;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The flags for name resolution. An empty value clears a list. */
-@Heading("Name resolution")
+@Heading(ServiceSettings.NAMES)
 final class DnsFlags {
 
     @Option(names = "--dns", paramLabel = "ADDRESS", description = "Name server for names outside the cluster; replaces all. Repeatable. Default: those of the node.")
@@ -26,15 +26,7 @@ final class DnsFlags {
     @Option(names = HostEntry.FLAG, paramLabel = "NAME:ADDRESS", description = "Entry of /etc/hosts; replaces all. Repeatable. --host with such a value is the same.")
     private @Nullable List<String> hosts;
 
-    @Option(names = "--list-starting-tasks", arity = "0..1", fallbackValue = "true", paramLabel = "true|false", description = "Whether the name tasks.NAME includes tasks that are not healthy yet. Default: false.")
-    private @Nullable Boolean listStarting;
-
     void mergeInto(ServiceSpec.Builder spec) {
-        if (Boolean.TRUE.equals(listStarting)) {
-            spec.getAnnotationsBuilder().putLabels(NetworkLabels.LIST_STARTING, "true");
-        } else if (listStarting != null) {
-            spec.getAnnotationsBuilder().removeLabels(NetworkLabels.LIST_STARTING);
-        }
         if (hosts != null) {
             spec.getTaskBuilder().getContainerBuilder().clearHosts()
                     .addAllHosts(EntryText.nonEmpty(hosts).stream().map(HostEntry::line).toList());

@@ -1,11 +1,12 @@
 package io.osmia.shell.internal.service;
 
-import io.osmia.client.text.Amount;
 import io.osmia.client.text.Numbers;
 import io.osmia.settings.HostAccessLabels;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.shell.internal.command.Heading;
 import io.osmia.wire.swarmkit.GenericResource;
 import io.osmia.wire.swarmkit.Resources;
+import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.TaskSpec;
 import java.util.List;
 import java.util.Set;
@@ -13,8 +14,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The flags for devices and privileges of the machine. They set labels of the container (rule 4.2.5). */
-@Heading("Devices and the machine (the node has to allow them)")
+/** The flags for devices of the machine. Both set one label of the container (rule 4.2.5). */
+@Heading(ServiceSettings.MACHINE)
 final class HostAccessFlags {
 
     private static final String GPU = "gpu";
@@ -25,47 +26,23 @@ final class HostAccessFlags {
     @Option(names = "--gpus", paramLabel = "N", description = "Reserve N of the generic resource gpu for each task, and pass them to its container.")
     private @Nullable String gpus;
 
-    @Option(names = "--privileged", arity = "0..1", paramLabel = "true|false", fallbackValue = "true", description = "Give the containers all capabilities and devices.")
-    private @Nullable Boolean privileged;
-
-    @Option(names = "--shm-size", paramLabel = "SIZE", description = "Size of /dev/shm, such as 1g. 0: the engine's default.")
-    private @Nullable String shmSize;
-
-    @Option(names = "--pid", paramLabel = "host|private", description = "Process namespace. Default: private.")
-    private @Nullable String pid;
-
-    @Option(names = "--ipc", paramLabel = "host|private", description = "IPC namespace. Default: private.")
-    private @Nullable String ipc;
-
-    void mergeInto(TaskSpec.Builder task) {
+    void mergeInto(ServiceSpec.Builder spec) {
         if (devices != null || gpus != null) {
-            mergeDevices(task);
-        }
-        if (privileged != null) {
-            set(task, HostAccessLabels.PRIVILEGED, privileged.toString(), "false");
-        }
-        if (shmSize != null) {
-            set(task, HostAccessLabels.SHM_SIZE, Long.toString(Amount.bytes(shmSize)), "0");
-        }
-        if (pid != null) {
-            set(task, HostAccessLabels.PID, pid, "private");
-        }
-        if (ipc != null) {
-            set(task, HostAccessLabels.IPC, ipc, "private");
+            ServiceSettings.DEVICES.set(spec, mergedDevices(spec.getTaskBuilder()));
         }
     }
 
-    private void mergeDevices(TaskSpec.Builder task) {
+    private String mergedDevices(TaskSpec.Builder task) {
         String gpu = HostAccessLabels.RESOURCE + GPU;
         List<String> stored =
-                HostAccessLabels.entries(task.getContainer().getLabelsOrDefault(HostAccessLabels.DEVICES, ""));
+                HostAccessLabels.entries(task.getContainer().getLabelsOrDefault(ServiceSettings.DEVICES.key(), ""));
         Set<String> entries = new TreeSet<>(devices == null ? stored : EntryText.nonEmpty(devices));
         if (gpus == null ? stored.contains(gpu) : reserveGpus(task, Numbers.count("--gpus", gpus))) {
             entries.add(gpu);
         } else if (gpus != null) {
             entries.remove(gpu);
         }
-        set(task, HostAccessLabels.DEVICES, String.join(",", entries), "");
+        return String.join(",", entries);
     }
 
     /** Returns whether the task reserves any. */
@@ -81,11 +58,4 @@ final class HostAccessFlags {
         return count > 0;
     }
 
-    private static void set(TaskSpec.Builder task, String label, String value, String absent) {
-        if (value.isEmpty() || value.equals(absent)) {
-            task.getContainerBuilder().removeLabels(label);
-        } else {
-            task.getContainerBuilder().putLabels(label, value);
-        }
-    }
 }

@@ -2,7 +2,8 @@ package io.osmia.shell.internal.service;
 
 import io.osmia.client.text.Pairs;
 import io.osmia.client.text.SecurityOptions;
-import io.osmia.settings.HostAccessLabels;
+import io.osmia.settings.ServiceSettings;
+import io.osmia.settings.Setting;
 import io.osmia.shell.internal.command.Heading;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.ServiceSpec;
@@ -47,7 +48,7 @@ final class KernelFlags {
         if (labels != null) {
             // Flags of their own set the labels for host access, so users do not expect to repeat them here.
             Map<String, String> kept = new TreeMap<>(container(spec).getLabelsMap());
-            kept.keySet().retainAll(HostAccessLabels.ALL);
+            kept.keySet().removeIf(key -> ServiceSettings.TABLE.named(key).filter(Setting::ofContainer).isEmpty());
             container(spec).clearLabels().putAllLabels(kept)
                     .putAllLabels(Pairs.parse(EntryText.nonEmpty(labels), "container label"));
         }

@@ -3,6 +3,7 @@ package io.osmia.shell.internal.service;
 import io.osmia.client.text.Numbers;
 import io.osmia.client.text.Pairs;
 import io.osmia.client.text.Pairs.Pair;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.shell.internal.command.Heading;
 import io.osmia.wire.swarmkit.PlacementPreference;
 import io.osmia.wire.swarmkit.ServiceSpec;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The flags for placement. */
-@Heading("Placement")
+@Heading(ServiceSettings.PLACEMENT)
 final class PlacementFlags {
 
     private static final String EXAMPLE = "spread=node.labels.zone";

@@ -1,6 +1,6 @@
 package io.osmia.shell.internal.service;
 
-import io.osmia.settings.Autoscale;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.OutputOptions;
 import io.osmia.shell.internal.command.SessionCommand;
@@ -39,7 +39,8 @@ final class ServiceAutoscaling extends SessionCommand {
             return;
         }
         session.out().println("Settings: "
-                + VisibleText.line(scaled.getSpec().getAnnotations().getLabelsOrDefault(Autoscale.LABEL, "")));
+                + VisibleText.line(
+                        scaled.getSpec().getAnnotations().getLabelsOrDefault(ServiceSettings.AUTOSCALE.key(), "")));
         session.out().println("Replicas: " + scaled.getSpec().getReplicated().getReplicas());
         session.out().println("State:    " + VisibleText.message(answer.getState()));
         if (answer.getChangesCount() > 0) {

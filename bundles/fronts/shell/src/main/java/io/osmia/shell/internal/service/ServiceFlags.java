@@ -1,13 +1,13 @@
 package io.osmia.shell.internal.service;
 
 import io.osmia.client.text.Numbers;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.LogDriverFlags;
 import io.osmia.shell.internal.command.NodeConnection;
-import io.osmia.wire.swarmkit.Annotations;
+import io.osmia.shell.internal.command.Warning;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -17,11 +17,6 @@ final class ServiceFlags {
 
     /** Flags of SwarmKit or Docker that are not supported yet. */
     static final List<String> UNSUPPORTED = List.of("--npipe", "--credential-spec");
-
-    /** Names the strategy that places the tasks. */
-    private static final String STRATEGY_LABEL = "osmia.strategy";
-
-    private static final Pattern STRATEGY_NAME = Pattern.compile("[a-z0-9-]{1,63}");
 
     @Option(names = "--name", paramLabel = "NAME", description = "Name of the service.")
     private @Nullable String name;
@@ -78,16 +73,7 @@ final class ServiceFlags {
     private final HostAccessFlags hostAccess = new HostAccessFlags();
 
     @Mixin
-    private final RolloutFlags rollout = new RolloutFlags();
-
-    @Mixin
-    private final ScheduleFlags schedule = new ScheduleFlags();
-
-    @Mixin
-    private final AutoscaleFlags autoscale = new AutoscaleFlags();
-
-    @Option(names = "--strategy", paramLabel = "NAME", description = "Strategy that places the tasks, such as spread or binpack (see osmia strategy ls). An empty NAME: the default of the cluster.")
-    private @Nullable String strategy;
+    private final SettingFlags settings = new SettingFlags(ServiceSettings.TABLE);
 
     /** @param words the image and its arguments */
     void take(List<String> words) {
@@ -99,7 +85,7 @@ final class ServiceFlags {
     }
 
     boolean namesSchedule() {
-        return schedule.isGiven();
+        return !settings.given(ServiceSettings.SCHEDULE).orElse("").isEmpty();
     }
 
     boolean namesImage() {
@@ -113,7 +99,9 @@ final class ServiceFlags {
      */
     void mergeInto(ServiceSpec.Builder spec, NodeConnection session) {
         try {
-            mergeAnnotations(spec.getAnnotationsBuilder());
+            if (name != null) {
+                spec.getAnnotationsBuilder().setName(name);
+            }
             mergeReplicas(spec);
             mergeMaxConcurrent(spec);
             requireNoUpdatesOfJobs(spec);
@@ -123,14 +111,12 @@ final class ServiceFlags {
             health.mergeInto(spec);
             mounts.mergeInto(spec);
             resources.mergeInto(spec);
-            hostAccess.mergeInto(spec.getTaskBuilder());
+            hostAccess.mergeInto(spec);
             placement.mergeInto(spec);
             restart.mergeInto(spec);
             update.mergeInto(spec);
             rollback.mergeInto(spec);
-            rollout.mergeInto(spec.getAnnotationsBuilder());
-            schedule.mergeInto(spec.getAnnotationsBuilder());
-            autoscale.mergeInto(spec.getAnnotationsBuilder());
+            settings.mergeInto(spec);
             log.mergeInto(
                     spec.getTask().getLogDriver(),
                     driver -> spec.getTaskBuilder().setLogDriver(driver),
@@ -143,25 +129,9 @@ final class ServiceFlags {
         }
     }
 
-    private void mergeAnnotations(Annotations.Builder annotations) {
-        if (name != null) {
-            annotations.setName(name);
-        }
-        if (strategy != null) {
-            mergeStrategy(annotations, strategy);
-        }
-    }
-
-    /** The strategy need not be installed yet: the tasks wait for it. But no plugin can have an invalid name. */
-    private static void mergeStrategy(Annotations.Builder annotations, String name) {
-        if (name.isEmpty()) {
-            annotations.removeLabels(STRATEGY_LABEL);
-        } else if (STRATEGY_NAME.matcher(name).matches()) {
-            annotations.putLabels(STRATEGY_LABEL, name);
-        } else {
-            throw Failure.usage("--strategy " + name
-                    + " is not the name of a strategy: it has lower-case letters, digits and dashes, at most 63");
-        }
+    /** Names the mistyped labels of the finished spec. */
+    void checkLabels(ServiceSpec spec, ServiceSpec stored, NodeConnection session) {
+        settings.checkLabels(spec, stored, text -> Warning.print(session, text));
     }
 
     private void mergeReplicas(ServiceSpec.Builder spec) {

@@ -1,5 +1,6 @@
 package io.osmia.shell.internal.service;
 
+import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.StagingLabels;
 import io.osmia.shell.internal.command.ChangeOutput;
 import io.osmia.shell.internal.command.NodeConnection;
@@ -53,7 +54,7 @@ final class ServicePromote extends SessionCommand {
     private UpdateServiceRequest asUpdate() {
         Service found = session.client().services().get(service);
         ServiceSpec.Builder spec = found.getSpec().toBuilder();
-        spec.getAnnotationsBuilder().putLabels(StagingLabels.PROMOTE, StagingLabels.NOW);
+        spec.getAnnotationsBuilder().putLabels(ServiceSettings.PROMOTE.key(), StagingLabels.NOW);
         return ServiceUpdate.request(found, spec);
     }
 }

@@ -1,6 +1,7 @@
 package io.osmia.shell.internal.service;
 
-import io.osmia.settings.ScheduleLabels;
+import io.osmia.settings.Schedule;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.OutputOptions;
@@ -15,7 +16,6 @@ import io.osmia.wire.osmia.ListJobRunsRequest;
 import io.osmia.wire.swarmkit.Service;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
@@ -41,7 +41,7 @@ final class ServiceRuns extends SessionCommand {
     /** The runs of the periodic jobs among the services, by id. Without such a job the manager need not know the call. */
     static Map<String, JobRuns> ask(NodeConnection session, List<Service> services) {
         List<String> ids = services.stream()
-                .filter(service -> ScheduleLabels.isPeriodic(service.getSpec()))
+                .filter(service -> Schedule.isPeriodic(service.getSpec()))
                 .map(Service::getId)
                 .toList();
         return ids.isEmpty()
@@ -54,7 +54,7 @@ final class ServiceRuns extends SessionCommand {
     @Override
     protected void run() {
         Service job = session.client().services().get(service);
-        if (!ScheduleLabels.isPeriodic(job.getSpec())) {
+        if (!Schedule.isPeriodic(job.getSpec())) {
             throw Failure.refused("service " + service + " has no schedule; 'osmia service ps' lists its tasks");
         }
         JobRuns runs = ask(session, List.of(job)).getOrDefault(job.getId(), JobRuns.getDefaultInstance());
@@ -62,7 +62,7 @@ final class ServiceRuns extends SessionCommand {
             return;
         }
         DateTimeFormatter time = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss z", Locale.ROOT).withZone(
-                ZoneId.of(job.getSpec().getAnnotations().getLabelsOrDefault(ScheduleLabels.ZONE, "UTC").strip()));
+                ServiceSettings.ZONE.of(job.getSpec()));
         TextTable table = new TextTable("Run", "Due", "Result", "Duration");
         if (runs.hasNextDue()) {
             table.row("", time.format(Times.of(runs.getNextDue())), Age.until(runs.getNextDue(), session.now()), "");

@@ -100,6 +100,7 @@ final class ServiceUpdate extends SessionCommand implements UnsupportedFlags {
         } catch (IllegalArgumentException e) {
             throw Failure.usage(String.valueOf(e.getMessage()));
         }
+        flags.checkLabels(spec.build(), found.getSpec(), session);
         imageFlags.mergeInto(spec, found.getSpec().getTask().getContainer().getImage(), flags.namesImage(), session);
         if (force) {
             spec.getTaskBuilder().setForceUpdate(spec.getTask().getForceUpdate() + 1);

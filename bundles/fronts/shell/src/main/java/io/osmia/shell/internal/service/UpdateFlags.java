@@ -1,15 +1,15 @@
 package io.osmia.shell.internal.service;
 
+import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.StagingLabels;
 import io.osmia.shell.internal.command.Heading;
-import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The flags for rolling updates. */
-@Heading("Updates")
+@Heading(ServiceSettings.UPDATES)
 final class UpdateFlags {
 
     @Option(names = "--update-parallelism", paramLabel = "N", description = "Tasks that are replaced at once. 0: all. Default: 1.")
@@ -31,15 +31,6 @@ final class UpdateFlags {
     @Option(names = "--update-max-failure-ratio", paramLabel = "RATIO", description = "Share of the tasks that may fail, from 0 to 1. Default: 0.")
     private @Nullable String maxFailureRatio;
 
-    @Option(names = "--update-canary", paramLabel = "N", description = "N new tasks start beside the old ones, and the update waits for 'service promote'. An empty value: none.")
-    private @Nullable String canaries;
-
-    @Option(names = "--update-promote-after", paramLabel = "TIME", description = "A canary or blue-green update promotes itself when its new tasks have run this long. An empty value: never (default).")
-    private @Nullable String promoteAfter;
-
-    @Option(names = "--update-keep-old", paramLabel = "TIME", description = "How long the old tasks of a blue-green update run on after the promotion. Default: 10m.")
-    private @Nullable String keepOld;
-
     boolean isGiven() {
         return values().isGiven();
     }
@@ -54,15 +45,12 @@ final class UpdateFlags {
     }
 
     void mergeInto(ServiceSpec.Builder spec) {
-        Annotations.Builder annotations = spec.getAnnotationsBuilder();
         if (isBlueGreen()) {
-            annotations.putLabels(StagingLabels.ORDER, StagingLabels.BLUE_GREEN);
+            ServiceSettings.ORDER.set(spec, StagingLabels.BLUE_GREEN);
         } else if (order != null) {
-            annotations.removeLabels(StagingLabels.ORDER).removeLabels(StagingLabels.KEEP_OLD);
+            ServiceSettings.ORDER.set(spec, "");
+            ServiceSettings.KEEP_OLD.set(spec, "");
         }
-        ScheduleFlags.set(annotations, StagingLabels.CANARY, canaries);
-        ScheduleFlags.set(annotations, StagingLabels.PROMOTE_AFTER, promoteAfter);
-        ScheduleFlags.set(annotations, StagingLabels.KEEP_OLD, keepOld);
         UpdateConfigValues values = values();
         if (values.isGiven()) {
             boolean given = spec.hasUpdate();

@@ -4,7 +4,7 @@ import io.osmia.client.OsmiaClient;
 import io.osmia.client.trial.Trial;
 import io.osmia.settings.Autoscale;
 import io.osmia.settings.DockerSocket;
-import io.osmia.settings.ScheduleLabels;
+import io.osmia.settings.Schedule;
 import io.osmia.stack.Change;
 import io.osmia.stack.DeployOptions;
 import io.osmia.stack.Plan;
@@ -223,7 +223,7 @@ public final class Planner {
         ServiceSpec spec = DockerSocket.mark(wanted.build(), present);
         boolean stays =
                 NormalForm.differences(spec, present).isEmpty() && !PAUSED.contains(stored.getUpdateStatus().getState())
-                        && (ScheduleLabels.isPeriodic(spec) || !(spec.hasReplicatedJob() || spec.hasGlobalJob()));
+                        && (Schedule.isPeriodic(spec) || !(spec.hasReplicatedJob() || spec.hasGlobalJob()));
         return stays ? Optional.empty()
                 : Optional.of(TrialRequest.newBuilder().setUpdateService(UpdateServiceRequest.newBuilder()
                         .setServiceId(stored.getId()).setServiceVersion(stored.getMeta().getVersion()).setSpec(spec))

@@ -1,6 +1,6 @@
 package io.osmia.stack.internal.spec;
 
-import io.osmia.settings.RolloutLabels;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.stack.internal.spec.StackSpecs.Declared;
 import io.osmia.stack.internal.yaml.Findings;
 import io.osmia.stack.internal.yaml.Value;
@@ -27,9 +27,9 @@ record DependsOn(Namespace namespace, Value services, Findings findings) {
         if (names.isEmpty()) {
             return spec;
         }
-        names.addAll(RolloutLabels.dependencies(spec));
+        names.addAll(ServiceSettings.DEPENDS_ON.of(spec));
         ServiceSpec.Builder labelled = spec.toBuilder();
-        labelled.getAnnotationsBuilder().putLabels(RolloutLabels.DEPENDS_ON, String.join(",", names));
+        labelled.getAnnotationsBuilder().putLabels(ServiceSettings.DEPENDS_ON.key(), String.join(",", names));
         return labelled.build();
     }
 
@@ -70,7 +70,7 @@ record DependsOn(Namespace namespace, Value services, Findings findings) {
     private static void move(String name, Map<String, Declared<ServiceSpec>> open, List<Declared<ServiceSpec>> sorted) {
         Declared<ServiceSpec> service = open.remove(name);
         if (service != null) {
-            RolloutLabels.dependencies(service.spec()).forEach(dependency -> move(dependency, open, sorted));
+            ServiceSettings.DEPENDS_ON.of(service.spec()).forEach(dependency -> move(dependency, open, sorted));
             sorted.add(service);
         }
     }

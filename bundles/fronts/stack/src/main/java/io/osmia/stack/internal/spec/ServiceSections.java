@@ -1,6 +1,6 @@
 package io.osmia.stack.internal.spec;
 
-import io.osmia.settings.Autoscale;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.wire.ImageReference;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.Driver;
@@ -92,7 +92,7 @@ final class ServiceSections {
         TaskSpec task = spec.getTask();
         return new Section()
                 .putIf(!spec.hasReplicated(), "mode", spec.getModeCase())
-                .putIf(spec.hasReplicated() && !Autoscale.isWanted(spec), "replicas",
+                .putIf(spec.hasReplicated() && !ServiceSettings.AUTOSCALE.isSet(spec), "replicas",
                         spec.getReplicated().getReplicas())
                 .putIf(spec.hasReplicatedJob(), "replicas", spec.getReplicatedJob().getTotalCompletions())
                 .putUnlessFirst("endpoint_mode", spec.getEndpoint().getMode())

@@ -3,6 +3,8 @@ package io.osmia.stack.internal.spec;
 import io.osmia.client.text.Amount;
 import io.osmia.settings.PortAddresses;
 import io.osmia.settings.PortAddresses.Binding;
+import io.osmia.settings.ServiceSettings;
+import io.osmia.settings.UnknownLabel;
 import io.osmia.stack.internal.yaml.Findings;
 import io.osmia.stack.internal.yaml.Value;
 import io.osmia.wire.ExecutorClaims;
@@ -76,7 +78,19 @@ final class ServiceSpecs {
         }
         spec.getEndpointBuilder().setMode(deploy.get("endpoint_mode").oneOf(EndpointSpec.ResolutionMode.VIP));
         publish(service.get("ports"), spec);
+        checkLabels(service, spec.build());
         return spec.build();
+    }
+
+    private void checkLabels(Value service, ServiceSpec spec) {
+        for (UnknownLabel label : ServiceSettings.TABLE.unknown(spec)) {
+            Value at = (label.ofContainer() ? service : service.get("deploy")).get("labels").get(label.key());
+            if (label.nearMiss()) {
+                findings.add(at.problem(label.text()));
+            } else {
+                findings.warn(at, label.text());
+            }
+        }
     }
 
     private static void publish(Value list, ServiceSpec.Builder spec) {

@@ -1,10 +1,10 @@
 package io.osmia.control.internal.calls;
 
-import static io.osmia.settings.StagingLabels.PROMOTE;
+import static io.osmia.settings.ServiceSettings.PROMOTE;
 import static io.osmia.store.ServiceRecords.STAGED_UPDATE;
 import io.osmia.control.internal.rules.ConstraintRules;
+import io.osmia.control.internal.rules.DependencyRules;
 import io.osmia.control.internal.rules.Refusal;
-import io.osmia.control.internal.rules.RolloutRules;
 import io.osmia.control.internal.rules.ServiceRules;
 import io.osmia.control.internal.rules.StagingRules;
 import io.osmia.control.internal.support.SupportedFields;
@@ -108,7 +108,7 @@ public final class ServiceCalls {
             Refusal.raise(ServiceNetworks.conflict(tx, service.getId(), spec, ServiceSpec.getDefaultInstance()));
             ServiceNetworks.prepare(tx, spec, ServiceSpec.getDefaultInstance(), store.ids());
             Refusal.raise(ServicePayloads.missing(tx, spec));
-            Refusal.raise(RolloutRules.circle(tx, spec));
+            Refusal.raise(DependencyRules.circle(tx, spec));
             Refusal.raise(StagingRules.volumes(tx, spec));
             Service stored = create(tx, JobIteration.first(service, store.now()));
             SpecHistory.begin(tx, stored, author);
@@ -126,7 +126,7 @@ public final class ServiceCalls {
     public UpdateServiceResponse update(UpdateServiceRequest given) {
         StoreAccess.need(!given.getServiceId().isEmpty() && given.hasServiceVersion() && given.hasSpec());
         boolean promotes = given.getRollback() == UpdateServiceRequest.Rollback.NONE
-                && given.getSpec().getAnnotations().getLabelsOrDefault(PROMOTE, "").equals(StagingLabels.NOW);
+                && given.getSpec().getAnnotations().getLabelsOrDefault(PROMOTE.key(), "").equals(StagingLabels.NOW);
         UpdateServiceRequest request = promotes ? withoutPromotion(given) : given;
         Refusal.raise(ServiceRules.check(request.getSpec()));
         Service known = StoreAccess.existing(store.view(), Table.SERVICES, request.getServiceId());
@@ -138,7 +138,7 @@ public final class ServiceCalls {
 
     private static UpdateServiceRequest withoutPromotion(UpdateServiceRequest request) {
         UpdateServiceRequest.Builder rest = request.toBuilder();
-        rest.getSpecBuilder().getAnnotationsBuilder().removeLabels(PROMOTE);
+        rest.getSpecBuilder().getAnnotationsBuilder().removeLabels(PROMOTE.key());
         return rest.build();
     }
 
@@ -147,8 +147,10 @@ public final class ServiceCalls {
         Service stored = StoreAccess.existing(tx, Table.SERVICES, request.getServiceId());
         StoreAccess.sameVersion(Table.SERVICES, stored, request.getServiceVersion());
         if (Staging.differ(stored.getSpec(), request.getSpec())) {
-            throw Refusal.invalid("label " + PROMOTE + ": this update also changes the tasks; make the change first,"
-                    + " and promote it when its tasks run").exception();
+            throw Refusal
+                    .invalid("label " + PROMOTE.key() + ": this update also changes the tasks; make the change first,"
+                            + " and promote it when its tasks run")
+                    .exception();
         }
         return PromotionCalls.promote(tx,
                 stored.getSpec().equals(request.getSpec()) ? stored : update(tx, request, author));
@@ -164,7 +166,7 @@ public final class ServiceCalls {
             case PREVIOUS -> rollBack(tx, stored, request);
             case UNRECOGNIZED -> throw Refusal.INVALID_ARGUMENT.exception();
         };
-        Refusal.raise(RolloutRules.circle(tx, updated.getSpec()));
+        Refusal.raise(DependencyRules.circle(tx, updated.getSpec()));
         SpecHistory.add(tx, stored, updated.getSpec(), author);
         return updated;
     }

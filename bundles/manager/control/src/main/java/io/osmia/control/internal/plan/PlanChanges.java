@@ -8,6 +8,7 @@ import io.osmia.control.internal.calls.TrialCalls;
 import io.osmia.control.internal.rules.Refusal;
 import io.osmia.roles.Ids;
 import io.osmia.scheduler.DryRunPlacement;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
@@ -37,7 +38,7 @@ public record PlanChanges(DryRunPlacement placement, Function<StoreAccess, NodeC
         Function<StoreAccess, TrialCalls> trialCalls, boolean viewer) {
 
     private static final int MOST_ADDED_NODES = 10_000;
-    private static final String STRATEGY_LABEL = "osmia.strategy";
+    private static final String STRATEGY_LABEL = ServiceSettings.STRATEGY.key();
 
     /** @throws io.osmia.control.internal.rules.RefusedException when the change is refused */
     public void apply(StoreAccess access, PlanChange change) {

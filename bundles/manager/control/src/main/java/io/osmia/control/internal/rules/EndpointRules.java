@@ -3,7 +3,6 @@ package io.osmia.control.internal.rules;
 import io.osmia.settings.PortAddresses;
 import io.osmia.store.NetworkUse;
 import io.osmia.wire.ExecutorNeed;
-import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.PortNumber;
 import io.osmia.wire.PredefinedNetworks;
 import io.osmia.wire.swarmkit.ContainerSpec.DNSConfig;
@@ -27,23 +26,20 @@ final class EndpointRules {
 
     static Optional<Refusal> check(ServiceSpec spec) {
         EndpointSpec endpoint = spec.getEndpoint();
-        String listing = spec.getAnnotations().getLabelsOrDefault(NetworkLabels.LIST_STARTING, "false");
+
         return Refusal.first(
                 () -> Refusal.when(
                         endpoint.getMode() == EndpointSpec.ResolutionMode.DNSRR && NetworkUse.publishes(spec),
                         "EndpointSpec: port published with ingress mode can't be used with dnsrr mode"),
                 () -> Refusal.when(publishesTwice(endpoint), "EndpointSpec: duplicate published ports provided"),
                 () -> endpoint.getPortsList().stream().flatMap(port -> port(port).stream()).findFirst(),
-                () -> PortAddresses.problem(spec).map(Refusal::invalid),
                 () -> addressWithoutNetwork(spec),
                 () -> NetworkUse.named(spec).stream()
                         .filter(network -> PredefinedNetworks.is(network.getTarget()))
                         .flatMap(network -> predefined(spec, network).stream())
                         .findFirst(),
                 () -> driverOptions(spec),
-                () -> dns(spec.getTask().getContainer().getDnsConfig()),
-                () -> Refusal.when(!listing.matches("(?i)true|false"),
-                        "label " + NetworkLabels.LIST_STARTING + " is true or false, not '" + listing + "'"));
+                () -> dns(spec.getTask().getContainer().getDnsConfig()));
     }
 
     /** The node's rules limit a port to its addresses, and they only lead to tasks in a network of the cluster. */

@@ -1,7 +1,7 @@
 package io.osmia.control.internal.rules;
 
-import io.osmia.orchestrator.periodic.Schedule;
 import io.osmia.settings.Autoscale;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.wire.swarmkit.ReplicatedJob;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.UpdateConfig;
@@ -18,12 +18,8 @@ public final class ServiceRules {
                 () -> TaskRules.check(spec.getAnnotations(), spec.getTask()),
                 () -> mode(spec),
                 () -> updates(spec),
-                () -> Schedule.problem(spec).map(Refusal::invalid),
-                () -> Autoscale.problem(spec).map(Refusal::invalid),
-                () -> RolloutRules.check(spec),
-                () -> StagingRules.check(spec),
-                () -> EndpointRules.check(spec),
-                () -> DockerSocketRules.check(spec));
+                () -> ServiceSettings.TABLE.problem(spec).map(Refusal::invalid),
+                () -> EndpointRules.check(spec));
     }
 
     /**
@@ -38,7 +34,7 @@ public final class ServiceRules {
                 .map(scale -> Refusal
                         .invalid("service " + spec.getAnnotations().getName() + " scales between " + scale.min()
                                 + " and " + scale.max() + " replicas, so it cannot have " + replicas
-                                + "; name no replicas, or change min and max in " + Autoscale.LABEL));
+                                + "; name no replicas, or change min and max in " + ServiceSettings.AUTOSCALE.key()));
     }
 
     /** Rule 1.4.9; counts are unsigned on the wire and a peer may have put a negative number there. */

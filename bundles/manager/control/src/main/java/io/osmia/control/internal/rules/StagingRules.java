@@ -1,72 +1,26 @@
 package io.osmia.control.internal.rules;
 
-import static io.osmia.settings.StagingLabels.CANARY;
-import static io.osmia.settings.StagingLabels.KEEP_OLD;
-import static io.osmia.settings.StagingLabels.ORDER;
-import static io.osmia.settings.StagingLabels.PROMOTE;
-import static io.osmia.settings.StagingLabels.PROMOTE_AFTER;
-import io.osmia.orchestrator.JobIteration;
 import io.osmia.settings.EndpointSpecs;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.StagingLabels;
 import io.osmia.store.By;
 import io.osmia.store.NetworkUse;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.HostPorts;
 import io.osmia.wire.swarmkit.Mount;
 import io.osmia.wire.swarmkit.NetworkAttachmentConfig;
-import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Volume;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Checks the {@link StagingLabels} of a service, and the changes that a staged update can make (rule 3.16.1). */
+/** Checks the changes that a staged update can make (rule 3.16.1). */
 public final class StagingRules {
 
     private static final String GROUP = "group:";
 
     private StagingRules() {}
-
-    static Optional<Refusal> check(ServiceSpec spec) {
-        return Refusal.first(
-                () -> RolloutRules.label(spec, CANARY, _ -> canary(spec)),
-                () -> RolloutRules.label(spec, ORDER, _ -> order(spec)),
-                () -> RolloutRules.label(spec, PROMOTE_AFTER, _ -> time(spec, PROMOTE_AFTER).or(() -> unless(
-                        StagingLabels.isStaged(spec), "only a canary or blue-green update is promoted; remove it"))),
-                () -> RolloutRules.label(spec, KEEP_OLD, _ -> time(spec, KEEP_OLD).or(() -> unless(
-                        StagingLabels.isBlueGreen(spec), "only a blue-green update keeps its old tasks; remove it"))),
-                () -> RolloutRules.label(spec, PROMOTE,
-                        _ -> Optional.of("only an update that waits for promotion takes this label, with the value "
-                                + StagingLabels.NOW)));
-    }
-
-    private static Optional<String> canary(ServiceSpec spec) {
-        return unless(StagingLabels.canaries(spec) > 0, "give a number of tasks, at least 1")
-                .or(() -> unless(!JobIteration.isJob(spec), "a job cannot have canaries"))
-                .or(() -> unless(!StagingLabels.isBlueGreen(spec),
-                        "a blue-green update has no canaries; remove this label or " + ORDER))
-                .or(() -> unless(!spec.hasGlobal() || HostPorts.of(spec.getEndpoint()).isEmpty(),
-                        "the canary of a global service would need the host port of the old task on its node"));
-    }
-
-    private static Optional<String> order(ServiceSpec spec) {
-        return unless(StagingLabels.isBlueGreen(spec), "the only value is " + StagingLabels.BLUE_GREEN)
-                .or(() -> unless(!JobIteration.isJob(spec), "a job cannot have a blue-green update"))
-                .or(() -> unless(
-                        spec.getEndpoint().getPortsList().stream()
-                                .noneMatch(port -> port.getPublishMode() == PortConfig.PublishMode.HOST),
-                        "the traffic of a port in mode host cannot be moved; publish it in mode ingress"));
-    }
-
-    private static Optional<String> time(ServiceSpec spec, String key) {
-        return unless(StagingLabels.time(spec, key).isPresent(), "give a time such as 10m");
-    }
-
-    private static Optional<String> unless(boolean valid, String problem) {
-        return valid ? Optional.empty() : Optional.of(problem);
-    }
 
     /** Refuses a cluster volume that an old and a new task cannot use together. */
     public static Optional<Refusal> volumes(View view, ServiceSpec spec) {
@@ -113,6 +67,6 @@ public final class StagingRules {
     }
 
     private static String label(ServiceSpec spec) {
-        return StagingLabels.isBlueGreen(spec) ? ORDER : CANARY;
+        return StagingLabels.isBlueGreen(spec) ? ServiceSettings.ORDER.key() : ServiceSettings.CANARY.key();
     }
 }

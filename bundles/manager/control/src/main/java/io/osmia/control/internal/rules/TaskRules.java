@@ -1,9 +1,7 @@
 package io.osmia.control.internal.rules;
 
 import com.google.protobuf.Any;
-import io.osmia.settings.HostAccessLabels;
 import io.osmia.wire.ContainerTasks;
-import io.osmia.wire.ExecutorNeed;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.GenericRuntimeSpec;
 import io.osmia.wire.swarmkit.Placement;
@@ -30,22 +28,7 @@ final class TaskRules {
                 () -> restart(task.getRestart()),
                 () -> placement(task.getPlacement()),
                 () -> ReferenceRules.check(task.getContainer()),
-                () -> runtime(service, task),
-                () -> hostAccess(service, task));
-    }
-
-    /** Rule 4.2.5. */
-    private static Optional<Refusal> hostAccess(Annotations service, TaskSpec task) {
-        try {
-            HostAccessLabels.of(task);
-        } catch (IllegalArgumentException e) {
-            return Optional.of(Refusal.invalid(String.valueOf(e.getMessage())));
-        }
-        return HostAccessLabels.ALL.stream().filter(service::containsLabels).findFirst()
-                .map(label -> Refusal.invalid(label
-                        + " is a label of the container, not of the service; use --container-label, or 'labels' outside of 'deploy' in a stack file"))
-                .or(() -> Refusal.when(HostAccessLabels.isUsed(task) && ExecutorNeed.of(task).hostProcess(),
-                        "devices, privileges and namespaces of the machine are settings of containers, not of osmia/host"));
+                () -> runtime(service, task));
     }
 
     /** Rule 1.4.1; named generic reservations pass, on purpose. */

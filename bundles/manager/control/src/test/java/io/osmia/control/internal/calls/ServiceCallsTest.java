@@ -5,7 +5,7 @@ import static io.osmia.control.internal.TestCluster.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.util.Durations;
 import io.osmia.control.internal.TestCluster;
-import io.osmia.settings.Autoscale;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.store.Table;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
 import io.osmia.wire.swarmkit.GetServiceRequest;
@@ -56,7 +56,7 @@ class ServiceCallsTest {
 
     private static ServiceSpec.Builder scaling(String bounds, long replicas) {
         ServiceSpec.Builder spec = spec("web");
-        spec.getAnnotationsBuilder().putLabels(Autoscale.LABEL, bounds + ",cpu=70%");
+        spec.getAnnotationsBuilder().putLabels(ServiceSettings.AUTOSCALE.key(), bounds + ",cpu=70%");
         spec.getReplicatedBuilder().setReplicas(replicas);
         return spec;
     }
@@ -79,7 +79,7 @@ class ServiceCallsTest {
     @Test
     void aGlobalServiceCannotScale() {
         assertThat(refusalOf(() -> create(scaling("max=9", 1).setGlobal(GlobalService.getDefaultInstance()))))
-                .startsWith("INVALID_ARGUMENT: osmia.autoscale='max=9,cpu=70%': only a replicated service can scale");
+                .startsWith("INVALID_ARGUMENT: label osmia.autoscale='max=9,cpu=70%': only a replicated service");
     }
 
     @Test

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.osmia.control.internal.TestCluster;
 import io.osmia.control.internal.rules.RefusedException;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.StagingLabels;
 import io.osmia.store.Feature;
 import io.osmia.store.Table;
@@ -51,12 +52,12 @@ class StagedUpdateTest {
     @CsvSource(delimiter = '|', textBlock = """
             update.canary=0                                | give a number of tasks
             update.canary=10%                              | give a number of tasks
-            update.order=start-first                       | the only value is blue-green
+            update.order=start-first                       | use blue-green
             update.order=blue-green update.canary=1        | a blue-green update has no canaries
-            update.canary=1 update.promote-after=soon      | give a time
-            update.order=blue-green update.keep-old=-1m    | give a time
+            update.canary=1 update.promote-after=soon      | invalid duration
+            update.order=blue-green update.keep-old=-1m    | invalid duration
             update.promote-after=1m                        | only a canary or blue-green update is promoted
-            update.canary=1 update.keep-old=1m             | only a blue-green update keeps
+            update.canary=1 update.keep-old=1m             | needs the label osmia.update.order
             update.canary=1 promote=now                    | only an update that waits for promotion
             """)
     void aBadLabelIsRefused(String labels, String reason) {
@@ -64,9 +65,9 @@ class StagedUpdateTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"update.canary=1, CANARY", "update.order=blue-green, BLUE_GREEN"})
-    void jobsHostPortsAndVolumesOfOneWriterAreRefused(String label, Feature feature) {
-        assertThat(Feature.of(labelled(label).build())).containsExactly(feature);
+    @CsvSource({"update.canary=1, an update with canaries", "update.order=blue-green, a blue-green update"})
+    void jobsHostPortsAndVolumesOfOneWriterAreRefused(String label, String feature) {
+        assertThat(Feature.of(labelled(label).build())).containsExactly(new Feature(3, feature));
 
         ServiceSpec.Builder job = labelled(label);
         job.getReplicatedJobBuilder().setTotalCompletions(1).setMaxConcurrent(1);
@@ -108,13 +109,13 @@ class StagedUpdateTest {
         update(id, StagedUpdateTest::force);
         ready(id);
         Consumer<ServiceSpec.Builder> promotion =
-                spec -> spec.getAnnotationsBuilder().putLabels(StagingLabels.PROMOTE, StagingLabels.NOW);
+                spec -> spec.getAnnotationsBuilder().putLabels(ServiceSettings.PROMOTE.key(), StagingLabels.NOW);
         assertThat(refusalOf(() -> update(id, promotion.andThen(StagedUpdateTest::force))))
                 .contains("also changes the tasks");
 
         Service promoted = update(id, promotion.andThen(spec -> spec.getReplicatedBuilder().setReplicas(5)));
 
-        assertThat(promoted.getSpec().getAnnotations().getLabelsMap()).containsOnlyKeys(StagingLabels.CANARY);
+        assertThat(promoted.getSpec().getAnnotations().getLabelsMap()).containsOnlyKeys(ServiceSettings.CANARY.key());
         assertThat(promoted.getSpec().getReplicated().getReplicas()).isEqualTo(5);
         assertThat(promoted.getPreviousSpec().getTask().getForceUpdate()).isZero();
         assertThat(staged(id).getPhase()).isEqualTo(Phase.NONE);

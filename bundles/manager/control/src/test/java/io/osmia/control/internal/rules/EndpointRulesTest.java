@@ -1,8 +1,7 @@
 package io.osmia.control.internal.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.settings.PortAddresses;
-import io.osmia.wire.NetworkLabels;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.wire.swarmkit.PortConfig.PublishMode;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.function.Consumer;
@@ -17,7 +16,9 @@ class EndpointRulesTest {
         ServiceSpec.Builder spec = ServiceSpec.newBuilder();
         spec.getTaskBuilder().getContainerBuilder().setImage("nginx");
         change.accept(spec);
-        return EndpointRules.check(spec.build()).map(Object::toString).orElse("");
+        spec.getAnnotationsBuilder().setName("web");
+        spec.getReplicatedBuilder();
+        return ServiceRules.check(spec.build()).map(Object::toString).orElse("");
     }
 
     private static Consumer<ServiceSpec.Builder> in(String network) {
@@ -64,7 +65,7 @@ class EndpointRulesTest {
                 .contains("not an IP address");
         assertThat(refusal(spec -> spec.getTaskBuilder().getContainerBuilder().getDnsConfigBuilder().addSearch("a\nb")))
                 .contains("not one word");
-        assertThat(refusal(spec -> spec.getAnnotationsBuilder().putLabels(NetworkLabels.LIST_STARTING, "yes")))
+        assertThat(refusal(spec -> spec.getAnnotationsBuilder().putLabels(ServiceSettings.LIST_STARTING.key(), "yes")))
                 .contains("true or false");
     }
 
@@ -80,6 +81,7 @@ class EndpointRulesTest {
             """)
     void anAddressThatWouldNotLimitThePortIsRefused(String label, String cause) {
         assertThat(refusal(publishing(8080, PublishMode.HOST)
-                .andThen(spec -> spec.getAnnotationsBuilder().putLabels(PortAddresses.LABEL, label)))).contains(cause);
+                .andThen(spec -> spec.getAnnotationsBuilder().putLabels(ServiceSettings.PORT_ADDRESSES.key(), label))))
+                .contains(cause);
     }
 }

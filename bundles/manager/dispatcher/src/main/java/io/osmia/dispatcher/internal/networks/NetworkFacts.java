@@ -4,6 +4,7 @@ import static io.osmia.store.ServiceRecords.STAGED_UPDATE;
 import com.google.common.base.Ascii;
 import io.osmia.settings.PortAddresses;
 import io.osmia.settings.PortAddresses.Binding;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.StagingLabels;
 import io.osmia.store.By;
 import io.osmia.store.NetworkUse;
@@ -322,8 +323,7 @@ final class NetworkFacts {
             }
         }
         if (named) {
-            told.addAllNames(names).setListStarting(Boolean.parseBoolean(
-                    service.getSpec().getAnnotations().getLabelsOrDefault(NetworkLabels.LIST_STARTING, "")));
+            told.addAllNames(names).setListStarting(ServiceSettings.LIST_STARTING.of(service.getSpec()));
         } else {
             addPorts(service, told); // only the ingress network is one that the spec does not name
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grpc.Status;
 import io.osmia.dispatcher.internal.Sink;
 import io.osmia.settings.PortAddresses;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.store.NetworkUse;
 import io.osmia.store.Store;
 import io.osmia.store.Table;
@@ -323,7 +324,8 @@ class NetworkFeedTest {
         Known known = follow("worker");
         change(Table.SERVICES, "web", web -> {
             Service.Builder bound = web.toBuilder();
-            bound.getSpecBuilder().getAnnotationsBuilder().putLabels(PortAddresses.LABEL, "127.0.0.1:8080");
+            bound.getSpecBuilder().getAnnotationsBuilder().putLabels(ServiceSettings.PORT_ADDRESSES.key(),
+                    "127.0.0.1:8080");
             return bound.build();
         });
         var told = known.facts.get("ingress/service/web").getService();

@@ -8,7 +8,7 @@ import io.osmia.orchestrator.internal.task.TaskEdits;
 import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.orchestrator.periodic.PeriodicJob;
 import io.osmia.roles.Ids;
-import io.osmia.settings.ScheduleLabels;
+import io.osmia.settings.Schedule;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
@@ -51,7 +51,7 @@ public final class JobOrchestrator extends ServiceOrchestrator {
     @Override
     TaskDiff diff(View view, Service service) {
         JobDiff diff = JobDiff.of(view, service, restarts.rules(), placement);
-        if (ScheduleLabels.isPeriodic(service.getSpec())) {
+        if (Schedule.isPeriodic(service.getSpec())) {
             long iteration = service.getJobStatus().getJobIteration().getIndex();
             diff.result().ifPresent(result -> endedRuns.add(new EndRun(service.getId(), iteration, result)));
         }
@@ -121,7 +121,7 @@ public final class JobOrchestrator extends ServiceOrchestrator {
                         there.stream().filter(task -> task.getServiceId().equals(id)).toList();
                 TaskDiff diff = JobDiff.of(view, service, restarts.rules(), placement, node, own);
                 edits.addAll(edits(view, service, diff, now));
-                if (ScheduleLabels.isPeriodic(service.getSpec()) && PeriodicJob.isRunning(view, service)) {
+                if (Schedule.isPeriodic(service.getSpec()) && PeriodicJob.isRunning(view, service)) {
                     mark(id); // the run may have waited for this node alone
                 }
             }

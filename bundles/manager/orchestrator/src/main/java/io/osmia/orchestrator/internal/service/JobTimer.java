@@ -4,7 +4,7 @@ import static io.osmia.store.ServiceRecords.JOB_RUNS;
 import io.osmia.orchestrator.internal.task.DeadlineQueue;
 import io.osmia.orchestrator.periodic.PeriodicJob;
 import io.osmia.roles.Clock;
-import io.osmia.settings.ScheduleLabels;
+import io.osmia.settings.Schedule;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
@@ -67,7 +67,7 @@ public final class JobTimer implements Reconciler {
     }
 
     private void touched(Service service) {
-        if (ScheduleLabels.isPeriodic(service.getSpec())) {
+        if (Schedule.isPeriodic(service.getSpec())) {
             changed.add(service.getId());
         }
     }

@@ -14,6 +14,7 @@ import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.orchestrator.internal.update.UpdateEdits;
 import io.osmia.orchestrator.internal.update.UpdateReport;
 import io.osmia.orchestrator.internal.update.UpdateRules;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.StagingLabels;
 import io.osmia.store.By;
 import io.osmia.store.Table;
@@ -196,7 +197,7 @@ final class StagedUpdates {
         if (paused) {
             return Optional.empty();
         }
-        Optional<Instant> due = StagingLabels.time(service.getSpec(), StagingLabels.PROMOTE_AFTER)
+        Optional<Instant> due = ServiceSettings.PROMOTE_AFTER.find(service.getSpec())
                 .filter(_ -> ready)
                 .map(Times.of(update.getSince())::plus);
         if (due.isPresent() && isDue(service, due.get(), now)) {
@@ -218,7 +219,7 @@ final class StagedUpdates {
 
     /** While the old set stands by, a failure can still cause a rollback; there is nothing left to pause. */
     private Optional<Edit> standBy(Service service, StagedUpdate update, TaskSet live, TaskDiff diff, Instant now) {
-        if (isDue(service, Times.of(update.getSince()).plus(StagingLabels.keepOld(service.getSpec())), now)) {
+        if (isDue(service, Times.of(update.getSince()).plus(ServiceSettings.KEEP_OLD.of(service.getSpec())), now)) {
             orchestrator.mark(service.getId());
             return Optional.of(new Step("end of standby", service, update, (tx, _) -> Staging.endStandby(tx, update)));
         }

@@ -3,7 +3,8 @@ package io.osmia.orchestrator.internal.start;
 import io.osmia.orchestrator.internal.task.Jobs;
 import io.osmia.orchestrator.internal.task.SlotTasks;
 import io.osmia.orchestrator.internal.task.TaskStates;
-import io.osmia.settings.RolloutLabels;
+import io.osmia.settings.Dependencies;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
@@ -34,7 +35,7 @@ public final class StartOrder {
 
     /** Why the service has to wait; empty if it need not. A waiting service is reviewed when that may have changed. */
     public Optional<String> reason(View view, Service service) {
-        for (String name : RolloutLabels.dependencies(service.getSpec())) {
+        for (String name : ServiceSettings.DEPENDS_ON.of(service.getSpec())) {
             List<Service> found = view.find(Table.SERVICES, By.name(name));
             Optional<String> lack = found.isEmpty() ? Optional.of("does not exist") : lack(view, found.getFirst());
             if (lack.isPresent()) {
@@ -73,7 +74,7 @@ public final class StartOrder {
 
     /** Registers the service of a task that a former leader has held. */
     public void adopt(Task task) {
-        if (RolloutLabels.isHeld(task)) {
+        if (Dependencies.isHeld(task)) {
             waiting.put(task.getServiceId(), "");
         }
     }
@@ -82,7 +83,7 @@ public final class StartOrder {
     List<Task> takeHeld(View view, String serviceId) {
         return waiting.remove(serviceId) == null
                 ? List.of()
-                : view.find(Table.TASKS, By.service(serviceId)).stream().filter(RolloutLabels::isHeld).toList();
+                : view.find(Table.TASKS, By.service(serviceId)).stream().filter(Dependencies::isHeld).toList();
     }
 
     /** Called after the service with this name, or one of its tasks, has changed. */

@@ -1,6 +1,6 @@
 package io.osmia.orchestrator.internal.task;
 
-import io.osmia.settings.RolloutLabels;
+import io.osmia.settings.Dependencies;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.loop.Edit;
@@ -52,7 +52,7 @@ public final class TaskEdits {
         @Override
         public void apply(Tx tx) {
             Task task = tx.get(Table.TASKS, taskId);
-            if (task != null && RolloutLabels.isHeld(task)) {
+            if (task != null && Dependencies.isHeld(task)) {
                 Task.Builder changed = task.toBuilder();
                 changed.setDesiredState(reason.isEmpty() ? TaskState.READY : TaskState.NEW);
                 changed.getStatusBuilder().setErr(reason).setTimestamp(tx.now());

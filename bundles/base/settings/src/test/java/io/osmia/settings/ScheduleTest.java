@@ -1,7 +1,6 @@
-package io.osmia.orchestrator.periodic;
+package io.osmia.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.settings.ScheduleLabels;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,13 +15,14 @@ class ScheduleTest {
     private static ServiceSpec.Builder job(String schedule) {
         ServiceSpec.Builder spec = ServiceSpec.newBuilder();
         spec.getGlobalJobBuilder();
-        spec.getAnnotationsBuilder().putLabels(ScheduleLabels.SCHEDULE, schedule).putLabels(ScheduleLabels.ZONE,
+        spec.getAnnotationsBuilder().putLabels(ServiceSettings.SCHEDULE.key(), schedule).putLabels(
+                ServiceSettings.ZONE.key(),
                 "Europe/Berlin");
         return spec;
     }
 
     private static DueTimes times(String schedule) {
-        return Schedule.of(job(schedule).build()).orElseThrow().times;
+        return Schedule.of(job(schedule).build()).orElseThrow().times();
     }
 
     /** Times in UTC. Berlin changes at 01:00 UTC on 29 March and 25 October 2026. */
@@ -78,27 +78,28 @@ class ScheduleTest {
             osmia.schedule           | @every 1d     | there is no unit for days
             osmia.schedule           | @every 10ms   | the shortest interval
             osmia.schedule.zone      | Berlin        | unknown time zone; write it like Europe/Berlin
-            osmia.schedule.overlap   | forbid        | use one of skip, queue, replace
+            osmia.schedule.overlap   | forbid        | use skip or queue or replace
             osmia.schedule.timeout   | -1s           | it is negative
-            osmia.schedule.suspended | yes           | use one of false, true
+            osmia.schedule.suspended | yes           | use true or false
             osmia.schedule.tz        | UTC           | known: osmia.schedule.zone
             """)
     void anInvalidLabelIsNamedWithTheCause(String label, String value, String cause) {
         ServiceSpec.Builder spec = job("@daily");
         spec.getAnnotationsBuilder().putLabels(label, value);
 
-        assertThat(Schedule.problem(spec.build()).orElseThrow()).contains(label, cause);
-        assertThat(Schedule.problem(job("@daily").build())).isEmpty();
+        assertThat(ServiceSettings.TABLE.problem(spec.build()).orElseThrow()).contains(label, cause);
+        assertThat(ServiceSettings.TABLE.problem(job("@daily").build())).isEmpty();
     }
 
     @Test
     void settingsNeedAScheduleAndAScheduleNeedsAJob() {
         ServiceSpec.Builder service = job("@daily");
         service.getReplicatedBuilder();
-        assertThat(Schedule.problem(service.build()).orElseThrow()).contains("needs the mode replicated-job");
+        assertThat(ServiceSettings.TABLE.problem(service.build()).orElseThrow())
+                .contains("needs the mode replicated-job");
 
-        service.getAnnotationsBuilder().removeLabels(ScheduleLabels.SCHEDULE);
-        assertThat(Schedule.problem(service.build()))
+        service.getAnnotationsBuilder().removeLabels(ServiceSettings.SCHEDULE.key());
+        assertThat(ServiceSettings.TABLE.problem(service.build()))
                 .contains("label osmia.schedule.zone needs the label osmia.schedule");
     }
 }

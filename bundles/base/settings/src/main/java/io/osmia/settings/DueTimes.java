@@ -1,10 +1,10 @@
-package io.osmia.orchestrator.periodic;
+package io.osmia.settings;
 
 import java.time.Duration;
 import java.time.Instant;
 
 /** The times at which a schedule is due (rule 3.3.8). */
-interface DueTimes {
+public interface DueTimes {
 
     /** The first due time after a due time, or after the start of the schedule. */
     Instant next(Instant after);

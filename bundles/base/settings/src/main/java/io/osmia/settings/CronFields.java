@@ -1,4 +1,4 @@
-package io.osmia.orchestrator.periodic;
+package io.osmia.settings;
 
 import java.time.LocalDate;
 import java.time.LocalDateTime;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class RolloutLabelsTest {
+class AvailabilityLabelsTest {
 
     private final TestCluster cluster = new TestCluster();
 
@@ -29,7 +29,7 @@ class RolloutLabelsTest {
             depends-on   | a b               | is not the name of a service
             depends-on   | WEB               | would wait for each other: web -> WEB
             on-node-lost | never             | give replace, keep
-            on-node-lost | replace-after=-1m | give replace, keep
+            on-node-lost | replace-after=-1m | it is negative
             min-running  | 101%              | give a number of tasks
             min-running  | -1                | give a number of tasks
             min-running  | 99                | the minimum is above

@@ -1,0 +1,225 @@
+package io.osmia.settings;
+
+import static io.osmia.settings.Setting.label;
+import static io.osmia.settings.ValueType.BOOLEAN;
+import static io.osmia.settings.ValueType.TIME;
+import static io.osmia.settings.ValueType.matching;
+import static io.osmia.settings.ValueType.oneOf;
+import static io.osmia.settings.ValueType.text;
+import io.osmia.settings.Setting.Flag.Kind;
+import io.osmia.wire.ExecutorNeed;
+import io.osmia.wire.HostPorts;
+import io.osmia.wire.swarmkit.PortConfig;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The table of the labels that configure a service. A declaration here gives a setting its checks, its flag with help and
+ * completion, its feature gate, and its row in {@code distribution/docs/labels.md}.
+ */
+public final class ServiceSettings {
+
+    public static final String UPDATES = "Updates";
+    public static final String MACHINE = "Devices and the machine (the node has to allow them)";
+    public static final String PLACEMENT = "Placement";
+    public static final String NAMES = "Name resolution";
+    private static final String AVAILABILITY = "Start order, drains and lost nodes";
+    private static final String PERIODIC = "Periodic jobs";
+    private static final String SCALING = "Autoscaling";
+    private static final String ACCESS = "Ports and sockets";
+    private static final String HIDDEN = "";
+
+    private static final List<Setting<?>> DECLARED = new ArrayList<>();
+
+    // Rule 3.16.1
+
+    public static final Setting<Integer> CANARY = add(label(UPDATES, "osmia.update.canary",
+            matching("N", "(?!0+$)[0-9]{1,9}", "give a number of tasks, at least 1").map(Integer::valueOf))
+            .flag("--update-canary").modes(Modes.NO_JOBS).level(3, "an update with canaries")
+            .refusedIf(StagingLabels::isBlueGreen,
+                    "a blue-green update has no canaries; remove this label or osmia.update.order")
+            .refusedIf(spec -> spec.hasGlobal() && !HostPorts.of(spec.getEndpoint()).isEmpty(),
+                    "the canary of a global service would need the host port of the old task on its node")
+            .describe("N new tasks start beside the old ones, and the update waits for 'service promote'.", "1"));
+
+    public static final Setting<String> ORDER =
+            add(label(UPDATES, "osmia.update.order", oneOf(StagingLabels.BLUE_GREEN))
+                    .flag("--update-order", Kind.SHARED).modes(Modes.NO_JOBS).level(3, "a blue-green update")
+                    .refusedIf(spec -> spec.getEndpoint().getPortsList().stream()
+                            .anyMatch(port -> port.getPublishMode() == PortConfig.PublishMode.HOST),
+                            "the traffic of a port in mode host cannot be moved; publish it in mode ingress")
+                    .describe("All new tasks start without traffic, and 'service promote' moves it.", "blue-green"));
+
+    public static final Setting<Duration> PROMOTE_AFTER = add(label(UPDATES, "osmia.update.promote-after", TIME)
+            .flag("--update-promote-after").modes(Modes.NO_JOBS).level(3)
+            .refusedIf(spec -> !StagingLabels.isStaged(spec),
+                    "only a canary or blue-green update is promoted; remove it")
+            .describe("A canary or blue-green update promotes itself when its new tasks have run this long.", "5m"));
+
+    public static final Setting<Duration> KEEP_OLD = add(label(UPDATES, "osmia.update.keep-old", TIME)
+            .flag("--update-keep-old").byDefault("10m").needs(ORDER)
+            .describe("How long the old tasks of a blue-green update run on after the promotion.", "1h"));
+
+    /** The API takes it out of a promotion before the checks. */
+    public static final Setting<String> PROMOTE = add(label(UPDATES, "osmia.promote", text(StagingLabels.NOW))
+            .modes(Modes.NO_JOBS).level(3)
+            .refusedIf(_ -> true, "only an update that waits for promotion takes this label, with the value now")
+            .describe("Makes an update request a promotion. It is never stored.", "now"));
+
+    // Rules 3.12.1, 3.13.1, 3.14.1
+
+    public static final Setting<List<String>> DEPENDS_ON =
+            add(label(AVAILABILITY, "osmia.depends-on", ValueType.of("SERVICE", Dependencies::parse))
+                    .flag("--depends-on", Kind.REPEATED).byDefault("").rule((names, _) -> Dependencies.problem(names))
+                    .level(3, "a service that depends on another",
+                            spec -> !ServiceSettings.DEPENDS_ON.of(spec).isEmpty())
+                    .describe("New tasks wait until these services run, or these jobs have completed.", "db,migrate"));
+
+    public static final Setting<MinRunning> MIN_RUNNING = add(label(AVAILABILITY, "osmia.min-running", MinRunning.TYPE)
+            .flag("--min-running").modes(Modes.REPLICATED).level(3, "a minimum of running tasks")
+            .refusedIf(MinRunning::hasClusterVolume,
+                    "a task with a cluster volume stops before its replacement starts; remove the label")
+            .rule(MinRunning::problem)
+            .describe("A drain starts replacements first, and keeps this many tasks running.", "50%"));
+
+    public static final Setting<NodeLossPolicy> ON_NODE_LOST = add(label(AVAILABILITY, "osmia.on-node-lost",
+            ValueType.of("POLICY", NodeLossPolicy::parse, "replace", "keep"))
+            .flag("--on-node-lost").byDefault("replace").modes(Modes.NO_JOBS)
+            .level(3, "a policy for lost nodes", spec -> !NodeLossPolicy.of(spec).replacesAtOnce())
+            .describe("For the tasks of a node that is DOWN: replace, keep, or replace-after=TIME.",
+                    "replace-after=10m"));
+
+    // Rule 3.3.7
+
+    public static final Setting<DueTimes> SCHEDULE = add(label(PERIODIC, "osmia.schedule",
+            ValueType.of("WHEN", when -> Schedule.dueTimes(when, ZoneOffset.UTC)))
+            .flag("--schedule").modes(Modes.JOBS).level(3, "a job with a schedule", Schedule::isPeriodic)
+            .describe("Run the job by the clock: five fields as in a crontab, or @hourly, @daily, @weekly, @monthly,"
+                    + " '@every 90s'.", "*/5 * * * *"));
+
+    public static final Setting<ZoneId> ZONE =
+            add(label(PERIODIC, "osmia.schedule.zone", ValueType.of("ZONE", Schedule::zone))
+                    .flag("--schedule-zone").byDefault("UTC").needs(SCHEDULE)
+                    .describe("Time zone of the schedule.", "Europe/Berlin"));
+
+    public static final Setting<String> OVERLAP =
+            add(label(PERIODIC, "osmia.schedule.overlap", oneOf("skip", "queue", "replace").anyCase().stripped())
+                    .flag("--schedule-overlap").byDefault("skip").needs(SCHEDULE)
+                    .describe("If the last run has not ended: skip the new run, queue it, or replace the last one.",
+                            "queue"));
+
+    public static final Setting<String> MISSED =
+            add(label(PERIODIC, "osmia.schedule.missed", oneOf("once", "skip").anyCase().stripped())
+                    .flag("--schedule-missed").byDefault("once").needs(SCHEDULE)
+                    .describe("If the cluster had no leader at due times: run once, or skip them.", "skip"));
+
+    public static final Setting<Duration> TIMEOUT = add(label(PERIODIC, "osmia.schedule.timeout", TIME.stripped())
+            .flag("--schedule-timeout").byDefault("0").needs(SCHEDULE)
+            .describe("Stop a run after this time. 0: no limit.", "30m"));
+
+    public static final Setting<Boolean> SUSPENDED =
+            add(label(PERIODIC, "osmia.schedule.suspended", BOOLEAN.anyCase().stripped())
+                    .flag("--schedule-suspended").byDefault("false").needs(SCHEDULE)
+                    .describe("Start no runs by the clock.", "true"));
+
+    // Rule 3.11.1
+
+    public static final Setting<Autoscale> AUTOSCALE =
+            add(label(SCALING, "osmia.autoscale", ValueType.of("SETTINGS", Autoscale::parse))
+                    .flag("--autoscale").modes(Modes.REPLICATED).level(3, "autoscaling").rule(Autoscale::problem)
+                    .describe(
+                            "Set the replicas by load. Keys: min=1, max=N, cpu=70%, memory=80%, metric=NAME with target=N,"
+                                    + " tolerance=10%, the waits up=0s and down=5m, period=15s.",
+                            Autoscale.EXAMPLE));
+
+    /** It has its own label because it may contain commas. */
+    public static final Setting<String> AUTOSCALE_QUERY = add(label(SCALING, "osmia.autoscale.query", text("QUERY"))
+            .flag("--autoscale-query").byDefault("").needs(AUTOSCALE)
+            .describe("Text for the source of the metric; for metric=prometheus, a query for the load of the whole"
+                    + " service.", "sum(queue_length)"));
+
+    // Rule 4.2.5
+
+    public static final Setting<List<String>> DEVICES =
+            add(hostAccess("osmia.devices", ValueType.of("DEVICE", HostAccessLabels::parseDevices))
+                    .flag("--device", Kind.SHARED).byDefault("").rule(HostAccessLabels::unreserved)
+                    .describe("Paths below /dev, CDI names, or resource:KIND for reserved generic resources.",
+                            "/dev/dri,/dev/fuse"));
+
+    public static final Setting<Boolean> PRIVILEGED = add(hostAccess("osmia.privileged", BOOLEAN)
+            .flag("--privileged").byDefault("false")
+            .describe("Give the containers all capabilities and devices.", "true"));
+
+    public static final Setting<Long> SHM_SIZE =
+            add(hostAccess("osmia.shm-size", ValueType.of("SIZE", HostAccessLabels::size))
+                    .flag("--shm-size").byDefault("0")
+                    .refusedIf(
+                            spec -> ServiceSettings.SHM_SIZE.of(spec) > 0
+                                    && ServiceSettings.IPC.of(spec).equals("host"),
+                            "with osmia.ipc=host the container uses the machine's /dev/shm; leave out one of them")
+                    .describe("Size of /dev/shm. 0: the engine's default.", "1g"));
+
+    public static final Setting<String> PID = add(hostAccess("osmia.pid", oneOf("host", "private"))
+            .flag("--pid").byDefault("private")
+            .describe("Process namespace.", "host"));
+
+    public static final Setting<String> IPC = add(hostAccess("osmia.ipc", oneOf("host", "private"))
+            .flag("--ipc").byDefault("private")
+            .describe("IPC namespace.", "host"));
+
+    /** The cluster can have this label and the next too. */
+    public static final Setting<String> STRATEGY = add(label(PLACEMENT, "osmia.strategy", text("NAME"))
+            .flag("--strategy")
+            .describe("Strategy that places the tasks (see osmia strategy ls), instead of the cluster's.", "binpack"));
+
+    public static final Setting<String> SHADOW = add(label(PLACEMENT, "osmia.strategy.shadow", text("NAME"))
+            .describe("Strategy whose choices are only compared with the real ones.", "binpack"));
+
+    public static final Setting<Boolean> LIST_STARTING =
+            add(label(NAMES, "osmia.list-starting-tasks", BOOLEAN.anyCase())
+                    .flag("--list-starting-tasks").byDefault("false")
+                    .level(2, "the label osmia.list-starting-tasks", spec -> ServiceSettings.LIST_STARTING.of(spec))
+                    .describe("Whether the name tasks.NAME includes tasks that are not healthy yet.", "true"));
+
+    public static final Setting<PortAddresses> PORT_ADDRESSES =
+            add(label(ACCESS, "osmia.port-addresses", ValueType.of("ADDRESS[:PORT]", PortAddresses::parse))
+                    .flag("--publish", Kind.SHARED).byDefault("").level(4, "a port with an address")
+                    .rule(PortAddresses::problem)
+                    .describe("The addresses on which published ports are open.", "127.0.0.1:5432,10.0.0.0/24:53/udp"));
+
+    public static final Setting<String> DOCKER_SOCKET = add(socket(ACCESS, "osmia.docker-socket")
+            .refusedIf(spec -> !DockerSocket.isMounted(spec.getTask()),
+                    "it needs a bind mount with the source " + DockerSocket.PATH
+                            + "; add the mount or remove the label")
+            .describe("The socket that a task gets for a bind mount of " + DockerSocket.PATH + ".", "viewer"));
+
+    public static final Setting<String> DOCKER_SOCKET_MARK = add(socket(HIDDEN, "osmia.docker-socket.default")
+            .describe("The socket of a service in one of Docker's formats that chooses none.", "swarm"));
+
+    public static final Setting<String> OLD_NETWORKS = add(label(HIDDEN, "osmia.docker-api.old-networks", text("true"))
+            .describe("The networks came in the member Networks, where the service's client looks for them.", "true"));
+
+    /** Has to follow all declarations. */
+    public static final SettingsTable TABLE = new SettingsTable(DECLARED);
+
+    private ServiceSettings() {}
+
+    private static <T> Setting<T> add(Setting<T> setting) {
+        DECLARED.add(setting);
+        return setting;
+    }
+
+    private static <T> Setting.Builder<T> hostAccess(String key, ValueType<T> type) {
+        return label(MACHINE, key, type).ofContainer().level(3, "a device or privilege of the machine")
+                .refusedIf(spec -> ExecutorNeed.of(spec.getTask()).hostProcess(),
+                        "devices, privileges and namespaces of the machine are settings of containers, not of osmia/host");
+    }
+
+    private static Setting.Builder<String> socket(String topic, String key) {
+        return label(topic, key, oneOf("viewer", "engine", "swarm"))
+                .level(3, "a Docker socket with swarm routes in a task", spec -> DockerSocket.of(spec).isServed());
+    }
+}
