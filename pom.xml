@@ -40,6 +40,8 @@
     <module>bundles/manager/allocator</module>
     <module>bundles/manager/autoscaler</module>
     <module>bundles/manager/control</module>
+    <module>bundles/manager/overview</module>
+    <module>bundles/manager/plans</module>
     <module>bundles/manager/dispatcher</module>
     <module>bundles/manager/drivers</module>
     <module>bundles/manager/orchestrator</module>

@@ -17,7 +17,6 @@
   <dependencies>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-settings</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-store</artifactId></dependency>
-    <dependency><groupId>io.osmia</groupId><artifactId>osmia-allocator</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-orchestrator</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-scheduler</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-ca</artifactId></dependency>

@@ -31,6 +31,8 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-network</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-node</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-orchestrator</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-overview</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-plans</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-plugins</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-raft</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-roles</artifactId></dependency>

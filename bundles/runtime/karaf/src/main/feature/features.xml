@@ -48,6 +48,8 @@
     <bundle start-level="78">mvn:io.osmia/osmia-metrics/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-network/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-orchestrator/${project.version}</bundle>
+    <bundle start-level="78">mvn:io.osmia/osmia-overview/${project.version}</bundle>
+    <bundle start-level="78">mvn:io.osmia/osmia-plans/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-plugins/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-raft/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-roles/${project.version}</bundle>

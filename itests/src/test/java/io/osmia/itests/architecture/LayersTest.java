@@ -45,13 +45,17 @@ class LayersTest {
             Map.entry("autoscaler", Set.of("containment", "store", "settings", "wire", "roles", "api")),
             Map.entry("scheduler", Set.of("containment", "store", "settings", "wire", "roles", "api")),
             // The control service asks orchestrator which tasks are up to date, and ca for the root after a changed
-            // configuration. For a plan it runs allocator, orchestrator and scheduler on a fork of the store.
+            // configuration.
             Map.entry("listener", Set.of("store", "text", "transport", "settings", "wire", "roles")),
             Map.entry("control",
-                    Set.of("allocator", "ca", "drivers", "orchestrator", "scheduler", "store", "templates", "transport",
+                    Set.of("ca", "drivers", "orchestrator", "scheduler", "store", "templates", "transport",
                             "settings", "wire",
                             "roles",
                             "api")),
+            Map.entry("plans",
+                    Set.of("allocator", "control", "drivers", "orchestrator", "scheduler", "store", "transport",
+                            "settings", "wire", "roles")),
+            Map.entry("overview", Set.of("control", "orchestrator", "scheduler", "store", "settings", "wire", "roles")),
             Map.entry("drivers", Set.of("store", "text", "wire", "roles")),
             // Other nodes resolve the host name of a task, which may be a template.
             Map.entry("dispatcher",

@@ -1,8 +1,8 @@
 package io.osmia.itests.bench;
 
-import io.osmia.control.internal.calls.StoreAccess;
-import io.osmia.control.internal.plan.PlanChanges;
-import io.osmia.control.internal.plan.Planner;
+import io.osmia.control.calls.StoreAccess;
+import io.osmia.plans.internal.PlanChanges;
+import io.osmia.plans.internal.Planner;
 import io.osmia.scheduler.internal.DryRunPlugins;
 import io.osmia.store.By;
 import io.osmia.store.LocalStore;

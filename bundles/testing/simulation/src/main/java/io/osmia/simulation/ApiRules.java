@@ -1,8 +1,8 @@
 package io.osmia.simulation;
 
-import io.osmia.control.internal.calls.ServiceCalls;
-import io.osmia.control.internal.calls.StoreAccess;
-import io.osmia.control.internal.rules.RefusedException;
+import io.osmia.control.RefusedException;
+import io.osmia.control.calls.ServiceCalls;
+import io.osmia.control.calls.StoreAccess;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
 import io.osmia.store.ForkedStore;

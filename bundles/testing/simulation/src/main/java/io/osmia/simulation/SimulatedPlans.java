@@ -1,9 +1,9 @@
 package io.osmia.simulation;
 
-import io.osmia.control.internal.calls.NodeCalls;
-import io.osmia.control.internal.calls.StoreAccess;
-import io.osmia.control.internal.plan.PlanChanges;
-import io.osmia.control.internal.plan.Planner;
+import io.osmia.control.calls.NodeCalls;
+import io.osmia.control.calls.StoreAccess;
+import io.osmia.plans.internal.PlanChanges;
+import io.osmia.plans.internal.Planner;
 import io.osmia.roles.MemberChanges;
 import io.osmia.roles.MemberChanges.QuorumLoss;
 import io.osmia.roles.Membership;

@@ -1,14 +1,14 @@
 package io.osmia.simulation;
 
 import io.grpc.Context;
-import io.osmia.control.internal.calls.JobCalls;
-import io.osmia.control.internal.calls.NetworkCalls;
-import io.osmia.control.internal.calls.NodeCalls;
-import io.osmia.control.internal.calls.PromotionCalls;
-import io.osmia.control.internal.calls.ServiceCalls;
-import io.osmia.control.internal.calls.StoreAccess;
-import io.osmia.control.internal.calls.VolumeCalls;
-import io.osmia.control.internal.rules.RefusedException;
+import io.osmia.control.RefusedException;
+import io.osmia.control.calls.JobCalls;
+import io.osmia.control.calls.NetworkCalls;
+import io.osmia.control.calls.NodeCalls;
+import io.osmia.control.calls.PromotionCalls;
+import io.osmia.control.calls.ServiceCalls;
+import io.osmia.control.calls.StoreAccess;
+import io.osmia.control.calls.VolumeCalls;
 import io.osmia.orchestrator.JobIteration;
 import io.osmia.settings.Schedule;
 import io.osmia.settings.ServiceSettings;

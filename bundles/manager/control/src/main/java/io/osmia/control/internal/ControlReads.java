@@ -2,7 +2,7 @@ package io.osmia.control.internal;
 
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
-import io.osmia.control.internal.calls.StoreAccess;
+import io.osmia.control.calls.StoreAccess;
 import io.osmia.roles.ManagerRole;
 import io.osmia.roles.Membership;
 import io.osmia.scheduler.PlacementRules;

@@ -2,7 +2,8 @@ package io.osmia.control.internal;
 
 import io.grpc.BindableService;
 import io.grpc.stub.StreamObserver;
-import io.osmia.control.internal.rules.Refusal;
+import io.osmia.control.Answers;
+import io.osmia.control.Refusal;
 import io.osmia.roles.ManagerRole;
 import io.osmia.scheduler.Objection;
 import io.osmia.scheduler.ShadowDecisions;

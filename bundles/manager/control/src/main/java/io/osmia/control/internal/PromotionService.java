@@ -2,8 +2,9 @@ package io.osmia.control.internal;
 
 import io.grpc.BindableService;
 import io.grpc.stub.StreamObserver;
-import io.osmia.control.internal.calls.PromotionCalls;
-import io.osmia.control.internal.calls.StoreAccess;
+import io.osmia.control.Answers;
+import io.osmia.control.calls.PromotionCalls;
+import io.osmia.control.calls.StoreAccess;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Ids;
 import io.osmia.roles.Leadership;

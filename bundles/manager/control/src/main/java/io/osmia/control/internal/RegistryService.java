@@ -2,8 +2,9 @@ package io.osmia.control.internal;
 
 import io.grpc.BindableService;
 import io.grpc.stub.StreamObserver;
-import io.osmia.control.internal.calls.RegistryCalls;
-import io.osmia.control.internal.calls.StoreAccess;
+import io.osmia.control.Answers;
+import io.osmia.control.calls.StoreAccess;
+import io.osmia.control.internal.registry.RegistryCalls;
 import io.osmia.control.internal.registry.RegistryClient;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Ids;

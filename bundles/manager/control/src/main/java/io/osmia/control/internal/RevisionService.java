@@ -2,7 +2,8 @@ package io.osmia.control.internal;
 
 import io.grpc.BindableService;
 import io.grpc.stub.StreamObserver;
-import io.osmia.control.internal.calls.ServiceCalls;
+import io.osmia.control.Answers;
+import io.osmia.control.calls.ServiceCalls;
 import io.osmia.roles.Leadership;
 import io.osmia.store.Store;
 import io.osmia.wire.osmia.ListRevisionsRequest;

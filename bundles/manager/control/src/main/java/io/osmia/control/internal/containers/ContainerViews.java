@@ -1,8 +1,8 @@
 package io.osmia.control.internal.containers;
 
 import io.grpc.Status;
-import io.osmia.control.internal.rules.Refusal;
-import io.osmia.control.internal.rules.RefusedException;
+import io.osmia.control.Refusal;
+import io.osmia.control.RefusedException;
 import io.osmia.store.By;
 import io.osmia.store.Names;
 import io.osmia.store.Table;

@@ -2,10 +2,10 @@ package io.osmia.control.internal.containers;
 
 import io.grpc.Context;
 import io.grpc.Status;
-import io.osmia.control.internal.calls.StoreAccess;
+import io.osmia.control.Refusal;
+import io.osmia.control.RefusedException;
+import io.osmia.control.calls.StoreAccess;
 import io.osmia.control.internal.rules.ConstraintRules;
-import io.osmia.control.internal.rules.Refusal;
-import io.osmia.control.internal.rules.RefusedException;
 import io.osmia.orchestrator.ContainerSync;
 import io.osmia.scheduler.PlacementRules;
 import io.osmia.scheduler.TaskObjections;

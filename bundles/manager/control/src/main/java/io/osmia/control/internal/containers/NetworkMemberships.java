@@ -2,9 +2,9 @@ package io.osmia.control.internal.containers;
 
 import com.google.protobuf.BoolValue;
 import io.grpc.Status;
-import io.osmia.control.internal.calls.AttachmentCalls;
-import io.osmia.control.internal.calls.StoreAccess;
-import io.osmia.control.internal.rules.Refusal;
+import io.osmia.control.Refusal;
+import io.osmia.control.calls.AttachmentCalls;
+import io.osmia.control.calls.StoreAccess;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.ContainerTasks;

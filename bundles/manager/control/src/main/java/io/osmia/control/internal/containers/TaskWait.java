@@ -1,7 +1,7 @@
 package io.osmia.control.internal.containers;
 
 import io.grpc.Status;
-import io.osmia.control.internal.rules.Refusal;
+import io.osmia.control.Refusal;
 import io.osmia.wire.osmia.EngineOutcome;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;

@@ -1,5 +1,6 @@
 package io.osmia.control.internal.rules;
 
+import io.osmia.control.Refusal;
 import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.Subnet;
 import io.osmia.wire.swarmkit.Cluster;

@@ -1,5 +1,6 @@
 package io.osmia.control.internal.rules;
 
+import io.osmia.control.Refusal;
 import io.osmia.wire.swarmkit.Annotations;
 import java.util.Optional;
 import java.util.regex.Pattern;

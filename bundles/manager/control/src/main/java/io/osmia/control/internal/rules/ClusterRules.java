@@ -2,6 +2,7 @@ package io.osmia.control.internal.rules;
 
 import com.google.protobuf.Duration;
 import com.google.protobuf.util.Durations;
+import io.osmia.control.Refusal;
 import io.osmia.wire.swarmkit.AcceptancePolicy.RoleAdmissionPolicy;
 import io.osmia.wire.swarmkit.CAConfig;
 import io.osmia.wire.swarmkit.ClusterSpec;

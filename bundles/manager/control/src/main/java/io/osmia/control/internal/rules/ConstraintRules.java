@@ -1,6 +1,7 @@
 package io.osmia.control.internal.rules;
 
 import io.osmia.api.scheduling.ConstraintExpression;
+import io.osmia.control.Refusal;
 import io.osmia.scheduler.PlacementRules;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.HashSet;

@@ -1,6 +1,7 @@
 package io.osmia.control.internal.rules;
 
 import com.google.protobuf.Duration;
+import io.osmia.control.Refusal;
 import io.osmia.templates.ContainerTemplates;
 import io.osmia.templates.TaskData;
 import io.osmia.templates.TemplateException;

@@ -1,5 +1,6 @@
 package io.osmia.control.internal.rules;
 
+import io.osmia.control.Refusal;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.store.By;
 import io.osmia.store.Table;

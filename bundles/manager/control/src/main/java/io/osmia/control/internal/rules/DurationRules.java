@@ -3,6 +3,7 @@ package io.osmia.control.internal.rules;
 import com.google.protobuf.Duration;
 import com.google.protobuf.util.Durations;
 import io.grpc.Status;
+import io.osmia.control.Refusal;
 import java.util.Optional;
 
 /** Checks of durations. A duration that passes {@link #readable} fits into 64 bits of nanoseconds. */

@@ -1,5 +1,6 @@
 package io.osmia.control.internal.rules;
 
+import io.osmia.control.Refusal;
 import io.osmia.store.NetworkUse;
 import io.osmia.wire.PredefinedNetworks;
 import io.osmia.wire.Subnet;

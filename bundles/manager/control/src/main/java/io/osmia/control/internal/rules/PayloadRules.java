@@ -1,6 +1,7 @@
 package io.osmia.control.internal.rules;
 
 import com.google.protobuf.ByteString;
+import io.osmia.control.Refusal;
 import io.osmia.templates.PayloadTemplates;
 import io.osmia.templates.TemplateException;
 import io.osmia.wire.swarmkit.Annotations;

@@ -1,5 +1,6 @@
 package io.osmia.control.internal.rules;
 
+import io.osmia.control.Refusal;
 import io.osmia.wire.swarmkit.ConfigReference;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.SecretReference;

@@ -1,5 +1,6 @@
 package io.osmia.control.internal.rules;
 
+import io.osmia.control.Refusal;
 import io.osmia.settings.EndpointSpecs;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.StagingLabels;

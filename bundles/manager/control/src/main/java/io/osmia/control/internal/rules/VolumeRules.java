@@ -1,5 +1,6 @@
 package io.osmia.control.internal.rules;
 
+import io.osmia.control.Refusal;
 import io.osmia.wire.swarmkit.UpdateVolumeRequest;
 import io.osmia.wire.swarmkit.VolumeAccessMode;
 import io.osmia.wire.swarmkit.VolumeAccessMode.AccessTypeCase;

@@ -3,7 +3,7 @@ package io.osmia.control.internal.support;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import io.osmia.control.internal.rules.Refusal;
+import io.osmia.control.Refusal;
 import io.osmia.control.internal.support.SupportedFields.Allowed;
 import io.osmia.control.internal.support.SupportedFields.Refused;
 import io.osmia.control.internal.support.SupportedFields.Support;

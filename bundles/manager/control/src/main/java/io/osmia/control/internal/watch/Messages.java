@@ -1,7 +1,7 @@
 package io.osmia.control.internal.watch;
 
 import com.google.protobuf.Message;
-import io.osmia.control.internal.calls.Redaction;
+import io.osmia.control.calls.Redaction;
 import io.osmia.store.Change;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.PastChange;

@@ -1,7 +1,7 @@
 package io.osmia.control.internal.watch;
 
 import com.google.protobuf.Message;
-import io.osmia.control.internal.rules.Refusal;
+import io.osmia.control.Refusal;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Table;
@@ -28,7 +28,7 @@ final class WatchFilter {
 
     /**
      * @param entries an empty list selects all changes
-     * @throws io.osmia.control.internal.rules.RefusedException for an entry that can never match
+     * @throws io.osmia.control.RefusedException for an entry that can never match
      */
     static WatchFilter of(List<WatchEntry> entries) {
         return new WatchFilter(entries.stream().map(WatchFilter::entry).toList());

@@ -3,7 +3,8 @@ package io.osmia.control.internal.watch;
 import io.grpc.BindableService;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import io.osmia.control.internal.rules.RefusedException;
+import io.osmia.control.RecentChanges;
+import io.osmia.control.RefusedException;
 import io.osmia.roles.ManagerRole;
 import io.osmia.store.Change;
 import io.osmia.store.Store;
@@ -27,8 +28,8 @@ import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
 /** {@code docker.swarmkit.v1.Watch} on every manager, from its own copy of the state (rule 9.2). */
-@Component(service = {BindableService.class, RecentChanges.class, ChangeLists.class})
-public final class WatchServer extends WatchGrpc.WatchImplBase implements RecentChanges, ChangeLists {
+@Component(service = {BindableService.class, RecentChanges.class})
+public final class WatchServer extends WatchGrpc.WatchImplBase implements RecentChanges {
 
     /** Capacity of the store subscription, in commits. Appending to the history is fast, so the queue stays short. */
     private static final int WAITING = 10_000;

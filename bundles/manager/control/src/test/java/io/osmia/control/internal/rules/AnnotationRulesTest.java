@@ -1,6 +1,7 @@
 package io.osmia.control.internal.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.control.Refusal;
 import io.osmia.wire.swarmkit.Annotations;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 import com.google.protobuf.Any;
 import com.google.protobuf.util.Durations;
-import io.osmia.control.internal.rules.Refusal;
+import io.osmia.control.Refusal;
 import io.osmia.wire.swarmkit.ClusterSpec;
 import io.osmia.wire.swarmkit.ConfigReference;
 import io.osmia.wire.swarmkit.ContainerSpec;

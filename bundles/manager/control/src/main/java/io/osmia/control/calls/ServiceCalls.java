@@ -1,0 +1,226 @@
+package io.osmia.control.calls;
+
+import static io.osmia.settings.ServiceSettings.PROMOTE;
+import static io.osmia.store.ServiceRecords.STAGED_UPDATE;
+import io.osmia.control.Refusal;
+import io.osmia.control.internal.rules.ConstraintRules;
+import io.osmia.control.internal.rules.DependencyRules;
+import io.osmia.control.internal.rules.ServiceRules;
+import io.osmia.control.internal.rules.StagingRules;
+import io.osmia.control.internal.support.SupportedFields;
+import io.osmia.control.internal.support.UnsupportedFields;
+import io.osmia.orchestrator.JobIteration;
+import io.osmia.orchestrator.Revision;
+import io.osmia.orchestrator.SpecHistory;
+import io.osmia.orchestrator.Staging;
+import io.osmia.scheduler.PlacementRules;
+import io.osmia.settings.Autoscale;
+import io.osmia.settings.StagingLabels;
+import io.osmia.store.By;
+import io.osmia.store.Names;
+import io.osmia.store.StoreException;
+import io.osmia.store.Table;
+import io.osmia.store.Tx;
+import io.osmia.store.View;
+import io.osmia.transport.Caller;
+import io.osmia.wire.ServiceDefaults;
+import io.osmia.wire.osmia.ListRevisionsRequest;
+import io.osmia.wire.osmia.ListRevisionsResponse;
+import io.osmia.wire.swarmkit.CreateServiceRequest;
+import io.osmia.wire.swarmkit.CreateServiceResponse;
+import io.osmia.wire.swarmkit.GetServiceRequest;
+import io.osmia.wire.swarmkit.GetServiceResponse;
+import io.osmia.wire.swarmkit.ListServiceStatusesRequest;
+import io.osmia.wire.swarmkit.ListServiceStatusesResponse;
+import io.osmia.wire.swarmkit.ListServicesRequest;
+import io.osmia.wire.swarmkit.ListServicesResponse;
+import io.osmia.wire.swarmkit.RemoveServiceRequest;
+import io.osmia.wire.swarmkit.RemoveServiceResponse;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.ServiceSpec;
+import io.osmia.wire.swarmkit.UpdateServiceRequest;
+import io.osmia.wire.swarmkit.UpdateServiceResponse;
+import io.osmia.wire.swarmkit.Version;
+
+/** Calls about services (rules 1.3 and 1.4). */
+public final class ServiceCalls {
+
+    private final StoreAccess store;
+    private final PlacementRules placement;
+
+    public ServiceCalls(StoreAccess store, PlacementRules placement) {
+        this.store = store;
+        this.placement = placement;
+    }
+
+    public GetServiceResponse get(GetServiceRequest request) {
+        Service service = StoreAccess.existing(store.view(), Table.SERVICES, request.getServiceId());
+        return GetServiceResponse.newBuilder()
+                .setService(request.getInsertDefaults() ? ServiceDefaults.insert(service) : service)
+                .build();
+    }
+
+    public ListServicesResponse list(ListServicesRequest request) {
+        ListServicesRequest.Filters filters = request.getFilters();
+        Selection<Service> selection = new Selection<>(
+                Table.SERVICES, service -> service.getSpec().getAnnotations().getName())
+                .names(filters.getNamesList())
+                .namePrefixes(filters.getNamePrefixesList())
+                .idPrefixes(filters.getIdPrefixesList())
+                .filter(
+                        filters.getRuntimesList(),
+                        By.Runtime::new,
+                        service -> filters.getRuntimesList()
+                                .contains(Names.runtime(service.getSpec().getTask()).orElse("")))
+                .labels(
+                        filters.getLabelsMap(),
+                        service -> service.getSpec().getAnnotations().getLabelsMap());
+        return ListServicesResponse.newBuilder()
+                .addAllServices(selection.from(store.view()))
+                .build();
+    }
+
+    public ListServiceStatusesResponse statuses(ListServiceStatusesRequest request) {
+        ServiceStatuses statuses = new ServiceStatuses(store.view());
+        return ListServiceStatusesResponse.newBuilder()
+                .addAllStatuses(
+                        request.getServicesList().stream().map(statuses::of).toList())
+                .build();
+    }
+
+    public CreateServiceResponse create(CreateServiceRequest request) {
+        StoreAccess.need(request.hasSpec());
+        ServiceSpec spec = request.getSpec();
+        Refusal.raise(ServiceRules.check(spec));
+        Refusal.raise(ServiceRules.replicas(spec, 1));
+        Refusal.raise(ConstraintRules.check(spec, ServiceSpec.getDefaultInstance(), placement));
+        // Invalid specs are reported first, so that users do not wait for a feature with a spec that would be refused
+        // anyway.
+        Refusal.raise(UnsupportedFields.in(SupportedFields.SERVICE, spec));
+        Service service = Service.newBuilder()
+                .setId(store.ids().next())
+                .setSpec(Autoscale.bounded(spec))
+                // present and zero, so that its tasks are one group for the scheduler (rules 1.1.6, 4.1.5)
+                .setSpecVersion(Version.getDefaultInstance())
+                .build();
+        String author = author();
+        Service created = store.write(tx -> {
+            Refusal.raise(ServiceNetworks.conflict(tx, service.getId(), spec, ServiceSpec.getDefaultInstance()));
+            ServiceNetworks.prepare(tx, spec, ServiceSpec.getDefaultInstance(), store.ids());
+            Refusal.raise(ServicePayloads.missing(tx, spec));
+            Refusal.raise(DependencyRules.circle(tx, spec));
+            Refusal.raise(StagingRules.volumes(tx, spec));
+            Service stored = create(tx, JobIteration.first(service, store.now()));
+            SpecHistory.begin(tx, stored, author);
+            return stored;
+        });
+        return CreateServiceResponse.newBuilder().setService(created).build();
+    }
+
+    private static Service create(Tx tx, Service service) {
+        return StoreAccess.create(tx, Table.SERVICES, service,
+                Refusal.exists(StoreException.Reason.NAME_CONFLICT.text() + ": service "
+                        + service.getSpec().getAnnotations().getName() + " already exists"));
+    }
+
+    public UpdateServiceResponse update(UpdateServiceRequest given) {
+        StoreAccess.need(!given.getServiceId().isEmpty() && given.hasServiceVersion() && given.hasSpec());
+        boolean promotes = given.getRollback() == UpdateServiceRequest.Rollback.NONE
+                && given.getSpec().getAnnotations().getLabelsOrDefault(PROMOTE.key(), "").equals(StagingLabels.NOW);
+        UpdateServiceRequest request = promotes ? withoutPromotion(given) : given;
+        Refusal.raise(ServiceRules.check(request.getSpec()));
+        Service known = StoreAccess.existing(store.view(), Table.SERVICES, request.getServiceId());
+        Refusal.raise(ConstraintRules.check(request.getSpec(), known.getSpec(), placement));
+        String author = author();
+        Service updated = store.write(tx -> promotes ? promote(tx, request, author) : update(tx, request, author));
+        return UpdateServiceResponse.newBuilder().setService(updated).build();
+    }
+
+    private static UpdateServiceRequest withoutPromotion(UpdateServiceRequest request) {
+        UpdateServiceRequest.Builder rest = request.toBuilder();
+        rest.getSpecBuilder().getAnnotationsBuilder().removeLabels(PROMOTE.key());
+        return rest.build();
+    }
+
+    /** The promotion by a label, for clients that only know SwarmKit's calls (rule 3.16.5). */
+    private Service promote(Tx tx, UpdateServiceRequest request, String author) {
+        Service stored = StoreAccess.existing(tx, Table.SERVICES, request.getServiceId());
+        StoreAccess.sameVersion(Table.SERVICES, stored, request.getServiceVersion());
+        if (Staging.differ(stored.getSpec(), request.getSpec())) {
+            throw Refusal
+                    .invalid("label " + PROMOTE.key() + ": this update also changes the tasks; make the change first,"
+                            + " and promote it when its tasks run")
+                    .exception();
+        }
+        return PromotionCalls.promote(tx,
+                stored.getSpec().equals(request.getSpec()) ? stored : update(tx, request, author));
+    }
+
+    /** Checks the differences between the specs before the version, as SwarmKit does (rule 1.4.18). */
+    private Service update(Tx tx, UpdateServiceRequest request, String author) {
+        Service stored = StoreAccess.existing(tx, Table.SERVICES, request.getServiceId());
+        Refusal.raise(ServiceNetworks.conflict(tx, stored.getId(), request.getSpec(), stored.getSpec()));
+        Refusal.raise(ServiceChange.objection(tx, stored.getSpec(), request.getSpec()));
+        Service updated = switch (request.getRollback()) {
+            case NONE -> replace(tx, stored, request);
+            case PREVIOUS -> rollBack(tx, stored, request);
+            case UNRECOGNIZED -> throw Refusal.INVALID_ARGUMENT.exception();
+        };
+        Refusal.raise(DependencyRules.circle(tx, updated.getSpec()));
+        SpecHistory.add(tx, stored, updated.getSpec(), author);
+        return updated;
+    }
+
+    /** The name of the caller for the history. Only the thread of the call knows it. */
+    private static String author() {
+        Caller caller = Caller.KEY.get();
+        if (caller == null) {
+            return "";
+        }
+        return caller.isClient() ? caller.nodeId() : "node " + caller.nodeId();
+    }
+
+    public static ListRevisionsResponse revisions(View view, ListRevisionsRequest request) {
+        Service service = StoreAccess.existing(view, Table.SERVICES, request.getServiceId());
+        return ListRevisionsResponse.newBuilder().addAllRevisions(SpecHistory.of(view, service)).build();
+    }
+
+    private Service replace(Tx tx, Service stored, UpdateServiceRequest request) {
+        StoreAccess.sameVersion(Table.SERVICES, stored, request.getServiceVersion());
+        Refusal.raise(ServiceRules.replicas(request.getSpec(), stored.getSpec().getReplicated().getReplicas()));
+        Refusal.raise(UnsupportedFields.in(SupportedFields.SERVICE, request.getSpec(), stored.getSpec()));
+        ServiceNetworks.prepare(tx, request.getSpec(), stored.getSpec(), store.ids());
+        Refusal.raise(StagingRules.volumes(tx, request.getSpec()));
+        Service changed = Revision.of(
+                stored, request.getSpec(), request.getServiceVersion(), STAGED_UPDATE.get(tx, stored.getId()));
+        Staging.updated(tx, stored, changed);
+        if (Staging.isTrial(STAGED_UPDATE.get(tx, stored.getId()))) {
+            Refusal.raise(StagingRules.change(stored.getSpec(), changed.getSpec()));
+        }
+        return tx.update(Table.SERVICES, JobIteration.next(changed, store.now()));
+    }
+
+    private Service rollBack(Tx tx, Service stored, UpdateServiceRequest request) {
+        Refusal.raise(ServiceChange.objectionToRollback(stored));
+        StoreAccess.sameVersion(Table.SERVICES, stored, request.getServiceVersion());
+        // Secrets and configs of the previous spec may have been removed, because only the current spec protects them.
+        Refusal.raise(ServicePayloads.missing(tx, stored.getPreviousSpec()));
+        Refusal.raise(ServiceNetworks.conflict(tx, stored.getId(), stored.getPreviousSpec(), stored.getSpec()));
+        ServiceNetworks.prepare(tx, stored.getPreviousSpec(), stored.getSpec(), store.ids());
+        Service changed = ServiceChange.rolledBack(stored, store.now());
+        Staging.rolledBack(tx, stored.getId());
+        return tx.update(Table.SERVICES, JobIteration.next(changed, store.now()));
+    }
+
+    /** Deletes the service at once; the orchestrator removes its tasks (rule 1.4.19). */
+    public RemoveServiceResponse remove(RemoveServiceRequest request) {
+        store.write(tx -> {
+            Service stored = StoreAccess.existing(tx, Table.SERVICES, request.getServiceId());
+            tx.delete(Table.SERVICES, stored.getId());
+            SpecHistory.remove(tx, stored.getId());
+            STAGED_UPDATE.remove(tx, stored.getId());
+            return stored;
+        });
+        return RemoveServiceResponse.getDefaultInstance();
+    }
+}

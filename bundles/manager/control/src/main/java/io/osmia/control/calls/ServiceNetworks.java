@@ -1,0 +1,111 @@
+package io.osmia.control.calls;
+
+import io.osmia.control.Refusal;
+import io.osmia.roles.Ids;
+import io.osmia.store.By;
+import io.osmia.store.NetworkUse;
+import io.osmia.store.Table;
+import io.osmia.store.Tx;
+import io.osmia.store.View;
+import io.osmia.wire.PortNumber;
+import io.osmia.wire.swarmkit.Network;
+import io.osmia.wire.swarmkit.NetworkAttachmentConfig;
+import io.osmia.wire.swarmkit.NetworkSpec;
+import io.osmia.wire.swarmkit.PortConfig;
+import io.osmia.wire.swarmkit.PortConfig.PublishMode;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.ServiceSpec;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Checks the networks and published ports of a service against the cluster (rules 1.4.12 to 1.4.14). */
+final class ServiceNetworks {
+
+    private static final String INGRESS = "ingress";
+
+    private ServiceNetworks() {}
+
+    /**
+     * Checks the networks, and makes the ingress network when the first service publishes a port on every node.
+     *
+     * @param stored the service's current spec, whose networks are not checked again
+     */
+    static void prepare(Tx tx, ServiceSpec spec, ServiceSpec stored, Ids ids) {
+        List<NetworkAttachmentConfig> news = new ArrayList<>(NetworkUse.overlays(spec));
+        news.removeAll(NetworkUse.named(stored));
+        for (NetworkAttachmentConfig config : news) {
+            Network network = tx.get(Table.NETWORKS, config.getTarget());
+            if (network == null) {
+                throw Refusal.notFound("network", config.getTarget()).exception();
+            }
+            if (NetworkUse.isIngress(network)) {
+                throw Refusal.invalid("Service cannot be explicitly attached to the ingress network \""
+                        + network.getSpec().getAnnotations().getName() + '"')
+                        .exception();
+            }
+        }
+        List<NetworkAttachmentConfig> overlays = NetworkUse.overlays(spec);
+        if (!overlays.isEmpty() && overlays.size() < NetworkUse.named(spec).size() && overlays.stream()
+                .map(config -> tx.get(Table.NETWORKS, config.getTarget()))
+                .allMatch(network -> network != null && network.getSpec().getInternal())) {
+            throw Refusal.invalid("network bridge cannot be the only way out of a task with internal networks;"
+                    + " add a network that is not internal instead").exception();
+        }
+        if (NetworkUse.publishes(spec) && NetworkUse.ingress(tx).isEmpty()) {
+            makeIngress(tx, ids);
+        }
+    }
+
+    private static void makeIngress(Tx tx, Ids ids) {
+        NetworkSpec.Builder spec = NetworkSpec.newBuilder().setIngress(true);
+        spec.getAnnotationsBuilder().setName(INGRESS);
+        // Empty but present, as in SwarmKit: Go clients dereference these fields.
+        spec.getDriverConfigBuilder();
+        spec.getIpamBuilder().getDriverBuilder();
+        StoreAccess.create(tx, Table.NETWORKS, Network.newBuilder().setId(ids.next()).setSpec(spec).build(),
+                Refusal.precondition("service needs ingress network, but no ingress network is present; make one, "
+                        + "or remove the ordinary network with the name ingress"));
+    }
+
+    /**
+     * Refuses a published port that another service uses.
+     *
+     * @param serviceId the service to check, whose own ports are no conflict
+     * @param stored its current spec; an unchanged endpoint is not checked again
+     */
+    static Optional<Refusal> conflict(View view, String serviceId, ServiceSpec spec, ServiceSpec stored) {
+        if (spec.getEndpoint().equals(stored.getEndpoint())
+                || spec.getEndpoint().getPortsList().stream().noneMatch(port -> port.getPublishedPort() != 0)) {
+            return Optional.empty();
+        }
+        Map<PortNumber, PortConfig> wanted = new HashMap<>();
+        spec.getEndpoint().getPortsList().stream()
+                .filter(port -> port.getPublishedPort() != 0)
+                .forEach(port -> wanted.put(PortNumber.of(port), port));
+        return view.find(Table.SERVICES, By.ALL).stream()
+                .filter(other -> !other.getId().equals(serviceId))
+                .flatMap(other -> conflict(wanted, other).stream())
+                .findFirst();
+    }
+
+    private static Optional<Refusal> conflict(Map<PortNumber, PortConfig> wanted, Service other) {
+        return Stream.concat(
+                other.getSpec().getEndpoint().getPortsList().stream(), other.getEndpoint().getPortsList().stream())
+                .filter(theirs -> {
+                    PortConfig port = wanted.get(PortNumber.of(theirs));
+                    return port != null && (onAll(theirs) || onAll(port));
+                })
+                .findFirst()
+                .map(theirs -> Refusal.invalid("port '" + theirs.getPublishedPort() + "' is already in use by service '"
+                        + other.getSpec().getAnnotations().getName() + "' (" + other.getId() + ") as "
+                        + (onAll(theirs) ? "an ingress port" : "a host-published port")));
+    }
+
+    private static boolean onAll(PortConfig port) {
+        return port.getPublishMode() == PublishMode.INGRESS;
+    }
+}

@@ -1,0 +1,20 @@
+package io.osmia.overview.internal;
+
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The content of one stream. Changes that are not taken yet are merged, so nothing queues up for a slow client. Not thread-safe. */
+interface Feed<M> {
+
+    /** Called for each round, in order. */
+    void update(Overview.Round round);
+
+    /** The next message; null if the client is up to date. */
+    @Nullable
+    M take();
+
+    /** The list that the feed reads. */
+    default Optional<TaskList.Key> list() {
+        return Optional.empty();
+    }
+}

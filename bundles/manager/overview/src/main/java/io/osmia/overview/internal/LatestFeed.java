@@ -1,0 +1,63 @@
+package io.osmia.overview.internal;
+
+import io.osmia.wire.osmia.ClusterSummary;
+import io.osmia.wire.osmia.TaskWindow;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** A stream whose messages replace each other. */
+abstract class LatestFeed<M> implements Feed<M> {
+
+    private @Nullable M latest;
+    private boolean unsent;
+
+    static Feed<ClusterSummary> cluster() {
+        return new LatestFeed<>() {
+            @Override
+            public void update(Overview.Round round) {
+                offer(round.cluster());
+            }
+        };
+    }
+
+    static Feed<TaskWindow> window(TaskList.Key key, int offset, int limit) {
+        return new LatestFeed<>() {
+            @Override
+            public void update(Overview.Round round) {
+                boolean touched = key.serviceId().isEmpty()
+                        ? round.specsChanged() || round.nodes().contains(key.nodeId())
+                        : round.hostnamesChanged() || round.services().contains(key.serviceId());
+                if (touched || isNew()) {
+                    TaskList list = round.lists().apply(key);
+                    offer(TaskWindow.newBuilder()
+                            .setTotal(list.size())
+                            .setOffset(offset)
+                            .addAllTasks(list.window(Integer.toUnsignedLong(offset), limit).stream()
+                                    .map(round.summaries()::task).toList())
+                            .build());
+                }
+            }
+
+            @Override
+            public Optional<TaskList.Key> list() {
+                return Optional.of(key);
+            }
+        };
+    }
+
+    final boolean isNew() {
+        return latest == null;
+    }
+
+    final void offer(M message) {
+        unsent |= !message.equals(latest);
+        latest = message;
+    }
+
+    @Override
+    public final @Nullable M take() {
+        M message = unsent ? latest : null;
+        unsent = false;
+        return message;
+    }
+}

@@ -1,0 +1,156 @@
+package io.osmia.overview.internal;
+
+import io.grpc.BindableService;
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+import io.osmia.control.RecentChanges;
+import io.osmia.orchestrator.DirtyCheck;
+import io.osmia.roles.Clock;
+import io.osmia.roles.Credentials;
+import io.osmia.roles.Endpoints;
+import io.osmia.roles.Membership;
+import io.osmia.scheduler.PlacementRules;
+import io.osmia.store.By;
+import io.osmia.store.Store;
+import io.osmia.store.Table;
+import io.osmia.wire.osmia.ClusterEvents;
+import io.osmia.wire.osmia.ClusterSummary;
+import io.osmia.wire.osmia.ConfigSummaries;
+import io.osmia.wire.osmia.ListChangesRequest;
+import io.osmia.wire.osmia.ListChangesResponse;
+import io.osmia.wire.osmia.ListConfigSummariesRequest;
+import io.osmia.wire.osmia.NodeSummaries;
+import io.osmia.wire.osmia.OverviewsGrpc;
+import io.osmia.wire.osmia.ServiceSummaries;
+import io.osmia.wire.osmia.TaskWindow;
+import io.osmia.wire.osmia.WatchEventsRequest;
+import io.osmia.wire.osmia.WatchNodesRequest;
+import io.osmia.wire.osmia.WatchServicesRequest;
+import io.osmia.wire.osmia.WatchSummaryRequest;
+import io.osmia.wire.osmia.WatchTasksRequest;
+import io.osmia.wire.swarmkit.Config;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
+
+/** {@code osmia.v1.Overviews} on every manager, from its own copy of the state. Nothing is computed while no stream is open. */
+@Component(service = BindableService.class)
+public final class OverviewServer extends OverviewsGrpc.OverviewsImplBase {
+
+    private static final int MOST = 500;
+    private static final int USUAL_WINDOW = 100;
+
+    private final Store store;
+    private final PlacementRules placement;
+    private final Membership membership;
+    private final Endpoints endpoints;
+    private final Credentials credentials;
+    private final RecentChanges recent;
+    private final Clock clock;
+
+    // both guarded by this
+    private @Nullable OverviewLoop loop;
+    private boolean stopped;
+
+    @Activate
+    public OverviewServer(
+            @Reference Store store,
+            @Reference PlacementRules placement,
+            @Reference Membership membership,
+            @Reference Endpoints endpoints,
+            @Reference Credentials credentials,
+            @Reference RecentChanges recent,
+            @Reference Clock clock) {
+        this.store = store;
+        this.placement = placement;
+        this.membership = membership;
+        this.endpoints = endpoints;
+        this.credentials = credentials;
+        this.recent = recent;
+        this.clock = clock;
+    }
+
+    @Override
+    public void watchSummary(WatchSummaryRequest request, StreamObserver<ClusterSummary> client) {
+        open(LatestFeed.cluster(), client);
+    }
+
+    @Override
+    public void watchNodes(WatchNodesRequest request, StreamObserver<NodeSummaries> client) {
+        require(request.getNodeIdsCount() <= MOST,
+                "node_ids has more than " + MOST + " entries; name fewer nodes, or none");
+        open(DifferenceFeed.nodes(Set.copyOf(request.getNodeIdsList())), client);
+    }
+
+    @Override
+    public void watchServices(WatchServicesRequest request, StreamObserver<ServiceSummaries> client) {
+        open(DifferenceFeed.services(request), client);
+    }
+
+    @Override
+    public void watchTasks(WatchTasksRequest request, StreamObserver<TaskWindow> client) {
+        require(!(request.getServiceId() + request.getNodeId()).isEmpty(),
+                "give the full id of a service or of a node");
+        require(Integer.toUnsignedLong(request.getLimit()) <= MOST,
+                "limit is above " + MOST + "; read the tasks in parts");
+        TaskList.Key key = new TaskList.Key(request.getServiceId(), request.getNodeId(), request.getHistory());
+        open(LatestFeed.window(key, request.getOffset(), request.getLimit() == 0 ? USUAL_WINDOW : request.getLimit()),
+                client);
+    }
+
+    @Override
+    public void watchEvents(WatchEventsRequest request, StreamObserver<ClusterEvents> client) {
+        open(new EventLog(request.getId(), recent::upTo), client);
+    }
+
+    @Override
+    public void listConfigSummaries(ListConfigSummariesRequest request, StreamObserver<ConfigSummaries> client) {
+        ConfigSummaries.Builder all = ConfigSummaries.newBuilder();
+        for (Config config : store.view().find(Table.CONFIGS, By.ALL)) {
+            all.addConfigsBuilder().setSize(config.getSpec().getData().size()).setConfig(config)
+                    .getConfigBuilder().getSpecBuilder().clearData().getAnnotationsBuilder().clearLabels();
+        }
+        client.onNext(all.build());
+        client.onCompleted();
+    }
+
+    @Override
+    public void listChanges(ListChangesRequest request, StreamObserver<ListChangesResponse> client) {
+        client.onNext(recent.list(request.getWatch()));
+        client.onCompleted();
+    }
+
+    private static void require(boolean condition, String refusal) {
+        if (!condition) {
+            throw Status.INVALID_ARGUMENT.withDescription(refusal).asRuntimeException();
+        }
+    }
+
+    private synchronized <M> void open(Feed<M> feed, StreamObserver<M> client) {
+        FeedCall<M> call = new FeedCall<>(feed, client);
+        if (stopped) {
+            call.fail(OverviewLoop.STOPPING);
+        } else if (loop == null || !loop.add(call)) {
+            DirtyCheck dirtyCheck =
+                    new DirtyCheck((wanted, node) -> placement.check(wanted, node) != PlacementRules.Match.NO);
+            OverviewLoop next =
+                    new OverviewLoop(store, view -> new Overview(credentials.nodeId(), dirtyCheck, view), membership,
+                            clock);
+            next.add(call);
+            loop = next;
+            Thread.ofVirtual().name("overview")
+                    .start(() -> next.run(new PolledConcerns(store, membership, endpoints, clock)::start));
+        }
+    }
+
+    @Deactivate
+    synchronized void stop() {
+        stopped = true;
+        if (loop != null) {
+            loop.stop();
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package io.osmia.overview.internal;
+
+import io.osmia.store.By;
+import io.osmia.store.Table;
+import io.osmia.store.View;
+import io.osmia.wire.TaskFacts;
+import io.osmia.wire.osmia.TaskCounts;
+import io.osmia.wire.swarmkit.Resources;
+import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** What the tasks add up to, for the cluster, each node and each service. It is kept current task by task. Not thread-safe. */
+final class TaskIndex {
+
+    record ServiceName(String id, String name) {}
+
+    static final class OfNode {
+        final Tally tally = new Tally();
+        final Map<ServiceName, Tally> services = new HashMap<>();
+        long nanoCpus;
+        long memoryBytes;
+        private int stored;
+    }
+
+    static final class OfService {
+        final Tally tally = new Tally();
+
+        /** By id, the tasks that have not started and give a reason. */
+        final SortedMap<String, Task> held = new TreeMap<>();
+
+        /** By id, the tasks that have failed or were rejected, also those that are only history. */
+        final Map<String, Task> failures = new HashMap<>();
+        private int stored;
+    }
+
+    private final Tally all = new Tally();
+    private final Map<String, OfNode> nodes = new HashMap<>();
+    private final Map<String, OfService> services = new HashMap<>();
+
+    TaskIndex(View view) {
+        view.find(Table.TASKS, By.ALL).forEach(task -> add(task, 1));
+    }
+
+    /** @param sign 1 to count the task, -1 to undo that */
+    void add(Task task, int sign) {
+        if (task.getServiceId().isEmpty()) {
+            return; // the attachment of a container to a network
+        }
+        all.add(task, sign);
+        addToService(task, sign);
+        if (!task.getNodeId().isEmpty()) {
+            addToNode(task, sign);
+        }
+    }
+
+    private void addToService(Task task, int sign) {
+        OfService service = services.computeIfAbsent(task.getServiceId(), _ -> new OfService());
+        service.tally.add(task, sign);
+        if (hasFailed(task)) {
+            service.failures.compute(task.getId(), (_, _) -> sign > 0 ? task : null);
+        } else if (TaskFacts.isAlive(task) && !TaskFacts.isRunning(task) && !task.getStatus().getErr().isEmpty()) {
+            service.held.compute(task.getId(), (_, _) -> sign > 0 ? task : null);
+        }
+        service.stored += sign;
+        if (service.stored == 0) {
+            services.remove(task.getServiceId());
+        }
+    }
+
+    private void addToNode(Task task, int sign) {
+        OfNode node = nodes.computeIfAbsent(task.getNodeId(), _ -> new OfNode());
+        node.tally.add(task, sign);
+        ServiceName service = new ServiceName(task.getServiceId(), task.getServiceAnnotations().getName());
+        Tally ofService = node.services.computeIfAbsent(service, _ -> new Tally());
+        ofService.add(task, sign);
+        if (ofService.total() == 0) {
+            node.services.remove(service);
+        }
+        int state = task.getStatus().getStateValue();
+        if (state >= TaskState.ASSIGNED_VALUE && state <= TaskState.RUNNING_VALUE) {
+            Resources reserved = task.getSpec().getResources().getReservations();
+            node.nanoCpus += sign * reserved.getNanoCpus();
+            node.memoryBytes += sign * reserved.getMemoryBytes();
+        }
+        node.stored += sign;
+        if (node.stored == 0) {
+            nodes.remove(task.getNodeId());
+        }
+    }
+
+    static boolean hasFailed(Task task) {
+        return task.getStatus().getState() == TaskState.FAILED || task.getStatus().getState() == TaskState.REJECTED;
+    }
+
+    TaskCounts all() {
+        return all.counts();
+    }
+
+    OfNode node(String id) {
+        return Objects.requireNonNullElseGet(nodes.get(id), OfNode::new);
+    }
+
+    OfService service(String id) {
+        return Objects.requireNonNullElseGet(services.get(id), OfService::new);
+    }
+}

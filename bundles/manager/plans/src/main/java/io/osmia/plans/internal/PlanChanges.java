@@ -1,0 +1,151 @@
+package io.osmia.plans.internal;
+
+import io.osmia.control.Refusal;
+import io.osmia.control.calls.NodeCalls;
+import io.osmia.control.calls.Redaction;
+import io.osmia.control.calls.ServiceCalls;
+import io.osmia.control.calls.StoreAccess;
+import io.osmia.roles.Ids;
+import io.osmia.scheduler.DryRunPlacement;
+import io.osmia.settings.ServiceSettings;
+import io.osmia.store.By;
+import io.osmia.store.Table;
+import io.osmia.store.Tx;
+import io.osmia.store.View;
+import io.osmia.wire.osmia.AddedNodes;
+import io.osmia.wire.osmia.PlanChange;
+import io.osmia.wire.osmia.TrialRequest;
+import io.osmia.wire.swarmkit.Annotations;
+import io.osmia.wire.swarmkit.Cluster;
+import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.NodeSpec;
+import io.osmia.wire.swarmkit.NodeStatus;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.TaskSpec;
+import io.osmia.wire.swarmkit.UpdateServiceRequest;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Applies the changes of a plan to a fork. Requests of the Control service go through its own code, so the same rules refuse them.
+ *
+ * @param viewer whether the caller must not learn credentials and the data of secrets
+ */
+public record PlanChanges(DryRunPlacement placement, Function<StoreAccess, NodeCalls> nodeCalls,
+        Function<StoreAccess, TrialCalls> trialCalls, boolean viewer) {
+
+    private static final int MOST_ADDED_NODES = 10_000;
+    private static final String STRATEGY_LABEL = ServiceSettings.STRATEGY.key();
+
+    /** @throws io.osmia.control.RefusedException when the change is refused */
+    public void apply(StoreAccess access, PlanChange change) {
+        StoreAccess fork = withFirstId(access, change.getId());
+        ServiceCalls services = new ServiceCalls(fork, placement.rules());
+        switch (change.getChangeCase()) {
+            case CREATE_SERVICE -> services.create(change.getCreateService());
+            case UPDATE_SERVICE -> services.update(withStoredCredentials(fork, change.getUpdateService()));
+            case REMOVE_SERVICE -> services.remove(change.getRemoveService());
+            case UPDATE_NODE -> nodeCalls.apply(fork).update(change.getUpdateNode());
+            case REMOVE_NODE -> nodeCalls.apply(fork).remove(change.getRemoveNode());
+            case OTHER -> other(fork, change.getOther());
+            case NODE_DOWN -> write(fork, tx -> fail(tx, change.getNodeDown()));
+            case ADD_NODES -> write(fork, tx -> add(tx, change.getAddNodes(), fork.ids()));
+            case STRATEGY -> write(fork, tx -> choose(tx, change.getStrategy()));
+            case REBALANCE -> new RebalanceCalls(fork, placement).rebalance(change.getRebalance());
+            case CHANGE_NOT_SET -> throw Refusal.notYet("this kind of change in a plan").exception();
+        }
+    }
+
+    private static StoreAccess withFirstId(StoreAccess fork, String id) {
+        Iterator<String> first = List.of(id).iterator();
+        return id.isEmpty()
+                ? fork
+                : new StoreAccess(fork.store(), fork.term(), fork.clock(),
+                        () -> first.hasNext() ? first.next() : fork.ids().next());
+    }
+
+    /**
+     * A viewer has read the spec without credentials. Their absence must not count as a change, and the plan must not tell whether
+     * a guess is right.
+     */
+    private UpdateServiceRequest withStoredCredentials(StoreAccess fork, UpdateServiceRequest request) {
+        if (!viewer || !request.getSpec().hasTask()) {
+            return request;
+        }
+        TaskSpec asked = Redaction.forViewer(request.getSpec().getTask());
+        TaskSpec stored = fork.store().view().get(Table.SERVICES, request.getServiceId()) instanceof Service service
+                ? service.getSpec().getTask()
+                : asked;
+        return request.toBuilder()
+                .setSpec(request.getSpec().toBuilder()
+                        .setTask(asked.equals(Redaction.forViewer(stored)) ? stored : asked))
+                .build();
+    }
+
+    private void other(StoreAccess fork, TrialRequest request) {
+        if (request.hasCreateService() || request.hasUpdateService()) {
+            throw Refusal.invalid("a service is planned with create_service or update_service, not with other")
+                    .exception();
+        }
+        if (viewer && !request.getUpdateSecret().getSpec().getData().isEmpty()) {
+            throw Refusal.denied("a viewer cannot compare data with a secret").exception();
+        }
+        String refusal = trialCalls.apply(fork).run(request).getRefusal();
+        if (!refusal.isEmpty()) {
+            throw Refusal.precondition(refusal).exception();
+        }
+    }
+
+    private static void write(StoreAccess fork, Consumer<Tx> body) {
+        fork.store().update(fork.term(), tx -> {
+            body.accept(tx);
+            return true;
+        });
+    }
+
+    private static Node.Builder node(View view, String id) {
+        if (view.get(Table.NODES, id) instanceof Node node) {
+            return node.toBuilder();
+        }
+        throw Refusal.notFound(Table.NODES.kind(), id).exception();
+    }
+
+    private static void fail(Tx tx, String nodeId) {
+        Node.Builder node = node(tx, nodeId);
+        node.getStatusBuilder().setState(NodeStatus.State.DOWN);
+        tx.update(Table.NODES, node.build());
+    }
+
+    private static void add(Tx tx, AddedNodes added, Ids ids) {
+        if (added.getCount() < 1 || added.getCount() > MOST_ADDED_NODES) {
+            throw Refusal.invalid("a plan can add 1 to " + MOST_ADDED_NODES + " nodes, not "
+                    + Integer.toUnsignedString(added.getCount())).exception();
+        }
+        Node.Builder model = node(tx, added.getLikeNodeId());
+        NodeSpec spec = NodeSpec.newBuilder()
+                .setMembership(NodeSpec.Membership.ACCEPTED)
+                .setAnnotations(Annotations.newBuilder().putAllLabels(model.getSpec().getAnnotations().getLabelsMap()))
+                .build();
+        for (int i = 1; i <= added.getCount(); i++) {
+            Node.Builder node =
+                    Node.newBuilder().setId(ids.next()).setSpec(spec).setDescription(model.getDescription());
+            node.getDescriptionBuilder().setHostname("new-" + i);
+            node.getStatusBuilder().setState(NodeStatus.State.READY).setAddr(model.getStatus().getAddr());
+            tx.create(Table.NODES, node.build());
+        }
+    }
+
+    private void choose(Tx tx, String strategy) {
+        if (!placement.strategies().contains(strategy)) {
+            throw Refusal.invalid("strategy " + strategy + " is not installed; the leader has "
+                    + String.join(", ", placement.strategies())).exception();
+        }
+        for (Cluster cluster : tx.find(Table.CLUSTERS, By.ALL)) {
+            Cluster.Builder changed = cluster.toBuilder();
+            changed.getSpecBuilder().getAnnotationsBuilder().putLabels(STRATEGY_LABEL, strategy);
+            tx.update(Table.CLUSTERS, changed.build());
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package io.osmia.plans.internal;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import io.osmia.wire.GoDuration;
+import io.osmia.wire.osmia.FieldChange;
+import io.osmia.wire.swarmkit.Annotations;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Compares two specs field by field. */
+final class SpecDifference {
+
+    /** Lists of words that only have a meaning as a whole. */
+    private static final Set<String> COMMAND_LINES = Set.of("command", "args", "test");
+    private static final String CREDENTIALS = "registry_auth";
+
+    private final List<FieldChange> changes = new ArrayList<>();
+
+    private SpecDifference() {}
+
+    static List<FieldChange> between(Message before, Message after) {
+        SpecDifference difference = new SpecDifference();
+        difference.compare("", before, after);
+        return difference.changes;
+    }
+
+    private void compare(String prefix, Message before, Message after) {
+        for (FieldDescriptor field : before.getDescriptorForType().getFields()) {
+            String path = prefix + field.getName();
+            Object old = before.getField(field);
+            Object next = after.getField(field);
+            if (field.isMapField()) {
+                compareMaps(path, entries(old), entries(next));
+            } else if (field.isRepeated()) {
+                compareLists(path, field, (List<?>) old, (List<?>) next);
+            } else if (old.equals(next)) {
+                // An empty message may have a meaning, such as the mode "global". Empty annotations have none.
+                if (before.hasField(field) != after.hasField(field) && !(old instanceof Annotations)) {
+                    add(path, value(before, field), value(after, field));
+                }
+            } else if (old instanceof Message message && !(old instanceof com.google.protobuf.Duration)) {
+                compare(path + ".", message, (Message) next);
+            } else {
+                add(path, value(before, field), value(after, field));
+            }
+        }
+    }
+
+    private void compareMaps(String path, Map<String, String> before, Map<String, String> after) {
+        Stream.concat(before.keySet().stream(), after.keySet().stream()).distinct().sorted()
+                .filter(key -> !Objects.equals(before.get(key), after.get(key)))
+                .forEach(key -> add(path + "[" + key + "]", before.getOrDefault(key, ""), after.getOrDefault(key, "")));
+    }
+
+    /** Shows the removed and the added elements, or both lists if only the order or the repetitions differ. */
+    private void compareLists(String path, FieldDescriptor field, List<?> before, List<?> after) {
+        if (before.equals(after)) {
+            return;
+        }
+        Set<Object> old = new HashSet<>(before);
+        Set<Object> next = new HashSet<>(after);
+        if (COMMAND_LINES.contains(field.getName()) || old.equals(next)) {
+            add(path, before.isEmpty() ? "" : text(field, before), after.isEmpty() ? "" : text(field, after));
+            return;
+        }
+        before.stream().filter(each -> !next.contains(each)).forEach(each -> add(path, text(field, each), ""));
+        after.stream().filter(each -> !old.contains(each)).forEach(each -> add(path, "", text(field, each)));
+    }
+
+    private static Map<String, String> entries(Object mapField) {
+        Map<String, String> entries = new HashMap<>();
+        for (Object each : (List<?>) mapField) {
+            Message entry = (Message) each;
+            List<FieldDescriptor> parts = entry.getDescriptorForType().getFields();
+            entries.put(entry.getField(parts.get(0)).toString(), text(parts.get(1), entry.getField(parts.get(1))));
+        }
+        return entries;
+    }
+
+    /** Numbers, flags and enums always have a value, because their default is a setting too. */
+    private static String value(Message message, FieldDescriptor field) {
+        Object value = message.getField(field);
+        boolean optional = value instanceof Message || value instanceof String || value instanceof ByteString;
+        return optional && !message.hasField(field) ? "" : text(field, value);
+    }
+
+    private static String text(FieldDescriptor field, Object value) {
+        return switch (value) {
+            case String _ when field.getName().equals(CREDENTIALS) -> "(hidden)";
+            case String text -> text.isEmpty() ? "\"\"" : text;
+            case ByteString _ -> "(data)";
+            case com.google.protobuf.Duration time -> GoDuration.format(time);
+            case List<?> list ->
+                list.stream().map(each -> text(field, each)).collect(Collectors.joining(", ", "[", "]"));
+            case Message message -> message.getAllFields().entrySet().stream()
+                    .map(each -> each.getKey().getName() + "=" + text(each.getKey(), each.getValue()))
+                    .collect(Collectors.joining(", ", "{", "}"));
+            default -> value.toString();
+        };
+    }
+
+    private void add(String path, String before, String after) {
+        changes.add(FieldChange.newBuilder().setPath(path).setBefore(before).setAfter(after).build());
+    }
+}

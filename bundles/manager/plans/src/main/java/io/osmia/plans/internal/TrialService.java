@@ -1,0 +1,74 @@
+package io.osmia.plans.internal;
+
+import io.grpc.BindableService;
+import io.grpc.Context;
+import io.grpc.stub.StreamObserver;
+import io.osmia.control.calls.StoreAccess;
+import io.osmia.drivers.SecretDrivers;
+import io.osmia.roles.Clock;
+import io.osmia.roles.Ids;
+import io.osmia.roles.Leadership;
+import io.osmia.roles.memory.MemoryBudget;
+import io.osmia.roles.memory.MemoryLease;
+import io.osmia.roles.memory.MemoryShare;
+import io.osmia.scheduler.PlacementRules;
+import io.osmia.store.ForkedStore;
+import io.osmia.store.Store;
+import io.osmia.wire.HeapSize;
+import io.osmia.wire.osmia.TrialRequest;
+import io.osmia.wire.osmia.TrialResponse;
+import io.osmia.wire.osmia.TrialsGrpc;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/** {@code osmia.v1.Trials}, on the leader. */
+@Component(service = BindableService.class)
+public final class TrialService extends TrialsGrpc.TrialsImplBase {
+
+    /** Bytes that an object takes in the fork, besides its spec. */
+    private static final int OBJECT = 1 << 10;
+
+    private final StoreAccess real;
+    private final PlacementRules placement;
+    private final SecretDrivers drivers;
+
+    @Activate
+    public TrialService(
+            @Reference Leadership leadership,
+            @Reference PlacementRules placement,
+            @Reference SecretDrivers drivers,
+            @Reference Store store,
+            @Reference Clock clock,
+            @Reference Ids ids) {
+        this.real = new StoreAccess(store, leadership.term(), clock, ids);
+        this.placement = placement;
+        this.drivers = drivers;
+    }
+
+    @Override
+    public StreamObserver<TrialRequest> run(StreamObserver<TrialResponse> responses) {
+        Store fork = new ForkedStore(real.store().view(), real.clock());
+        TrialCalls calls =
+                new TrialCalls(new StoreAccess(fork, real.term(), real.clock(), real.ids()), placement, drivers);
+        MemoryLease memory = MemoryBudget.PROCESS.lease(MemoryShare.OPERATORS);
+        Context.current().addListener(_ -> memory.close(), Runnable::run);
+        return new StreamObserver<>() {
+            @Override
+            public void onNext(TrialRequest request) {
+                memory.await(OBJECT + HeapSize.of(request));
+                responses.onNext(calls.run(request));
+            }
+
+            @Override
+            public void onError(Throwable cancelled) {
+                // The fork holds nothing but memory.
+            }
+
+            @Override
+            public void onCompleted() {
+                responses.onCompleted();
+            }
+        };
+    }
+}
