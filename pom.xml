@@ -33,6 +33,7 @@
     <module>bundles/base/text</module>
     <module>bundles/base/transport</module>
     <module>bundles/base/wire</module>
+    <module>bundles/base/model</module>
     <module>bundles/client</module>
     <module>bundles/state/ca</module>
     <module>bundles/state/raft</module>

@@ -64,6 +64,7 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-docker-api</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-drivers</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-embed</artifactId>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-model</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-overview</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-plans</artifactId></dependency>
       <!-- osmia-lib-slf4j contains it. -->

@@ -44,6 +44,7 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-dashboard</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-docker-api</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-drivers</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-model</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-network</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-overview</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-plans</artifactId><scope>test</scope></dependency>

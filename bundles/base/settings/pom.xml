@@ -16,6 +16,7 @@
 
   <dependencies>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-text</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-model</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-wire</artifactId></dependency>
   </dependencies>
 </project>

@@ -19,6 +19,7 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-listener</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-roles</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-settings</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-model</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-wire</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-lib-grpc</artifactId></dependency>
     <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><scope>provided</scope></dependency>

@@ -17,6 +17,7 @@
   <dependencies>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-client</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-settings</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-model</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-wire</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-lib-grpc</artifactId></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId></dependency>

@@ -19,6 +19,7 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-lib-grpc</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-settings</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-text</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-model</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-wire</artifactId></dependency>
     <!-- Inside this bundle, see bnd.bnd. -->
     <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><scope>provided</scope></dependency>

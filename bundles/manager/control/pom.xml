@@ -24,6 +24,7 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-transport</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-drivers</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-templates</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-model</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-wire</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-api</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-lib-grpc</artifactId></dependency>

@@ -22,6 +22,7 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-text</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-drivers</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-templates</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-model</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-wire</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-lib-grpc</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><scope>provided</scope></dependency>

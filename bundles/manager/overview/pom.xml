@@ -22,6 +22,7 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-scheduler</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-settings</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-store</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-model</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-wire</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><scope>provided</scope></dependency>
   </dependencies>

@@ -22,6 +22,7 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-transport</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-text</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-store</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-model</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-wire</artifactId></dependency>
     <dependency><groupId>org.osgi</groupId><artifactId>osgi.core</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.service.cm</artifactId><scope>provided</scope></dependency>

@@ -53,6 +53,7 @@
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-listener</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-metric-load</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-metrics</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.osmia</groupId><artifactId>osmia-model</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-network</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-node</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-orchestrator</artifactId><version>${project.version}</version></dependency>

@@ -16,6 +16,7 @@
 
   <dependencies>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-settings</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-model</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-wire</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-roles</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><scope>provided</scope></dependency>

@@ -19,6 +19,7 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-settings</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-transport</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-templates</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-model</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-wire</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-api</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-volumes</artifactId></dependency>

@@ -46,6 +46,7 @@
     <bundle start-level="78">mvn:io.osmia/osmia-lib-ratis/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-listener/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-metrics/${project.version}</bundle>
+    <bundle start-level="78">mvn:io.osmia/osmia-model/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-network/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-orchestrator/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-overview/${project.version}</bundle>

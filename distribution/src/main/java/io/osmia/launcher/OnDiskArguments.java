@@ -2,7 +2,7 @@ package io.osmia.launcher;
 
 import io.osmia.embed.flags.NodeFlag;
 import io.osmia.embed.flags.UsageException;
-import io.osmia.wire.UnlockKey;
+import io.osmia.model.UnlockKey;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;

@@ -1,8 +1,8 @@
 package io.osmia.client;
 
 import io.grpc.StatusRuntimeException;
+import io.osmia.model.ServiceDefaults;
 import io.osmia.settings.ConvergenceRules;
-import io.osmia.wire.ServiceDefaults;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.ServiceConvergence;
 import io.osmia.wire.osmia.ServiceConvergence.State;

@@ -3,7 +3,7 @@ package io.osmia.client;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.osmia.wire.TaskFacts;
+import io.osmia.model.TaskFacts;
 import io.osmia.wire.osmia.LogLine;
 import io.osmia.wire.osmia.ReadLogsRequest;
 import io.osmia.wire.osmia.TaskLogsGrpc;

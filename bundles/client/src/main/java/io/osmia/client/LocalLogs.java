@@ -1,7 +1,7 @@
 package io.osmia.client;
 
 import io.grpc.StatusRuntimeException;
-import io.osmia.wire.TaskFacts;
+import io.osmia.model.TaskFacts;
 import io.osmia.wire.osmia.GetManagerStatusRequest;
 import io.osmia.wire.osmia.ManagerStateGrpc;
 import io.osmia.wire.osmia.ReadLogsRequest;

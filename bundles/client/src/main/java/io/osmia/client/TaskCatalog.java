@@ -1,6 +1,6 @@
 package io.osmia.client;
 
-import io.osmia.wire.TaskFacts;
+import io.osmia.model.TaskFacts;
 import io.osmia.wire.swarmkit.GetTaskRequest;
 import io.osmia.wire.swarmkit.ListServicesRequest;
 import io.osmia.wire.swarmkit.ListTasksRequest;

@@ -10,7 +10,7 @@ import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.stub.StreamObserver;
 import io.osmia.client.ConvergenceWait.Outcome;
-import io.osmia.wire.ServiceDefaults;
+import io.osmia.model.ServiceDefaults;
 import io.osmia.wire.osmia.ConvergenceGrpc;
 import io.osmia.wire.osmia.ServiceConvergence;
 import io.osmia.wire.osmia.ServiceConvergence.State;

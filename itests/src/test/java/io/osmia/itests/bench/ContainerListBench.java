@@ -5,7 +5,7 @@ import io.grpc.stub.StreamObserver;
 import io.osmia.itests.docker.DockerHost;
 import io.osmia.itests.harness.Cluster;
 import io.osmia.itests.harness.Node;
-import io.osmia.wire.ContainerTasks;
+import io.osmia.model.ContainerTasks;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.ContainerOrders;
 import io.osmia.wire.osmia.ContainerReport;

@@ -6,7 +6,7 @@ import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.Services;
 import io.osmia.itests.network.HostCluster;
 import io.osmia.itests.network.Load;
-import io.osmia.wire.Subnet;
+import io.osmia.model.Subnet;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
 import io.osmia.wire.swarmkit.GetServiceRequest;
 import io.osmia.wire.swarmkit.JoinTokens;

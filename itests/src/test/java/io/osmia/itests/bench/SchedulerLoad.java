@@ -1,12 +1,12 @@
 package io.osmia.itests.bench;
 
 import com.google.protobuf.Message;
+import io.osmia.model.ExecutorClaims;
 import io.osmia.store.Store;
 import io.osmia.store.StoreException;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
-import io.osmia.wire.ExecutorClaims;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.EngineDescription;
 import io.osmia.wire.swarmkit.Node;

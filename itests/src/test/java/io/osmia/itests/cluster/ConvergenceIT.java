@@ -29,7 +29,7 @@ class ConvergenceIT {
 
     /** The class path that api.md gives for the client. */
     private static final List<String> CLIENT_JARS =
-            List.of("client", "wire", "settings", "text", "transport", "lib-grpc", "lib-slf4j");
+            List.of("client", "wire", "model", "settings", "text", "transport", "lib-grpc", "lib-slf4j");
 
     @TempDir(factory = OnDisk.class)
     Path dir;

@@ -7,7 +7,7 @@ import io.osmia.itests.harness.Cluster;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
-import io.osmia.wire.RegistryAuth;
+import io.osmia.model.RegistryAuth;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.GetServiceRequest;
 import java.io.IOException;

@@ -8,7 +8,7 @@ import io.osmia.engines.PrivateEngine;
 import io.osmia.itests.cluster.PluginJars;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.network.HostCluster;
-import io.osmia.wire.ContainerTasks;
+import io.osmia.model.ContainerTasks;
 import io.osmia.wire.swarmkit.ListTasksRequest;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;

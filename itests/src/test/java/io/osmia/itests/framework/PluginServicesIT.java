@@ -41,7 +41,7 @@ import org.osgi.service.cm.ConfigurationAdmin;
     "org.apache.felix.configadmin.jar", "org.apache.felix.scr.jar", "osmia-lib-slf4j.jar", "osmia-lib-grpc.jar",
     "osmia-api.jar", "osmia-wire.jar", "osmia-roles.jar", "osmia-text.jar", "osmia-transport.jar",
     "osmia-store.jar", "osmia-containment.jar", "osmia-scheduler.jar", "osmia-volumes.jar",
-    "osmia-settings.jar", "osmia-templates.jar",
+    "osmia-model.jar", "osmia-settings.jar", "osmia-templates.jar",
     "osmia-agent.jar"})
 public class PluginServicesIT {
 

@@ -7,7 +7,7 @@ import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.harness.Services;
 import io.osmia.itests.harness.Wanted;
-import io.osmia.wire.FeatureLevel;
+import io.osmia.model.FeatureLevel;
 import io.osmia.wire.swarmkit.ListServicesRequest;
 import io.osmia.wire.swarmkit.RemoveServiceRequest;
 import java.nio.file.Files;

@@ -6,7 +6,7 @@ import io.osmia.engines.PrivateEngine;
 import io.osmia.itests.harness.Closing;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
-import io.osmia.wire.Subnet;
+import io.osmia.model.Subnet;
 import io.osmia.wire.swarmkit.JoinTokens;
 import io.osmia.wire.swarmkit.ListClustersRequest;
 import io.osmia.wire.swarmkit.ListNodesRequest;

@@ -4,7 +4,7 @@ import static io.osmia.itests.network.HostCluster.address;
 import static io.osmia.itests.network.HostCluster.await;
 import static io.osmia.itests.network.HostCluster.inside;
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.wire.Subnet;
+import io.osmia.model.Subnet;
 import io.osmia.wire.swarmkit.Task;
 import java.util.ArrayList;
 import java.util.List;

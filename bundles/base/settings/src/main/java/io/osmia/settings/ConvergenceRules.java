@@ -1,7 +1,7 @@
 package io.osmia.settings;
 
 import com.google.protobuf.Timestamp;
-import io.osmia.wire.TaskFacts;
+import io.osmia.model.TaskFacts;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.ServiceConvergence;
 import io.osmia.wire.osmia.ServiceConvergence.State;

@@ -1,6 +1,6 @@
 package io.osmia.settings;
 
-import io.osmia.wire.GoDuration;
+import io.osmia.model.GoDuration;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.time.Duration;

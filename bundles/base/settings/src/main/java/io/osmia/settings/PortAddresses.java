@@ -1,7 +1,7 @@
 package io.osmia.settings;
 
 import static io.osmia.settings.ServiceSettings.PORT_ADDRESSES;
-import io.osmia.wire.Subnet;
+import io.osmia.model.Subnet;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.PortConfig.Protocol;

@@ -6,7 +6,7 @@ import static io.osmia.settings.ServiceSettings.SCHEDULE;
 import static io.osmia.settings.ServiceSettings.SUSPENDED;
 import static io.osmia.settings.ServiceSettings.TIMEOUT;
 import static io.osmia.settings.ServiceSettings.ZONE;
-import io.osmia.wire.GoDuration;
+import io.osmia.model.GoDuration;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.time.DateTimeException;

@@ -1,6 +1,6 @@
 package io.osmia.settings;
 
-import io.osmia.wire.FeatureLevel;
+import io.osmia.model.FeatureLevel;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.osmia.settings;
 
-import io.osmia.wire.GoDuration;
+import io.osmia.model.GoDuration;
 import io.osmia.wire.Times;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.osmia.settings;
 
-import io.osmia.wire.TaskFacts;
+import io.osmia.model.TaskFacts;
 import io.osmia.wire.osmia.WaitingTask;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;

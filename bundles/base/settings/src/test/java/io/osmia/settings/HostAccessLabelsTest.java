@@ -2,7 +2,7 @@ package io.osmia.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import io.osmia.wire.GenericResources;
+import io.osmia.model.GenericResources;
 import io.osmia.wire.swarmkit.TaskSpec;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -2,7 +2,7 @@ package io.osmia.settings;
 
 import static io.osmia.settings.ServiceSettings.TABLE;
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.wire.FeatureLevel;
+import io.osmia.model.FeatureLevel;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-/** Formats and rules of the protocol that several bundles need. No I/O and no state. */
+/** The protocol itself: the options of its methods and fields, its encoding, and its fixed names. */
 @NullMarked
 package io.osmia.wire;
 

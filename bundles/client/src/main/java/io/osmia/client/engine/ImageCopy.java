@@ -2,7 +2,7 @@ package io.osmia.client.engine;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
-import io.osmia.wire.ImageReference;
+import io.osmia.model.ImageReference;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.swarmkit.Node;
 import java.io.FilterInputStream;

@@ -7,7 +7,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.osmia.client.NodeName;
 import io.osmia.client.OsmiaClient;
-import io.osmia.wire.ContainerTasks;
+import io.osmia.model.ContainerTasks;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.osmia.EngineRequest;
 import io.osmia.wire.swarmkit.Node;

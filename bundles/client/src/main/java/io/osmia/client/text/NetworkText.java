@@ -2,7 +2,7 @@ package io.osmia.client.text;
 
 import io.osmia.client.OsmiaClient;
 import io.osmia.client.text.Pairs.Pair;
-import io.osmia.wire.Subnet;
+import io.osmia.model.Subnet;
 import io.osmia.wire.swarmkit.NetworkAttachmentConfig;
 import java.util.ArrayList;
 import java.util.List;

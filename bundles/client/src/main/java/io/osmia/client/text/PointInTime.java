@@ -1,6 +1,6 @@
 package io.osmia.client.text;
 
-import io.osmia.wire.GoDuration;
+import io.osmia.model.GoDuration;
 import io.osmia.wire.Times;
 import java.math.BigDecimal;
 import java.time.DateTimeException;

@@ -1,10 +1,10 @@
 package io.osmia.client.text;
 
 import io.osmia.client.text.Pairs.Pair;
+import io.osmia.model.Subnet;
 import io.osmia.settings.PortAddresses;
 import io.osmia.settings.PortAddresses.Binding;
 import io.osmia.wire.PortNames;
-import io.osmia.wire.Subnet;
 import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.PortConfig.Protocol;
 import io.osmia.wire.swarmkit.PortConfig.PublishMode;

@@ -3,7 +3,7 @@ package io.osmia.client.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import com.google.protobuf.Duration;
-import io.osmia.wire.GoDuration;
+import io.osmia.model.GoDuration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -2,7 +2,7 @@ package io.osmia.shell;
 
 import static io.osmia.shell.FakeLogBroker.line;
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.wire.MissingOutput;
+import io.osmia.model.MissingOutput;
 import io.osmia.wire.swarmkit.LogContext;
 import io.osmia.wire.swarmkit.LogSubscriptionOptions;
 import io.osmia.wire.swarmkit.NodeStatus;

@@ -1,7 +1,7 @@
 package io.osmia.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.wire.RegistryAuth;
+import io.osmia.model.RegistryAuth;
 import io.osmia.wire.osmia.ImagePlatform;
 import io.osmia.wire.osmia.ResolveImageResponse;
 import io.osmia.wire.swarmkit.Platform;

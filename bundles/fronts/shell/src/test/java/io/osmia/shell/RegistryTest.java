@@ -1,8 +1,8 @@
 package io.osmia.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.model.RegistryAuth;
 import io.osmia.shell.internal.registry.StoredCredentials;
-import io.osmia.wire.RegistryAuth;
 import io.osmia.wire.osmia.LoginRequest;
 import io.osmia.wire.swarmkit.RemoveSecretRequest;
 import io.osmia.wire.swarmkit.Secret;

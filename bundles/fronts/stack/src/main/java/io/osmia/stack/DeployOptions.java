@@ -1,6 +1,6 @@
 package io.osmia.stack;
 
-import io.osmia.wire.ImageReference;
+import io.osmia.model.ImageReference;
 import java.util.Optional;
 import java.util.function.Function;
 

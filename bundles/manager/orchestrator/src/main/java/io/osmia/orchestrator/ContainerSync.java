@@ -1,13 +1,13 @@
 package io.osmia.orchestrator;
 
 import com.google.protobuf.Timestamp;
+import io.osmia.model.ContainerTasks;
+import io.osmia.model.TaskFacts;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
-import io.osmia.wire.ContainerTasks;
-import io.osmia.wire.TaskFacts;
 import io.osmia.wire.osmia.ContainerRecord;
 import io.osmia.wire.osmia.CreateContainerRequest;
 import io.osmia.wire.osmia.EngineContainer;

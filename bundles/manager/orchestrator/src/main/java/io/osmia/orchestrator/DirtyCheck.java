@@ -1,11 +1,11 @@
 package io.osmia.orchestrator;
 
+import io.osmia.model.FeatureLevel;
+import io.osmia.model.Rebalance;
 import io.osmia.settings.DockerSocket;
 import io.osmia.settings.EndpointSpecs;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.store.Feature;
-import io.osmia.wire.FeatureLevel;
-import io.osmia.wire.Rebalance;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Placement;

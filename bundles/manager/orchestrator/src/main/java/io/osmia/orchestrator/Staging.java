@@ -1,14 +1,14 @@
 package io.osmia.orchestrator;
 
 import static io.osmia.store.ServiceRecords.STAGED_UPDATE;
+import io.osmia.model.TaskFacts;
+import io.osmia.model.TaskRole;
 import io.osmia.settings.DockerSocket;
 import io.osmia.settings.EndpointSpecs;
 import io.osmia.settings.StagingLabels;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
-import io.osmia.wire.TaskFacts;
-import io.osmia.wire.TaskRole;
 import io.osmia.wire.osmia.StagedUpdate;
 import io.osmia.wire.osmia.StagedUpdate.Phase;
 import io.osmia.wire.swarmkit.Service;

@@ -2,10 +2,10 @@ package io.osmia.listener;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import io.osmia.model.ContainerTasks;
 import io.osmia.store.Store;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.ContainerTasks;
 import io.osmia.wire.osmia.AuditRecord;
 import io.osmia.wire.osmia.EngineRequest;
 import io.osmia.wire.swarmkit.Node;

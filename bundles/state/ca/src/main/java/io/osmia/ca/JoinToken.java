@@ -1,6 +1,6 @@
 package io.osmia.ca;
 
-import io.osmia.wire.PastedText;
+import io.osmia.model.PastedText;
 import java.math.BigInteger;
 import java.util.HexFormat;
 import java.util.List;

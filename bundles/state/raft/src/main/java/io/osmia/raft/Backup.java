@@ -1,10 +1,10 @@
 package io.osmia.raft;
 
+import io.osmia.model.FeatureLevel;
 import io.osmia.store.Feature;
 import io.osmia.store.StoreMachine;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.FeatureLevel;
 import io.osmia.wire.swarmkit.Cluster;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;

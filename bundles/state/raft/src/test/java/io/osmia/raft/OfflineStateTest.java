@@ -2,10 +2,10 @@ package io.osmia.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import io.osmia.model.RegistryAuth;
 import io.osmia.store.LocalStore;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.RegistryAuth;
 import io.osmia.wire.swarmkit.Secret;
 import java.io.IOException;
 import java.io.OutputStream;

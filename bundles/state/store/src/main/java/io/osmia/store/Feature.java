@@ -1,12 +1,12 @@
 package io.osmia.store;
 
+import io.osmia.model.ContainerTasks;
+import io.osmia.model.PredefinedNetworks;
+import io.osmia.model.RegistryAuth;
 import io.osmia.settings.DockerSocket;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.Setting;
-import io.osmia.wire.ContainerTasks;
 import io.osmia.wire.NetworkLabels;
-import io.osmia.wire.PredefinedNetworks;
-import io.osmia.wire.RegistryAuth;
 import io.osmia.wire.VolumeKeys;
 import io.osmia.wire.swarmkit.ClusterSpec;
 import io.osmia.wire.swarmkit.PortConfig;
@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The features that nodes below some {@link io.osmia.wire.FeatureLevel} would ignore or reject (rule 8.9), and the
+ * The features that nodes below some {@link io.osmia.model.FeatureLevel} would ignore or reject (rule 8.9), and the
  * objects that use them. Sets are sorted by level, the highest first, so the first decides which nodes are too old.
  * {@link ServiceSettings} declares the features that labels of a service turn on.
  */

@@ -1,6 +1,6 @@
 package io.osmia.store;
 
-import io.osmia.wire.PredefinedNetworks;
+import io.osmia.model.PredefinedNetworks;
 import io.osmia.wire.VxlanIds;
 import io.osmia.wire.swarmkit.Network;
 import io.osmia.wire.swarmkit.NetworkAttachmentConfig;

@@ -1,9 +1,9 @@
 package io.osmia.simulation;
 
+import io.osmia.model.ContainerTasks;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.ContainerTasks;
 import io.osmia.wire.osmia.EngineContainer;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;

@@ -1,10 +1,10 @@
 package io.osmia.simulation;
 
+import io.osmia.model.ContainerTasks;
+import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.ContainerSync;
 import io.osmia.store.loop.Edit;
 import io.osmia.store.loop.Reconciliation;
-import io.osmia.wire.ContainerTasks;
-import io.osmia.wire.TaskFacts;
 import io.osmia.wire.osmia.EngineContainer;
 import io.osmia.wire.osmia.EngineOutcome;
 import io.osmia.wire.swarmkit.Task;

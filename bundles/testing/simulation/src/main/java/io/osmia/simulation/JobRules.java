@@ -1,10 +1,10 @@
 package io.osmia.simulation;
 
 import static io.osmia.simulation.Rules.require;
+import io.osmia.model.Rejections;
 import io.osmia.store.Change;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.Rejections;
 import io.osmia.wire.swarmkit.ReplicatedJob;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;

@@ -1,7 +1,7 @@
 package io.osmia.simulation;
 
+import io.osmia.model.HostPorts;
 import io.osmia.store.Table;
-import io.osmia.wire.HostPorts;
 import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.Resources;
 import io.osmia.wire.swarmkit.Service;

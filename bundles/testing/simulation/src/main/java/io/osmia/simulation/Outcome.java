@@ -1,13 +1,13 @@
 package io.osmia.simulation;
 
 import static io.osmia.simulation.Rules.require;
+import io.osmia.model.Rejections;
 import io.osmia.orchestrator.JobIteration;
 import io.osmia.orchestrator.SpecHistory;
 import io.osmia.scheduler.PlacementRules.Match;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.Rejections;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeSpec;

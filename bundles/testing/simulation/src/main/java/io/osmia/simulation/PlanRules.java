@@ -1,6 +1,7 @@
 package io.osmia.simulation;
 
 import static io.osmia.store.ServiceRecords.STAGED_UPDATE;
+import io.osmia.model.Rejections;
 import io.osmia.orchestrator.Staging;
 import io.osmia.settings.StagingLabels;
 import io.osmia.store.By;
@@ -8,7 +9,6 @@ import io.osmia.store.Commit;
 import io.osmia.store.Subscription;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.Rejections;
 import io.osmia.wire.osmia.GetPlanResponse;
 import io.osmia.wire.osmia.PendingTasks;
 import io.osmia.wire.osmia.PlanChange;

@@ -1,11 +1,11 @@
 package io.osmia.simulation;
 
+import io.osmia.model.ContainerTasks;
+import io.osmia.model.ExecutorClaims;
 import io.osmia.orchestrator.ContainerSync;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
-import io.osmia.wire.ContainerTasks;
-import io.osmia.wire.ExecutorClaims;
 import io.osmia.wire.osmia.CreateContainerRequest;
 import io.osmia.wire.osmia.EngineContainer;
 import io.osmia.wire.swarmkit.Task;

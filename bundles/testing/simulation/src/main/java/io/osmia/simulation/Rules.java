@@ -1,5 +1,7 @@
 package io.osmia.simulation;
 
+import io.osmia.model.ContainerTasks;
+import io.osmia.model.TaskRole;
 import io.osmia.orchestrator.JobIteration;
 import io.osmia.orchestrator.internal.start.RestartSupervisor;
 import io.osmia.scheduler.PlacementRules.Match;
@@ -9,8 +11,6 @@ import io.osmia.store.Commit;
 import io.osmia.store.Subscription;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.ContainerTasks;
-import io.osmia.wire.TaskRole;
 import io.osmia.wire.swarmkit.NetworkAttachment;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeSpec;

@@ -1,11 +1,11 @@
 package io.osmia.simulation;
 
 import static io.osmia.store.ServiceRecords.JOB_RUNS;
+import io.osmia.model.TaskRole;
 import io.osmia.orchestrator.SpecHistory;
 import io.osmia.store.By;
 import io.osmia.store.ServiceRecords;
 import io.osmia.store.Table;
-import io.osmia.wire.TaskRole;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeSpec.Availability;

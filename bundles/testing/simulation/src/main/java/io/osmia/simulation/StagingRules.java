@@ -2,6 +2,8 @@ package io.osmia.simulation;
 
 import static io.osmia.simulation.Rules.require;
 import static io.osmia.store.ServiceRecords.STAGED_UPDATE;
+import io.osmia.model.TaskFacts;
+import io.osmia.model.TaskRole;
 import io.osmia.orchestrator.Staging;
 import io.osmia.settings.StagingLabels;
 import io.osmia.store.By;
@@ -9,8 +11,6 @@ import io.osmia.store.Change;
 import io.osmia.store.Commit;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.TaskFacts;
-import io.osmia.wire.TaskRole;
 import io.osmia.wire.osmia.StagedUpdate;
 import io.osmia.wire.osmia.StagedUpdate.Phase;
 import io.osmia.wire.swarmkit.Node;

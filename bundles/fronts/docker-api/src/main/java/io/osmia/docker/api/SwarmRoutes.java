@@ -7,7 +7,7 @@ import io.osmia.client.OsmiaClient;
 import io.osmia.docker.api.json.DockerJson;
 import io.osmia.docker.api.json.SpecMerge;
 import io.osmia.listener.http.HttpException;
-import io.osmia.wire.UnlockKey;
+import io.osmia.model.UnlockKey;
 import io.osmia.wire.swarmkit.CAGrpc;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.ClusterSpec;

@@ -2,7 +2,7 @@ package io.osmia.importer.internal;
 
 import io.osmia.importer.Finding;
 import io.osmia.importer.Finding.Outcome;
-import io.osmia.wire.PredefinedNetworks;
+import io.osmia.model.PredefinedNetworks;
 import io.osmia.wire.VxlanIds;
 import io.osmia.wire.swarmkit.Mount;
 import io.osmia.wire.swarmkit.Network;

@@ -6,7 +6,7 @@ import io.grpc.Status;
 import io.osmia.client.trial.Trial;
 import io.osmia.importer.Finding;
 import io.osmia.importer.Finding.Outcome;
-import io.osmia.wire.PredefinedNetworks;
+import io.osmia.model.PredefinedNetworks;
 import io.osmia.wire.osmia.TrialRequest;
 import io.osmia.wire.osmia.TrialResponse;
 import io.osmia.wire.swarmkit.Annotations;

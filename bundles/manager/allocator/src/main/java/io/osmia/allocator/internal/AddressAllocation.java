@@ -1,10 +1,10 @@
 package io.osmia.allocator.internal;
 
+import io.osmia.model.PredefinedNetworks;
 import io.osmia.settings.PortAddresses;
 import io.osmia.store.NetworkUse;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.PredefinedNetworks;
 import io.osmia.wire.swarmkit.Network;
 import io.osmia.wire.swarmkit.NetworkAttachment;
 import io.osmia.wire.swarmkit.NetworkAttachmentConfig;

@@ -1,6 +1,6 @@
 package io.osmia.allocator.internal;
 
-import io.osmia.wire.Subnet;
+import io.osmia.model.Subnet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;

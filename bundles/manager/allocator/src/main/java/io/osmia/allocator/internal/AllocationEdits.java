@@ -1,10 +1,10 @@
 package io.osmia.allocator.internal;
 
+import io.osmia.model.ContainerTasks;
 import io.osmia.store.NetworkUse;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.loop.Edit;
-import io.osmia.wire.ContainerTasks;
 import io.osmia.wire.swarmkit.Network;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Service;

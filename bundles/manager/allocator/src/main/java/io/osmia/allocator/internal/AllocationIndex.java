@@ -1,8 +1,8 @@
 package io.osmia.allocator.internal;
 
+import io.osmia.model.Rejections;
+import io.osmia.model.Subnet;
 import io.osmia.store.NetworkUse;
-import io.osmia.wire.Rejections;
-import io.osmia.wire.Subnet;
 import io.osmia.wire.VxlanIds;
 import io.osmia.wire.swarmkit.Endpoint;
 import io.osmia.wire.swarmkit.Network;

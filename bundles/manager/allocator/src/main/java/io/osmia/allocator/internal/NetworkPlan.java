@@ -1,10 +1,10 @@
 package io.osmia.allocator.internal;
 
+import io.osmia.model.Subnet;
 import io.osmia.store.By;
 import io.osmia.store.NetworkUse;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.Subnet;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Driver;
 import io.osmia.wire.swarmkit.IPAMConfig;

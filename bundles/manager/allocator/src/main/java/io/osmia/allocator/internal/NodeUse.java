@@ -1,8 +1,8 @@
 package io.osmia.allocator.internal;
 
+import io.osmia.model.Rejections;
+import io.osmia.model.Subnet;
 import io.osmia.wire.NetworkLabels;
-import io.osmia.wire.Rejections;
-import io.osmia.wire.Subnet;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Task;
 import java.util.Collection;

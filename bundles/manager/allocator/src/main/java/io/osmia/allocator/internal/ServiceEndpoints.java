@@ -1,7 +1,7 @@
 package io.osmia.allocator.internal;
 
+import io.osmia.model.PortNumber;
 import io.osmia.store.NetworkUse;
-import io.osmia.wire.PortNumber;
 import io.osmia.wire.swarmkit.Endpoint;
 import io.osmia.wire.swarmkit.EndpointSpec;
 import io.osmia.wire.swarmkit.NetworkAttachmentConfig;

@@ -1,13 +1,13 @@
 package io.osmia.allocator.internal;
 
 import com.google.protobuf.Message;
+import io.osmia.model.Subnet;
 import io.osmia.store.By;
 import io.osmia.store.Store;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
 import io.osmia.store.loop.Simulation;
-import io.osmia.wire.Subnet;
 import io.osmia.wire.swarmkit.Network;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.PortConfig;

@@ -1,7 +1,7 @@
 package io.osmia.allocator.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.wire.Rejections;
+import io.osmia.model.Rejections;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.Network;
 import io.osmia.wire.swarmkit.Task;

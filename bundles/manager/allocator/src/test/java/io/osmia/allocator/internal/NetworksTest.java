@@ -1,9 +1,9 @@
 package io.osmia.allocator.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.model.ContainerTasks;
 import io.osmia.store.By;
 import io.osmia.store.Table;
-import io.osmia.wire.ContainerTasks;
 import io.osmia.wire.swarmkit.Endpoint;
 import io.osmia.wire.swarmkit.EndpointSpec;
 import io.osmia.wire.swarmkit.EndpointSpec.ResolutionMode;

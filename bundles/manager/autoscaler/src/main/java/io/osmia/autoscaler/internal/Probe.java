@@ -1,7 +1,7 @@
 package io.osmia.autoscaler.internal;
 
+import io.osmia.model.TaskFacts;
 import io.osmia.settings.Autoscale;
-import io.osmia.wire.TaskFacts;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.osmia.autoscaler.internal;
 
+import io.osmia.model.GoDuration;
+import io.osmia.model.TaskFacts;
+import io.osmia.model.TaskRole;
 import io.osmia.settings.Autoscale;
 import io.osmia.store.By;
 import io.osmia.store.ServiceRecords;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.GoDuration;
-import io.osmia.wire.TaskFacts;
-import io.osmia.wire.TaskRole;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.StagedUpdate;
 import io.osmia.wire.swarmkit.Service;

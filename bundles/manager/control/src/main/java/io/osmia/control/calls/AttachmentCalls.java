@@ -1,13 +1,13 @@
 package io.osmia.control.calls;
 
 import io.osmia.control.Refusal;
+import io.osmia.model.ExecutorClaims;
+import io.osmia.model.ExecutorNeed;
+import io.osmia.model.Subnet;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
-import io.osmia.wire.ExecutorClaims;
-import io.osmia.wire.ExecutorNeed;
-import io.osmia.wire.Subnet;
 import io.osmia.wire.swarmkit.AttachNetworkRequest;
 import io.osmia.wire.swarmkit.AttachNetworkResponse;
 import io.osmia.wire.swarmkit.DetachNetworkRequest;

@@ -2,11 +2,11 @@ package io.osmia.control.calls;
 
 import com.google.protobuf.Timestamp;
 import io.osmia.control.Refusal;
+import io.osmia.model.Rejections;
 import io.osmia.roles.Membership;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
-import io.osmia.wire.Rejections;
 import io.osmia.wire.swarmkit.BlacklistedCertificate;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Node;

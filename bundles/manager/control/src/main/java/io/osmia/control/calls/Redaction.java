@@ -1,7 +1,7 @@
 package io.osmia.control.calls;
 
+import io.osmia.model.TaskCredentials;
 import io.osmia.transport.Caller;
-import io.osmia.wire.TaskCredentials;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Secret;
 import io.osmia.wire.swarmkit.TaskSpec;

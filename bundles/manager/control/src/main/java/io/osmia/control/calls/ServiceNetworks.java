@@ -1,13 +1,13 @@
 package io.osmia.control.calls;
 
 import io.osmia.control.Refusal;
+import io.osmia.model.PortNumber;
 import io.osmia.roles.Ids;
 import io.osmia.store.By;
 import io.osmia.store.NetworkUse;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
-import io.osmia.wire.PortNumber;
 import io.osmia.wire.swarmkit.Network;
 import io.osmia.wire.swarmkit.NetworkAttachmentConfig;
 import io.osmia.wire.swarmkit.NetworkSpec;

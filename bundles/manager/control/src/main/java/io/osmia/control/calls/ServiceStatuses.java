@@ -1,11 +1,11 @@
 package io.osmia.control.calls;
 
+import io.osmia.model.TaskRole;
 import io.osmia.orchestrator.JobIteration;
 import io.osmia.store.By;
 import io.osmia.store.ServiceRecords;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.TaskRole;
 import io.osmia.wire.osmia.StagedUpdate;
 import io.osmia.wire.swarmkit.ListServiceStatusesResponse.ServiceStatus;
 import io.osmia.wire.swarmkit.Service;

@@ -1,12 +1,12 @@
 package io.osmia.control.calls;
 
+import io.osmia.model.ContainerTasks;
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.scheduler.PlacementRules;
 import io.osmia.store.By;
 import io.osmia.store.Names;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.ContainerTasks;
 import io.osmia.wire.swarmkit.GetTaskRequest;
 import io.osmia.wire.swarmkit.GetTaskResponse;
 import io.osmia.wire.swarmkit.ListTasksRequest;

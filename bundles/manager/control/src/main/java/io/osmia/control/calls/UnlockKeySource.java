@@ -1,7 +1,7 @@
 package io.osmia.control.calls;
 
 import com.google.protobuf.ByteString;
-import io.osmia.wire.UnlockKey;
+import io.osmia.model.UnlockKey;
 import java.util.random.RandomGenerator;
 
 /** Makes the keys that unlock managers (rule 7.12.3). */

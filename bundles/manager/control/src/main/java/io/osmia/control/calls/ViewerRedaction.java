@@ -1,6 +1,6 @@
 package io.osmia.control.calls;
 
-import io.osmia.wire.TaskCredentials;
+import io.osmia.model.TaskCredentials;
 import io.osmia.wire.swarmkit.GetServiceResponse;
 import io.osmia.wire.swarmkit.GetTaskResponse;
 import io.osmia.wire.swarmkit.ListServicesResponse;

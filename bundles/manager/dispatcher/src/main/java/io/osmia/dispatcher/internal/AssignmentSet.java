@@ -1,11 +1,11 @@
 package io.osmia.dispatcher.internal;
 
 import io.osmia.dispatcher.internal.Dependencies.Key;
+import io.osmia.model.ContainerTasks;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.ContainerTasks;
 import io.osmia.wire.swarmkit.Assignment;
 import io.osmia.wire.swarmkit.AssignmentChange;
 import io.osmia.wire.swarmkit.AssignmentChange.AssignmentAction;

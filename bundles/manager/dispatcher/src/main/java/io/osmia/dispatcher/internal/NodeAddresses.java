@@ -1,8 +1,8 @@
 package io.osmia.dispatcher.internal;
 
+import io.osmia.model.Subnet;
 import io.osmia.text.HostPort;
 import io.osmia.transport.Caller;
-import io.osmia.wire.Subnet;
 import io.osmia.wire.swarmkit.NodeStatus;
 import java.util.HashMap;
 import java.util.List;

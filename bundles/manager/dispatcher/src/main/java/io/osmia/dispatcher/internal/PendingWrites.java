@@ -1,10 +1,10 @@
 package io.osmia.dispatcher.internal;
 
+import io.osmia.model.ContainerTasks;
+import io.osmia.model.Rejections;
 import io.osmia.settings.NodeLossPolicy;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
-import io.osmia.wire.ContainerTasks;
-import io.osmia.wire.Rejections;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;

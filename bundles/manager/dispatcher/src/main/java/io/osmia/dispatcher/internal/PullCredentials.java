@@ -1,11 +1,11 @@
 package io.osmia.dispatcher.internal;
 
+import io.osmia.model.ExecutorClaims;
+import io.osmia.model.ImageReference;
+import io.osmia.model.RegistryAuth;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.ExecutorClaims;
-import io.osmia.wire.ImageReference;
-import io.osmia.wire.RegistryAuth;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Secret;
 import io.osmia.wire.swarmkit.Task;

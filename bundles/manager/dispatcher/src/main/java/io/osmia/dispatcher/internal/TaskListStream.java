@@ -1,10 +1,10 @@
 package io.osmia.dispatcher.internal;
 
+import io.osmia.model.ContainerTasks;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.ContainerTasks;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TasksMessage;

@@ -1,5 +1,6 @@
 package io.osmia.orchestrator.internal;
 
+import io.osmia.model.ContainerTasks;
 import io.osmia.orchestrator.internal.task.DeadlineQueue;
 import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.roles.Ids;
@@ -12,7 +13,6 @@ import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
 import io.osmia.store.loop.Reconciler;
 import io.osmia.store.loop.Result;
-import io.osmia.wire.ContainerTasks;
 import io.osmia.wire.osmia.ContainerRecord;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Task;

@@ -4,7 +4,7 @@ import static io.osmia.orchestrator.internal.Scene.image;
 import static io.osmia.orchestrator.internal.Scene.policy;
 import static io.osmia.orchestrator.internal.Scene.restart;
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.wire.ServiceDefaults;
+import io.osmia.model.ServiceDefaults;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.RestartPolicy.RestartCondition;
 import io.osmia.wire.swarmkit.TaskState;

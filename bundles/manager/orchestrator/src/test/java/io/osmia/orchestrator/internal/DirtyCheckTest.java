@@ -1,10 +1,10 @@
 package io.osmia.orchestrator.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.model.FeatureLevel;
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.scheduler.PlacementRules.Match;
 import io.osmia.settings.ServiceSettings;
-import io.osmia.wire.FeatureLevel;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.Endpoint;
 import io.osmia.wire.swarmkit.EndpointSpec;

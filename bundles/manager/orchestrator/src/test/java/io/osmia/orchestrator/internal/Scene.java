@@ -1,5 +1,6 @@
 package io.osmia.orchestrator.internal;
 
+import io.osmia.model.Rejections;
 import io.osmia.orchestrator.JobIteration;
 import io.osmia.orchestrator.Revision;
 import io.osmia.orchestrator.internal.reaper.TaskReaper;
@@ -12,7 +13,6 @@ import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.loop.Simulation;
-import io.osmia.wire.Rejections;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.ContainerSpec;

@@ -1,6 +1,7 @@
 package io.osmia.overview.internal;
 
 import io.grpc.Status;
+import io.osmia.model.TaskRole;
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.scheduler.PlacementRules;
 import io.osmia.settings.ConvergenceRules;
@@ -11,7 +12,6 @@ import io.osmia.store.Store;
 import io.osmia.store.Subscription;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.TaskRole;
 import io.osmia.wire.osmia.ServiceConvergence;
 import io.osmia.wire.osmia.StagedUpdate;
 import io.osmia.wire.osmia.StagedUpdate.Phase;

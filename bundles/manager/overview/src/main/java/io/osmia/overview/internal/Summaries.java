@@ -1,12 +1,12 @@
 package io.osmia.overview.internal;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.roles.Membership;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.TaskFacts;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.NodeSummary;
 import io.osmia.wire.osmia.ServiceSummary;

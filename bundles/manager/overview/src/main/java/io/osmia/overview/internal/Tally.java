@@ -1,6 +1,6 @@
 package io.osmia.overview.internal;
 
-import io.osmia.wire.TaskFacts;
+import io.osmia.model.TaskFacts;
 import io.osmia.wire.osmia.TaskCounts;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;

@@ -1,9 +1,9 @@
 package io.osmia.overview.internal;
 
+import io.osmia.model.TaskFacts;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.TaskFacts;
 import io.osmia.wire.osmia.TaskCounts;
 import io.osmia.wire.swarmkit.Resources;
 import io.osmia.wire.swarmkit.Task;

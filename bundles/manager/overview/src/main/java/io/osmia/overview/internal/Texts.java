@@ -1,8 +1,8 @@
 package io.osmia.overview.internal;
 
+import io.osmia.model.TaskFacts;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.TaskFacts;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;

@@ -1,5 +1,6 @@
 package io.osmia.plans.internal;
 
+import io.osmia.model.Rejections;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
 import io.osmia.store.Table;
@@ -8,7 +9,6 @@ import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
 import io.osmia.store.loop.Reconciler;
 import io.osmia.store.loop.Result;
-import io.osmia.wire.Rejections;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.Task;

@@ -1,11 +1,11 @@
 package io.osmia.plans.internal;
 
+import io.osmia.model.Rejections;
 import io.osmia.settings.StagingLabels;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.Rejections;
 import io.osmia.wire.osmia.NodeTasks;
 import io.osmia.wire.osmia.PlanStep;
 import io.osmia.wire.osmia.ServicePlan;

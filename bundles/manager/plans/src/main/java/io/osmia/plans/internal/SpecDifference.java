@@ -3,7 +3,7 @@ package io.osmia.plans.internal;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import io.osmia.wire.GoDuration;
+import io.osmia.model.GoDuration;
 import io.osmia.wire.osmia.FieldChange;
 import io.osmia.wire.swarmkit.Annotations;
 import java.util.ArrayList;

@@ -2,6 +2,8 @@ package io.osmia.scheduler.internal;
 
 import io.osmia.containment.CallTracker;
 import io.osmia.containment.Containment;
+import io.osmia.model.ExecutorNeed;
+import io.osmia.model.Rejections;
 import io.osmia.scheduler.Objection;
 import io.osmia.scheduler.internal.cluster.Accounting;
 import io.osmia.scheduler.internal.cluster.FailureMemory;
@@ -12,8 +14,6 @@ import io.osmia.scheduler.internal.plugin.ConstraintCompiler;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.ExecutorNeed;
-import io.osmia.wire.Rejections;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;

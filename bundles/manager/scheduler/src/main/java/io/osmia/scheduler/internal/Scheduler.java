@@ -2,6 +2,7 @@ package io.osmia.scheduler.internal;
 
 import io.osmia.containment.Attempts;
 import io.osmia.containment.Containment;
+import io.osmia.model.Rejections;
 import io.osmia.scheduler.FormerNodes;
 import io.osmia.scheduler.internal.cluster.Accounting;
 import io.osmia.scheduler.internal.cluster.FailureMemory;
@@ -14,7 +15,6 @@ import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Reconciler;
 import io.osmia.store.loop.Result;
-import io.osmia.wire.Rejections;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Service;

@@ -2,8 +2,8 @@ package io.osmia.scheduler.internal;
 
 import static io.osmia.scheduler.internal.FiltersTest.plugins;
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.model.ExecutorClaims;
 import io.osmia.scheduler.Objection;
-import io.osmia.wire.ExecutorClaims;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Task;
 import java.util.List;

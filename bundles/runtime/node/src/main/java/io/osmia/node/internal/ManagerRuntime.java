@@ -2,6 +2,7 @@ package io.osmia.node.internal;
 
 import io.osmia.ca.LogKeyFetcher;
 import io.osmia.ca.NodeCertificates;
+import io.osmia.model.FeatureLevel;
 import io.osmia.raft.RaftNode;
 import io.osmia.raft.StateCopy;
 import io.osmia.roles.Endpoints;
@@ -17,7 +18,6 @@ import io.osmia.roles.Remotes;
 import io.osmia.roles.RootKeyMaterial;
 import io.osmia.store.Store;
 import io.osmia.store.Table;
-import io.osmia.wire.FeatureLevel;
 import io.osmia.wire.osmia.JoinRequest;
 import java.util.OptionalLong;
 import java.util.function.Consumer;

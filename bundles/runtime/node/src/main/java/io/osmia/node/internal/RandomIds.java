@@ -1,7 +1,7 @@
 package io.osmia.node.internal;
 
+import io.osmia.model.ObjectIds;
 import io.osmia.roles.Ids;
-import io.osmia.wire.ObjectIds;
 import java.security.SecureRandom;
 import org.osgi.service.component.annotations.Component;
 

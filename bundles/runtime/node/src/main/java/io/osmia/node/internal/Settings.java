@@ -1,9 +1,9 @@
 package io.osmia.node.internal;
 
+import io.osmia.model.GenericResources;
 import io.osmia.raft.StateException;
 import io.osmia.roles.NodeSettings;
 import io.osmia.text.HostPort;
-import io.osmia.wire.GenericResources;
 import io.osmia.wire.swarmkit.GenericResource;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.osmia.ca.internal;
 
 import io.osmia.ca.CaException;
-import io.osmia.wire.UnlockKey;
+import io.osmia.model.UnlockKey;
 import java.util.Arrays;
 import java.util.Optional;
 

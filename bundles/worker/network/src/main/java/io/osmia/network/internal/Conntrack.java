@@ -1,6 +1,6 @@
 package io.osmia.network.internal;
 
-import io.osmia.wire.Subnet;
+import io.osmia.model.Subnet;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;

@@ -1,7 +1,7 @@
 package io.osmia.network.internal;
 
+import io.osmia.model.Subnet;
 import io.osmia.network.internal.NameDirectory.DnsClient;
-import io.osmia.wire.Subnet;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;

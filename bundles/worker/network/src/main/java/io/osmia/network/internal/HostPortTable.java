@@ -1,8 +1,8 @@
 package io.osmia.network.internal;
 
+import io.osmia.model.Subnet;
 import io.osmia.network.internal.PortPublication.Port;
 import io.osmia.settings.PortAddresses;
-import io.osmia.wire.Subnet;
 import io.osmia.wire.osmia.TaskHostPorts;
 import io.osmia.wire.osmia.TaskHostPorts.Subnets;
 import io.osmia.wire.swarmkit.PortConfig;

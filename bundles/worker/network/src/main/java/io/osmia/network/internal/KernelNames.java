@@ -1,6 +1,6 @@
 package io.osmia.network.internal;
 
-import io.osmia.wire.Subnet;
+import io.osmia.model.Subnet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

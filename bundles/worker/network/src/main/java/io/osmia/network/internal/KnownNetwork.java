@@ -1,6 +1,6 @@
 package io.osmia.network.internal;
 
-import io.osmia.wire.Subnet;
+import io.osmia.model.Subnet;
 import io.osmia.wire.osmia.NetworkEndpoint;
 import io.osmia.wire.osmia.NetworkFact;
 import io.osmia.wire.osmia.NetworkPeer;

@@ -1,6 +1,6 @@
 package io.osmia.network.internal;
 
-import io.osmia.wire.Subnet;
+import io.osmia.model.Subnet;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;

@@ -1,10 +1,10 @@
 package io.osmia.network.internal;
 
+import io.osmia.model.Subnet;
 import io.osmia.network.internal.Flows.Flow;
 import io.osmia.network.internal.PortPublication.Port;
 import io.osmia.network.internal.RuleTable.Element;
 import io.osmia.network.internal.RuleTable.Part;
-import io.osmia.wire.Subnet;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package io.osmia.network.internal;
 
-import io.osmia.wire.Subnet;
+import io.osmia.model.Subnet;
 import io.osmia.wire.osmia.NetworkPeer;
 import io.osmia.wire.osmia.OverlayNetwork;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.osmia.network.internal;
 
+import io.osmia.model.Subnet;
 import io.osmia.settings.PortAddresses;
-import io.osmia.wire.Subnet;
 import io.osmia.wire.osmia.NetworkService;
 import io.osmia.wire.osmia.PublishedPort;
 import java.util.ArrayList;

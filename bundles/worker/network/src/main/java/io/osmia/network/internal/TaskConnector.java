@@ -2,13 +2,13 @@ package io.osmia.network.internal;
 
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.TaskNetwork;
+import io.osmia.model.ContainerTasks;
+import io.osmia.model.PredefinedNetworks;
+import io.osmia.model.Subnet;
 import io.osmia.network.internal.HostPortTable.PortInUseException;
 import io.osmia.network.internal.NetworkLoop.Step;
 import io.osmia.network.internal.TaskNamespace.Link;
 import io.osmia.settings.PortAddresses;
-import io.osmia.wire.ContainerTasks;
-import io.osmia.wire.PredefinedNetworks;
-import io.osmia.wire.Subnet;
 import io.osmia.wire.osmia.ContainerRecord;
 import io.osmia.wire.osmia.NetworkEndpoint;
 import io.osmia.wire.swarmkit.ContainerSpec.DNSConfig;

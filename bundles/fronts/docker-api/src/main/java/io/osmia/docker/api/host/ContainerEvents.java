@@ -17,7 +17,7 @@ import io.osmia.client.engine.NodeEngines;
 import io.osmia.docker.api.Filters;
 import io.osmia.docker.api.Request;
 import io.osmia.listener.http.HttpException;
-import io.osmia.wire.ContainerTasks;
+import io.osmia.model.ContainerTasks;
 import io.osmia.wire.Times;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.osmia.EngineRequest;

@@ -3,7 +3,7 @@ package io.osmia.docker.api.host;
 import com.google.gson.stream.JsonWriter;
 import com.google.protobuf.Timestamp;
 import io.osmia.docker.api.Response;
-import io.osmia.wire.ContainerTasks;
+import io.osmia.model.ContainerTasks;
 import io.osmia.wire.osmia.Container;
 import io.osmia.wire.osmia.ContainerPort;
 import io.osmia.wire.osmia.EngineContainer;

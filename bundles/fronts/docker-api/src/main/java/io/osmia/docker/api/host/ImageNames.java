@@ -2,7 +2,7 @@ package io.osmia.docker.api.host;
 
 import com.google.gson.JsonElement;
 import io.osmia.docker.api.GoPatterns;
-import io.osmia.wire.ImageReference;
+import io.osmia.model.ImageReference;
 import io.osmia.wire.engine.GoJson;
 import java.util.List;
 import java.util.Set;

@@ -6,7 +6,7 @@ import io.osmia.client.engine.NodeEngines;
 import io.osmia.docker.api.Request;
 import io.osmia.docker.api.Routes;
 import io.osmia.listener.http.HttpException;
-import io.osmia.wire.ContainerTasks;
+import io.osmia.model.ContainerTasks;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.osmia.Container;
 import io.osmia.wire.osmia.EngineOutcome;

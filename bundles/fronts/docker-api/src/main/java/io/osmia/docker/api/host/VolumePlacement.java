@@ -8,7 +8,7 @@ import io.osmia.docker.api.Request;
 import io.osmia.docker.api.host.LocalVolumes.Copy;
 import io.osmia.docker.api.host.LocalVolumes.Listing;
 import io.osmia.listener.http.HttpException;
-import io.osmia.wire.ContainerTasks;
+import io.osmia.model.ContainerTasks;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.osmia.CreateContainerRequest;
 import io.osmia.wire.osmia.CreateContainerResponse;

@@ -1,8 +1,8 @@
 package io.osmia.shell.internal.cluster;
 
 import com.google.protobuf.ByteString;
+import io.osmia.model.GoDuration;
 import io.osmia.text.FileErrors;
-import io.osmia.wire.GoDuration;
 import io.osmia.wire.swarmkit.CAConfig;
 import java.io.IOException;
 import java.nio.file.Files;

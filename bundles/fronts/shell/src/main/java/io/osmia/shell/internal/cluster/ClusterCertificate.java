@@ -2,13 +2,13 @@ package io.osmia.shell.internal.cluster;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Timestamp;
+import io.osmia.model.GoDuration;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.OutputOptions;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.text.TextTable;
 import io.osmia.shell.internal.text.Words;
-import io.osmia.wire.GoDuration;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.IssueClientCertificateRequest;
 import io.osmia.wire.osmia.IssueClientCertificateResponse;

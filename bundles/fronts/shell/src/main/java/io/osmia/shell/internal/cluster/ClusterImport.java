@@ -1,12 +1,12 @@
 package io.osmia.shell.internal.cluster;
 
+import io.osmia.model.UnlockKey;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.OutputOptions;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.text.FileErrors;
 import io.osmia.text.TextFile;
-import io.osmia.wire.UnlockKey;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

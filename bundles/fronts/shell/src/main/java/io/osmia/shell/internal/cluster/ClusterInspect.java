@@ -1,10 +1,10 @@
 package io.osmia.shell.internal.cluster;
 
+import io.osmia.model.GoDuration;
 import io.osmia.shell.internal.command.InspectCommand;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.shell.internal.text.Summary;
-import io.osmia.wire.GoDuration;
 import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.ClusterSpec;

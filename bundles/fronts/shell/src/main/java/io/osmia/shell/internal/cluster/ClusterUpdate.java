@@ -1,12 +1,12 @@
 package io.osmia.shell.internal.cluster;
 
+import io.osmia.model.GoDuration;
 import io.osmia.shell.internal.command.ChangeOutput;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.LabelFlags;
 import io.osmia.shell.internal.command.LogDriverFlags;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
-import io.osmia.wire.GoDuration;
 import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.swarmkit.ClusterSpec;
 import io.osmia.wire.swarmkit.KeyRotation;

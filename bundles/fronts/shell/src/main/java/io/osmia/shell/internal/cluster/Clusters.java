@@ -1,9 +1,9 @@
 package io.osmia.shell.internal.cluster;
 
 import io.osmia.client.OptimisticUpdate;
+import io.osmia.model.UnlockKey;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
-import io.osmia.wire.UnlockKey;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.ClusterSpec;
 import io.osmia.wire.swarmkit.GetUnlockKeyRequest;

@@ -1,6 +1,7 @@
 package io.osmia.shell.internal.cluster;
 
 import io.osmia.client.NodeName;
+import io.osmia.model.TaskFacts;
 import io.osmia.shell.internal.command.Entry;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
@@ -8,7 +9,6 @@ import io.osmia.shell.internal.service.ServiceTroubles;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.shell.internal.text.Words;
 import io.osmia.text.VisibleText;
-import io.osmia.wire.TaskFacts;
 import io.osmia.wire.swarmkit.ListNodesRequest;
 import io.osmia.wire.swarmkit.ListServicesRequest;
 import io.osmia.wire.swarmkit.ListTasksRequest;

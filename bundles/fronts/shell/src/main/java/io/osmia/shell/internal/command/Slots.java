@@ -1,7 +1,7 @@
 package io.osmia.shell.internal.command;
 
 import io.grpc.StatusRuntimeException;
-import io.osmia.wire.TaskFacts;
+import io.osmia.model.TaskFacts;
 import io.osmia.wire.swarmkit.GetServiceRequest;
 import io.osmia.wire.swarmkit.Task;
 import java.util.HashMap;

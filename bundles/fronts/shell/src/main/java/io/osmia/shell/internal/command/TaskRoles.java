@@ -1,9 +1,9 @@
 package io.osmia.shell.internal.command;
 
+import io.osmia.model.TaskFacts;
+import io.osmia.model.TaskRole;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.StagingLabels;
-import io.osmia.wire.TaskFacts;
-import io.osmia.wire.TaskRole;
 import io.osmia.wire.osmia.StagedUpdate;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.Service;

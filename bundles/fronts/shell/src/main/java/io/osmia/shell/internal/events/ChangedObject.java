@@ -2,9 +2,9 @@ package io.osmia.shell.internal.events;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.osmia.client.NodeName;
+import io.osmia.model.TaskFacts;
 import io.osmia.settings.Autoscale;
 import io.osmia.shell.internal.command.Slots;
-import io.osmia.wire.TaskFacts;
 import io.osmia.wire.osmia.ScaleChange;
 import io.osmia.wire.osmia.ScaleHistory;
 import io.osmia.wire.swarmkit.Annotations;

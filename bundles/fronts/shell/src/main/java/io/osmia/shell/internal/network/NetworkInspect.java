@@ -1,5 +1,6 @@
 package io.osmia.shell.internal.network;
 
+import io.osmia.model.TaskFacts;
 import io.osmia.shell.internal.command.NetworkTexts;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.OutputOptions;
@@ -8,7 +9,6 @@ import io.osmia.shell.internal.command.TaskTable;
 import io.osmia.shell.internal.text.Age;
 import io.osmia.shell.internal.text.Summary;
 import io.osmia.shell.internal.text.TextTable;
-import io.osmia.wire.TaskFacts;
 import io.osmia.wire.swarmkit.IPAMConfig;
 import io.osmia.wire.swarmkit.ListServicesRequest;
 import io.osmia.wire.swarmkit.ListTasksRequest;

@@ -1,11 +1,11 @@
 package io.osmia.shell.internal.node;
 
 import io.osmia.client.NodeName;
+import io.osmia.model.GoDuration;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.service.WaitOptions;
 import io.osmia.text.VisibleText;
-import io.osmia.wire.GoDuration;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.ListTasksRequest;
 import io.osmia.wire.swarmkit.Node;

@@ -1,12 +1,12 @@
 package io.osmia.shell.internal.node;
 
 import io.osmia.client.NodeName;
+import io.osmia.model.FeatureLevel;
 import io.osmia.shell.internal.command.ListCommand;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.OptionalQueries;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.shell.internal.text.TextTable;
-import io.osmia.wire.FeatureLevel;
 import io.osmia.wire.swarmkit.ListNodesRequest;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeRole;

@@ -1,11 +1,11 @@
 package io.osmia.shell.internal.node;
 
+import io.osmia.model.TaskFacts;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.ListCommand;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.OptionalQueries;
 import io.osmia.shell.internal.command.TaskTable;
-import io.osmia.wire.TaskFacts;
 import io.osmia.wire.swarmkit.ListTasksRequest;
 import io.osmia.wire.swarmkit.Task;
 import java.util.ArrayList;

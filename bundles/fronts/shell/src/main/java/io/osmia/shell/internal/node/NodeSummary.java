@@ -1,10 +1,10 @@
 package io.osmia.shell.internal.node;
 
 import io.osmia.client.text.Amount;
+import io.osmia.model.GenericResources;
 import io.osmia.shell.internal.text.Age;
 import io.osmia.shell.internal.text.Summary;
 import io.osmia.text.VisibleText;
-import io.osmia.wire.GenericResources;
 import io.osmia.wire.osmia.NodeEvidence;
 import io.osmia.wire.swarmkit.ManagerStatus;
 import io.osmia.wire.swarmkit.Node;

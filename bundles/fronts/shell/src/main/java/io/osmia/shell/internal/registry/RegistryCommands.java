@@ -1,8 +1,8 @@
 package io.osmia.shell.internal.registry;
 
+import io.osmia.model.ImageReference;
 import io.osmia.shell.internal.command.Entry;
 import io.osmia.shell.internal.command.Failure;
-import io.osmia.wire.ImageReference;
 import java.util.List;
 
 /** {@code osmia registry}. */

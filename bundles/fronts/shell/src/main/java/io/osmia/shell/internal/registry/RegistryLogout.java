@@ -1,11 +1,11 @@
 package io.osmia.shell.internal.registry;
 
+import io.osmia.model.ImageReference;
+import io.osmia.model.RegistryAuth;
 import io.osmia.shell.internal.command.ChangeOutput;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
-import io.osmia.wire.ImageReference;
-import io.osmia.wire.RegistryAuth;
 import io.osmia.wire.swarmkit.ListSecretsRequest;
 import io.osmia.wire.swarmkit.RemoveSecretRequest;
 import io.osmia.wire.swarmkit.Secret;

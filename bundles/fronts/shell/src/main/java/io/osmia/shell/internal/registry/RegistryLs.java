@@ -1,10 +1,10 @@
 package io.osmia.shell.internal.registry;
 
+import io.osmia.model.RegistryAuth;
 import io.osmia.shell.internal.command.ListCommand;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.text.Age;
 import io.osmia.shell.internal.text.TextTable;
-import io.osmia.wire.RegistryAuth;
 import io.osmia.wire.swarmkit.ListSecretsRequest;
 import io.osmia.wire.swarmkit.Secret;
 import java.util.Comparator;

@@ -1,13 +1,13 @@
 package io.osmia.shell.internal.run;
 
 import io.grpc.Context;
+import io.osmia.model.ExecutorNeed;
 import io.osmia.shell.internal.attach.RawTerminal;
 import io.osmia.shell.internal.attach.UserInput;
 import io.osmia.shell.internal.command.Entry;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.ShutdownHook;
-import io.osmia.wire.ExecutorNeed;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.TaskSpec;
 import java.util.concurrent.Callable;

@@ -2,8 +2,8 @@ package io.osmia.shell.internal.service;
 
 import com.google.protobuf.Duration;
 import io.osmia.client.text.Numbers;
+import io.osmia.model.GoDuration;
 import io.osmia.shell.internal.command.Heading;
-import io.osmia.wire.GoDuration;
 import io.osmia.wire.swarmkit.HealthConfig;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.function.Consumer;

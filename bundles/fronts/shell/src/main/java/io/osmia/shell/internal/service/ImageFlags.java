@@ -2,13 +2,13 @@ package io.osmia.shell.internal.service;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.osmia.model.ImageReference;
+import io.osmia.model.RegistryAuth;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.Heading;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.Warning;
 import io.osmia.shell.internal.registry.StoredCredentials;
-import io.osmia.wire.ImageReference;
-import io.osmia.wire.RegistryAuth;
 import io.osmia.wire.osmia.ResolveImageRequest;
 import io.osmia.wire.osmia.ResolveImageResponse;
 import io.osmia.wire.swarmkit.ContainerSpec;

@@ -1,8 +1,8 @@
 package io.osmia.shell.internal.service;
 
 import io.osmia.client.text.Numbers;
+import io.osmia.model.GoDuration;
 import io.osmia.shell.internal.command.Heading;
-import io.osmia.wire.GoDuration;
 import io.osmia.wire.swarmkit.RestartPolicy;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import org.jspecify.annotations.Nullable;

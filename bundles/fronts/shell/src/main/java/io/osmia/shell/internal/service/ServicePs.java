@@ -1,12 +1,12 @@
 package io.osmia.shell.internal.service;
 
+import io.osmia.model.TaskFacts;
 import io.osmia.shell.internal.command.ListCommand;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.Slots;
 import io.osmia.shell.internal.command.TaskTable;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.shell.internal.text.Words;
-import io.osmia.wire.TaskFacts;
 import io.osmia.wire.swarmkit.Task;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

@@ -1,11 +1,11 @@
 package io.osmia.shell.internal.service;
 
+import io.osmia.model.Rebalance;
 import io.osmia.shell.internal.command.ChangeOutput;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.plan.PlanOptions;
-import io.osmia.wire.Rebalance;
 import io.osmia.wire.osmia.PlanChange;
 import io.osmia.wire.osmia.RebalanceRequest;
 import io.osmia.wire.osmia.ServiceMoves;

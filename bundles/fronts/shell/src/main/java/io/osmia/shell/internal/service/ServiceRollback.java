@@ -1,13 +1,13 @@
 package io.osmia.shell.internal.service;
 
 import io.osmia.client.OptimisticUpdate;
+import io.osmia.model.ImageReference;
 import io.osmia.shell.internal.command.ChangeOutput;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.plan.Changes;
 import io.osmia.shell.internal.plan.PlanOptions;
-import io.osmia.wire.ImageReference;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;

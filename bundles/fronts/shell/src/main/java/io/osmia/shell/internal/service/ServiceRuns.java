@@ -1,5 +1,6 @@
 package io.osmia.shell.internal.service;
 
+import io.osmia.model.GoDuration;
 import io.osmia.settings.Schedule;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.shell.internal.command.Failure;
@@ -8,7 +9,6 @@ import io.osmia.shell.internal.command.OutputOptions;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.text.Age;
 import io.osmia.shell.internal.text.TextTable;
-import io.osmia.wire.GoDuration;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.JobRun;
 import io.osmia.wire.osmia.JobRuns;

@@ -2,10 +2,10 @@ package io.osmia.shell.internal.service;
 
 import io.osmia.client.text.Amount;
 import io.osmia.client.text.PortText;
+import io.osmia.model.GenericResources;
 import io.osmia.shell.internal.command.NetworkTexts;
 import io.osmia.shell.internal.text.Age;
 import io.osmia.shell.internal.text.Summary;
-import io.osmia.wire.GenericResources;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.Driver;
 import io.osmia.wire.swarmkit.EndpointSpec.ResolutionMode;

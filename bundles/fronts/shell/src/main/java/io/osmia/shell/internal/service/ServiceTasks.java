@@ -1,7 +1,7 @@
 package io.osmia.shell.internal.service;
 
+import io.osmia.model.TaskFacts;
 import io.osmia.shell.internal.command.NodeConnection;
-import io.osmia.wire.TaskFacts;
 import io.osmia.wire.swarmkit.ListTasksRequest;
 import io.osmia.wire.swarmkit.Task;
 import java.util.List;

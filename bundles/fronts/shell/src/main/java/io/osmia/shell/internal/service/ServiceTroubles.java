@@ -1,9 +1,9 @@
 package io.osmia.shell.internal.service;
 
+import io.osmia.model.TaskFacts;
 import io.osmia.settings.ConvergenceRules;
 import io.osmia.settings.WaitingTasks;
 import io.osmia.shell.internal.command.TaskTexts;
-import io.osmia.wire.TaskFacts;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;

@@ -2,7 +2,7 @@ package io.osmia.shell.internal.service;
 
 import io.osmia.client.text.Amount;
 import io.osmia.client.text.Numbers;
-import io.osmia.wire.GoDuration;
+import io.osmia.model.GoDuration;
 import io.osmia.wire.swarmkit.UpdateConfig;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

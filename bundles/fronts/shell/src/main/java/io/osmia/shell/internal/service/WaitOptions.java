@@ -1,9 +1,9 @@
 package io.osmia.shell.internal.service;
 
 import io.osmia.client.ConvergenceWait;
+import io.osmia.model.GoDuration;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
-import io.osmia.wire.GoDuration;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.Service;
 import java.io.PrintStream;

@@ -2,6 +2,7 @@ package io.osmia.shell.internal.stack;
 
 import io.grpc.StatusRuntimeException;
 import io.osmia.client.ConvergenceWait;
+import io.osmia.model.ImageReference;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
@@ -17,7 +18,6 @@ import io.osmia.stack.Stack;
 import io.osmia.stack.StackException;
 import io.osmia.stack.Stacks;
 import io.osmia.text.VisibleText;
-import io.osmia.wire.ImageReference;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.io.OutputStream;

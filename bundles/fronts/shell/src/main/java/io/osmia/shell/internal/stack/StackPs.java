@@ -1,10 +1,10 @@
 package io.osmia.shell.internal.stack;
 
+import io.osmia.model.TaskFacts;
 import io.osmia.shell.internal.command.ListCommand;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.TaskTable;
 import io.osmia.stack.Stacks;
-import io.osmia.wire.TaskFacts;
 import io.osmia.wire.swarmkit.Task;
 import java.util.Comparator;
 import java.util.List;

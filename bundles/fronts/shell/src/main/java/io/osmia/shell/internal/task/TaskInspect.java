@@ -1,5 +1,6 @@
 package io.osmia.shell.internal.task;
 
+import io.osmia.model.TaskFacts;
 import io.osmia.shell.internal.command.InspectCommand;
 import io.osmia.shell.internal.command.NetworkTexts;
 import io.osmia.shell.internal.command.NodeConnection;
@@ -8,7 +9,6 @@ import io.osmia.shell.internal.command.Slots;
 import io.osmia.shell.internal.command.TaskTable;
 import io.osmia.shell.internal.command.TaskTexts;
 import io.osmia.shell.internal.text.Summary;
-import io.osmia.wire.TaskFacts;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.ListTasksRequest;
 import io.osmia.wire.swarmkit.PortConfig;

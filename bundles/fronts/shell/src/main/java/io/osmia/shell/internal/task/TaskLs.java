@@ -1,9 +1,9 @@
 package io.osmia.shell.internal.task;
 
+import io.osmia.model.TaskFacts;
 import io.osmia.shell.internal.command.ListCommand;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.TaskTable;
-import io.osmia.wire.TaskFacts;
 import io.osmia.wire.swarmkit.ListTasksRequest;
 import io.osmia.wire.swarmkit.Task;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.osmia.stack.internal.deploy;
 
 import io.osmia.client.OsmiaClient;
 import io.osmia.client.trial.Trial;
+import io.osmia.model.PredefinedNetworks;
 import io.osmia.settings.Autoscale;
 import io.osmia.settings.DockerSocket;
 import io.osmia.settings.Schedule;
@@ -14,7 +15,6 @@ import io.osmia.stack.internal.spec.NormalForm;
 import io.osmia.stack.internal.spec.StackSpecs;
 import io.osmia.stack.internal.spec.StackSpecs.Declared;
 import io.osmia.stack.internal.yaml.Findings;
-import io.osmia.wire.PredefinedNetworks;
 import io.osmia.wire.osmia.TrialRequest;
 import io.osmia.wire.osmia.TrialResponse;
 import io.osmia.wire.swarmkit.ConfigReference;

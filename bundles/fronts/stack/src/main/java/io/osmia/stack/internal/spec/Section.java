@@ -1,8 +1,8 @@
 package io.osmia.stack.internal.spec;
 
 import com.google.protobuf.Duration;
+import io.osmia.model.GoDuration;
 import io.osmia.stack.internal.yaml.Value;
-import io.osmia.wire.GoDuration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.osmia.stack.internal.spec;
 
+import io.osmia.model.ImageReference;
 import io.osmia.settings.ServiceSettings;
-import io.osmia.wire.ImageReference;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.Driver;
 import io.osmia.wire.swarmkit.GenericResource;

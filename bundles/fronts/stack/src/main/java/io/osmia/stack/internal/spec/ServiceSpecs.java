@@ -1,15 +1,15 @@
 package io.osmia.stack.internal.spec;
 
 import io.osmia.client.text.Amount;
+import io.osmia.model.ExecutorClaims;
+import io.osmia.model.ImageReference;
+import io.osmia.model.PredefinedNetworks;
 import io.osmia.settings.PortAddresses;
 import io.osmia.settings.PortAddresses.Binding;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.UnknownLabel;
 import io.osmia.stack.internal.yaml.Findings;
 import io.osmia.stack.internal.yaml.Value;
-import io.osmia.wire.ExecutorClaims;
-import io.osmia.wire.ImageReference;
-import io.osmia.wire.PredefinedNetworks;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.EndpointSpec;
 import io.osmia.wire.swarmkit.NetworkAttachmentConfig;

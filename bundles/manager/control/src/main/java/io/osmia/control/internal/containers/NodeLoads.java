@@ -1,11 +1,11 @@
 package io.osmia.control.internal.containers;
 
+import io.osmia.model.ContainerTasks;
+import io.osmia.model.Rejections;
+import io.osmia.model.TaskFacts;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.ContainerTasks;
-import io.osmia.wire.Rejections;
-import io.osmia.wire.TaskFacts;
 import io.osmia.wire.osmia.CountContainersResponse;
 import io.osmia.wire.osmia.EngineContainer;
 import io.osmia.wire.osmia.NodeLoad;

@@ -1,8 +1,8 @@
 package io.osmia.control.internal.containers;
 
+import io.osmia.model.ContainerTasks;
+import io.osmia.model.Rejections;
 import io.osmia.store.Names;
-import io.osmia.wire.ContainerTasks;
-import io.osmia.wire.Rejections;
 import io.osmia.wire.osmia.EngineContainer;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.Task;

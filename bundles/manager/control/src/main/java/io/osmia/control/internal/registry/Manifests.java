@@ -3,7 +3,7 @@ package io.osmia.control.internal.registry;
 import com.google.common.hash.Hashing;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
-import io.osmia.wire.ImageReference;
+import io.osmia.model.ImageReference;
 import io.osmia.wire.osmia.ImagePlatform;
 import io.osmia.wire.osmia.ResolveImageResponse;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.osmia.control.internal.registry;
 
-import io.osmia.wire.ImageReference;
-import io.osmia.wire.RegistryAuth;
+import io.osmia.model.ImageReference;
+import io.osmia.model.RegistryAuth;
 import io.osmia.wire.osmia.ResolveImageResponse;
 import java.net.InetAddress;
 import java.net.URI;

@@ -2,7 +2,7 @@ package io.osmia.control.internal.registry;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.gson.JsonObject;
-import io.osmia.wire.RegistryAuth;
+import io.osmia.model.RegistryAuth;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpRequest;

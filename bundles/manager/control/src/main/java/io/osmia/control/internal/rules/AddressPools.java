@@ -1,8 +1,8 @@
 package io.osmia.control.internal.rules;
 
 import io.osmia.control.Refusal;
+import io.osmia.model.Subnet;
 import io.osmia.wire.NetworkLabels;
-import io.osmia.wire.Subnet;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.ClusterSpec;
 import java.util.List;

@@ -2,10 +2,10 @@ package io.osmia.control.internal.rules;
 
 import com.google.protobuf.Duration;
 import io.osmia.control.Refusal;
+import io.osmia.model.ImageReference;
 import io.osmia.templates.ContainerTemplates;
 import io.osmia.templates.TaskData;
 import io.osmia.templates.TemplateException;
-import io.osmia.wire.ImageReference;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.HealthConfig;

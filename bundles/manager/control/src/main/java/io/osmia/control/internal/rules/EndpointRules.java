@@ -1,11 +1,11 @@
 package io.osmia.control.internal.rules;
 
 import io.osmia.control.Refusal;
+import io.osmia.model.ExecutorNeed;
+import io.osmia.model.PortNumber;
+import io.osmia.model.PredefinedNetworks;
 import io.osmia.settings.PortAddresses;
 import io.osmia.store.NetworkUse;
-import io.osmia.wire.ExecutorNeed;
-import io.osmia.wire.PortNumber;
-import io.osmia.wire.PredefinedNetworks;
 import io.osmia.wire.swarmkit.ContainerSpec.DNSConfig;
 import io.osmia.wire.swarmkit.EndpointSpec;
 import io.osmia.wire.swarmkit.NetworkAttachmentConfig;

@@ -1,9 +1,9 @@
 package io.osmia.control.internal.rules;
 
 import io.osmia.control.Refusal;
+import io.osmia.model.PredefinedNetworks;
+import io.osmia.model.Subnet;
 import io.osmia.store.NetworkUse;
-import io.osmia.wire.PredefinedNetworks;
-import io.osmia.wire.Subnet;
 import io.osmia.wire.swarmkit.Driver;
 import io.osmia.wire.swarmkit.IPAMConfig;
 import io.osmia.wire.swarmkit.IPAMOptions;

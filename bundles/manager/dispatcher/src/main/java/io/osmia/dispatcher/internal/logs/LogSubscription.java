@@ -2,10 +2,10 @@ package io.osmia.dispatcher.internal.logs;
 
 import com.google.protobuf.Timestamp;
 import io.grpc.Status;
+import io.osmia.model.MissingOutput;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.MissingOutput;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.LogMessage;
 import io.osmia.wire.swarmkit.LogSelector;

@@ -1,5 +1,6 @@
 package io.osmia.orchestrator.internal.enforcer;
 
+import io.osmia.model.ContainerTasks;
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.orchestrator.internal.task.PlacementCheck;
 import io.osmia.orchestrator.internal.task.TaskEdits;
@@ -13,7 +14,6 @@ import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
 import io.osmia.store.loop.Reconciler;
 import io.osmia.store.loop.Result;
-import io.osmia.wire.ContainerTasks;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeSpec;
 import io.osmia.wire.swarmkit.Placement;

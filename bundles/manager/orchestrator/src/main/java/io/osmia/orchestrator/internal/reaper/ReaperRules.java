@@ -1,5 +1,6 @@
 package io.osmia.orchestrator.internal.reaper;
 
+import io.osmia.model.ContainerTasks;
 import io.osmia.orchestrator.internal.task.Jobs;
 import io.osmia.orchestrator.internal.task.SlotKey;
 import io.osmia.orchestrator.internal.task.SlotTasks;
@@ -10,7 +11,6 @@ import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
-import io.osmia.wire.ContainerTasks;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;

@@ -1,5 +1,6 @@
 package io.osmia.orchestrator.internal.service;
 
+import io.osmia.model.Rejections;
 import io.osmia.orchestrator.JobIteration;
 import io.osmia.orchestrator.internal.task.Jobs;
 import io.osmia.orchestrator.internal.task.PlacementCheck;
@@ -18,7 +19,6 @@ import io.osmia.store.Tx;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
 import io.osmia.store.loop.Result;
-import io.osmia.wire.Rejections;
 import io.osmia.wire.osmia.JobRun;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Resource;

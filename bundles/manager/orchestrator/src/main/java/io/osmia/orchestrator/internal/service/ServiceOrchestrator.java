@@ -1,5 +1,6 @@
 package io.osmia.orchestrator.internal.service;
 
+import io.osmia.model.Rebalance;
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.orchestrator.SpecHistory;
 import io.osmia.orchestrator.internal.start.LostNodes;
@@ -30,7 +31,6 @@ import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
 import io.osmia.store.loop.Reconciler;
 import io.osmia.store.loop.Result;
-import io.osmia.wire.Rebalance;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;

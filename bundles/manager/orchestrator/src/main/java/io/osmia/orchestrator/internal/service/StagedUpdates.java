@@ -2,6 +2,7 @@ package io.osmia.orchestrator.internal.service;
 
 import static io.osmia.store.ServiceRecords.STAGED_UPDATE;
 import com.google.protobuf.Timestamp;
+import io.osmia.model.TaskRole;
 import io.osmia.orchestrator.Staging;
 import io.osmia.orchestrator.internal.task.DeadlineQueue;
 import io.osmia.orchestrator.internal.task.Slot;
@@ -21,7 +22,6 @@ import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
-import io.osmia.wire.TaskRole;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.StagedUpdate;
 import io.osmia.wire.osmia.StagedUpdate.Phase;

@@ -1,5 +1,6 @@
 package io.osmia.orchestrator.internal.start;
 
+import io.osmia.model.Rejections;
 import io.osmia.orchestrator.internal.task.DeadlineQueue;
 import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.settings.NodeLossPolicy;
@@ -7,7 +8,6 @@ import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.Rejections;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Service;

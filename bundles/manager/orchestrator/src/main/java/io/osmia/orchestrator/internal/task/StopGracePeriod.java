@@ -1,6 +1,6 @@
 package io.osmia.orchestrator.internal.task;
 
-import io.osmia.wire.ServiceDefaults;
+import io.osmia.model.ServiceDefaults;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.Task;
 import java.time.Duration;

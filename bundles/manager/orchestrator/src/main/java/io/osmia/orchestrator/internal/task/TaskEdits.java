@@ -1,10 +1,10 @@
 package io.osmia.orchestrator.internal.task;
 
+import io.osmia.model.Rejections;
 import io.osmia.settings.Dependencies;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.loop.Edit;
-import io.osmia.wire.Rejections;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import java.util.List;

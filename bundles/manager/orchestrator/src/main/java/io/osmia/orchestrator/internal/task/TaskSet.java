@@ -2,10 +2,10 @@ package io.osmia.orchestrator.internal.task;
 
 import static io.osmia.store.ServiceRecords.STAGED_UPDATE;
 import com.google.protobuf.Message;
+import io.osmia.model.TaskRole;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.TaskRole;
 import io.osmia.wire.osmia.StagedUpdate;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;

@@ -1,8 +1,8 @@
 package io.osmia.orchestrator.internal.task;
 
+import io.osmia.model.Rejections;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.Rejections;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeSpec;

@@ -1,5 +1,7 @@
 package io.osmia.orchestrator.internal.update;
 
+import io.osmia.model.Rebalance;
+import io.osmia.model.Rejections;
 import io.osmia.orchestrator.Revision;
 import io.osmia.orchestrator.internal.start.RestartSupervisor;
 import io.osmia.orchestrator.internal.task.Slot;
@@ -12,8 +14,6 @@ import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
-import io.osmia.wire.Rebalance;
-import io.osmia.wire.Rejections;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;

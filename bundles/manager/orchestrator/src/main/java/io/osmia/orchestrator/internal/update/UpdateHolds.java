@@ -1,5 +1,6 @@
 package io.osmia.orchestrator.internal.update;
 
+import io.osmia.model.Rebalance;
 import io.osmia.orchestrator.internal.start.LostNodes;
 import io.osmia.orchestrator.internal.start.StartOrder;
 import io.osmia.orchestrator.internal.task.Slot;
@@ -8,7 +9,6 @@ import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
-import io.osmia.wire.Rebalance;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.UpdateStatus;
 import java.time.Instant;

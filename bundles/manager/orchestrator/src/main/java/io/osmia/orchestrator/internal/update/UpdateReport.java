@@ -1,8 +1,8 @@
 package io.osmia.orchestrator.internal.update;
 
 import com.google.protobuf.Timestamp;
+import io.osmia.model.Rebalance;
 import io.osmia.store.loop.Edit;
-import io.osmia.wire.Rebalance;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.UpdateConfig;
 import io.osmia.wire.swarmkit.UpdateStatus;

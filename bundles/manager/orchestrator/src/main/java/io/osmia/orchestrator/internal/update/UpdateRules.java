@@ -1,9 +1,9 @@
 package io.osmia.orchestrator.internal.update;
 
+import io.osmia.model.HostPorts;
+import io.osmia.model.Rebalance;
+import io.osmia.model.ServiceDefaults;
 import io.osmia.settings.MinRunning;
-import io.osmia.wire.HostPorts;
-import io.osmia.wire.Rebalance;
-import io.osmia.wire.ServiceDefaults;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.UpdateConfig;

@@ -1,6 +1,6 @@
 package io.osmia.scheduler.internal.cluster;
 
-import io.osmia.wire.Rejections;
+import io.osmia.model.Rejections;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.osmia.scheduler.internal.cluster;
 
-import io.osmia.wire.ExecutorClaims;
-import io.osmia.wire.ExecutorNeed;
+import io.osmia.model.ExecutorClaims;
+import io.osmia.model.ExecutorNeed;
 import io.osmia.wire.swarmkit.EngineDescription;
 import io.osmia.wire.swarmkit.Node;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.osmia.scheduler.internal.cluster;
 import io.osmia.api.NodeFacts;
 import io.osmia.api.ResourceAmounts;
 import io.osmia.api.scheduling.NodeTasks;
-import io.osmia.wire.ContainerTasks;
+import io.osmia.model.ContainerTasks;
 import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.swarmkit.GenericResource;
 import io.osmia.wire.swarmkit.Node;

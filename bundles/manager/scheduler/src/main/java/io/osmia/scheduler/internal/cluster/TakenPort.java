@@ -1,6 +1,6 @@
 package io.osmia.scheduler.internal.cluster;
 
-import io.osmia.wire.HostPorts;
+import io.osmia.model.HostPorts;
 import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.Task;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.osmia.scheduler.internal.cluster;
 
 import io.osmia.api.scheduling.NodeTasks;
-import io.osmia.wire.ContainerTasks;
+import io.osmia.model.ContainerTasks;
 import io.osmia.wire.swarmkit.Task;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.osmia.scheduler.internal.filter;
 
+import io.osmia.model.ContainerTasks;
 import io.osmia.scheduler.internal.cluster.NodeState;
 import io.osmia.settings.HostAccessLabels;
-import io.osmia.wire.ContainerTasks;
 import io.osmia.wire.swarmkit.EngineDescription;
 import java.util.List;
 import java.util.Optional;

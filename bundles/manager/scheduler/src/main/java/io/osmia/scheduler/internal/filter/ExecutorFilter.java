@@ -1,8 +1,8 @@
 package io.osmia.scheduler.internal.filter;
 
+import io.osmia.model.ContainerTasks;
+import io.osmia.model.ExecutorNeed;
 import io.osmia.scheduler.internal.cluster.NodeState;
-import io.osmia.wire.ContainerTasks;
-import io.osmia.wire.ExecutorNeed;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskSpec;
 import java.util.ArrayList;

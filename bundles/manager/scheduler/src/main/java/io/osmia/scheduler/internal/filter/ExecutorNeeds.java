@@ -1,6 +1,6 @@
 package io.osmia.scheduler.internal.filter;
 
-import io.osmia.wire.ExecutorNeed;
+import io.osmia.model.ExecutorNeed;
 import io.osmia.wire.swarmkit.TaskSpec;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.osmia.scheduler.internal.filter;
 
+import io.osmia.model.FeatureLevel;
 import io.osmia.scheduler.internal.cluster.NodeState;
 import io.osmia.store.Feature;
-import io.osmia.wire.FeatureLevel;
 import io.osmia.wire.swarmkit.Task;
 import java.util.List;
 import java.util.Optional;

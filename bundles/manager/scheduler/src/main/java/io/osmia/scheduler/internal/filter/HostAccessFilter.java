@@ -1,8 +1,8 @@
 package io.osmia.scheduler.internal.filter;
 
+import io.osmia.model.ExecutorNeed;
 import io.osmia.scheduler.internal.cluster.NodeState;
 import io.osmia.settings.HostAccessLabels;
-import io.osmia.wire.ExecutorNeed;
 import io.osmia.wire.swarmkit.NodeDescription;
 import io.osmia.wire.swarmkit.Task;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.osmia.scheduler.internal.filter;
 
+import io.osmia.model.ContainerTasks;
 import io.osmia.scheduler.internal.cluster.NodeState;
 import io.osmia.scheduler.internal.cluster.TakenPort;
-import io.osmia.wire.ContainerTasks;
 import io.osmia.wire.osmia.ReplacedContainer;
 import io.osmia.wire.swarmkit.Task;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.osmia.scheduler.internal.filter;
 
+import io.osmia.model.ExecutorClaims;
+import io.osmia.model.ExecutorNeed;
+import io.osmia.model.PredefinedNetworks;
 import io.osmia.scheduler.internal.cluster.NodeState;
 import io.osmia.store.NetworkUse;
-import io.osmia.wire.ExecutorClaims;
-import io.osmia.wire.ExecutorNeed;
 import io.osmia.wire.NetworkLabels;
-import io.osmia.wire.PredefinedNetworks;
 import io.osmia.wire.swarmkit.Task;
 import java.util.List;
 import java.util.Optional;

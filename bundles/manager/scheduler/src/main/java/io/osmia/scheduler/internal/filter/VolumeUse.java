@@ -1,9 +1,9 @@
 package io.osmia.scheduler.internal.filter;
 
+import io.osmia.model.Rejections;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.Rejections;
 import io.osmia.wire.swarmkit.Mount;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.VolumeAttachment;

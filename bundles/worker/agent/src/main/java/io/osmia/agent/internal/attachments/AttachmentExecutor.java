@@ -9,7 +9,7 @@ import io.osmia.api.executor.TaskController;
 import io.osmia.api.executor.TaskExit;
 import io.osmia.api.executor.TaskHandle;
 import io.osmia.api.executor.TaskNetwork;
-import io.osmia.wire.ExecutorNeed;
+import io.osmia.model.ExecutorNeed;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

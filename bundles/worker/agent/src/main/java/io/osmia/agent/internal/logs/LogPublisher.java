@@ -9,7 +9,7 @@ import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.TaskHandle;
 import io.osmia.api.executor.TaskOutput.OutputLine;
 import io.osmia.api.executor.TaskOutput.OutputRequest;
-import io.osmia.wire.MissingOutput;
+import io.osmia.model.MissingOutput;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.LogBrokerGrpc.LogBrokerStub;
 import io.osmia.wire.swarmkit.LogContext;

@@ -6,7 +6,7 @@ import com.google.protobuf.Duration;
 import com.google.protobuf.Int64Value;
 import com.google.protobuf.Message;
 import io.osmia.agent.internal.hosting.NodeNetworks;
-import io.osmia.wire.PredefinedNetworks;
+import io.osmia.model.PredefinedNetworks;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.Driver;
 import io.osmia.wire.swarmkit.HealthConfig;

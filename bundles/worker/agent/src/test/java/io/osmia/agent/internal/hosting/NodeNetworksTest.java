@@ -9,7 +9,7 @@ import io.osmia.api.executor.ExecutorTask;
 import io.osmia.api.executor.OwnNamespace;
 import io.osmia.api.executor.TaskController;
 import io.osmia.api.executor.TaskNetwork;
-import io.osmia.wire.PredefinedNetworks;
+import io.osmia.model.PredefinedNetworks;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.Endpoint;
 import io.osmia.wire.swarmkit.NetworkAttachment;

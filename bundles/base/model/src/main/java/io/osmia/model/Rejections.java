@@ -1,0 +1,63 @@
+package io.osmia.model;
+
+import com.google.protobuf.Timestamp;
+import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
+import io.osmia.wire.swarmkit.TaskStatus;
+import java.util.Set;
+
+/**
+ * Tasks that a manager rejects, because their node or a volume no longer suits them. Their node learns that later, and
+ * then stops them. The status has no {@code applied_at} until the node has reported the stop.
+ */
+public final class Rejections {
+
+    public static final String BY_CONSTRAINTS = "task rejected by constraint enforcer";
+    public static final String BY_VOLUMES = "task rejected by volume enforcer";
+
+    private static final Set<String> MESSAGES = Set.of(BY_CONSTRAINTS, BY_VOLUMES);
+
+    private Rejections() {}
+
+    /**
+     * The task with the status REJECTED.
+     *
+     * @param message one of the constants of this class
+     */
+    public static Task reject(Task task, String message, String reason, Timestamp now) {
+        Task.Builder rejected = task.toBuilder();
+        TaskStatus.Builder status = rejected.getStatusBuilder();
+        boolean accepted = status.getStateValue() > TaskState.ASSIGNED_VALUE;
+        status.setState(TaskState.REJECTED)
+                .setMessage(message)
+                .setErr(reason)
+                .setTimestamp(now)
+                .clearAppliedBy()
+                .clearAppliedAt();
+        if (!accepted) {
+            status.setAppliedAt(now); // the node never accepted the task, so no report will come
+        }
+        return rejected.build();
+    }
+
+    /** Whether a manager has rejected the task, and not its node. */
+    public static boolean byManager(Task task) {
+        return task.getStatus().getState() == TaskState.REJECTED
+                && MESSAGES.contains(task.getStatus().getMessage());
+    }
+
+    /** Whether the task is rejected, but its node has not reported its stop yet. */
+    public static boolean mayStillRun(Task task) {
+        return byManager(task) && !task.getStatus().hasAppliedAt();
+    }
+
+    /** Whether the task's node has the task, or is about to get it. */
+    public static boolean isOnNode(Task task) {
+        return task.getStatus().getStateValue() >= TaskState.ASSIGNED_VALUE && !isOver(task);
+    }
+
+    /** Whether the task has ended and its workload has stopped. */
+    public static boolean isOver(Task task) {
+        return task.getStatus().getStateValue() > TaskState.RUNNING_VALUE && !mayStillRun(task);
+    }
+}
