@@ -24,7 +24,7 @@ const says =
   (/** @type {ServiceSummary} */ { updateStatus: status }) =>
     status?.state === 'UPDATING' && message.test(status.message);
 export const awaitsPromotion = says(/^waiting for promotion/);
-export const isOnTrial = says(/^(waiting for promotion|starting the (canaries|new set))/);
+export const isUnpromoted = says(/^(waiting for promotion|starting the (canaries|new set))/);
 export const isRebalancing = says(/^rebalance/);
 
 /** @param {ServiceSummary} service @returns {Condition} */

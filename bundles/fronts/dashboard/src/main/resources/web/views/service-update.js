@@ -4,7 +4,7 @@ import { count, number, words } from '../ui/format.js';
 import { Meter } from '../ui/meter.js';
 import { active } from '../ui/overview.js';
 import { Section } from '../ui/page.js';
-import { isOnTrial, isRebalancing, isUpdating } from '../ui/service-state.js';
+import { isUnpromoted, isRebalancing, isUpdating } from '../ui/service-state.js';
 import { Notice } from '../ui/state.js';
 import { Text, Time } from '../ui/text.js';
 
@@ -35,10 +35,10 @@ export function Update({ service, spec }) {
   }
   if (!status || !isUpdating(service)) return null;
   const rollback = status.state.startsWith('ROLLBACK');
-  const trial = isOnTrial(service);
+  const unpromoted = isUnpromoted(service);
   const fresh = (/** @type {keyof typeof tasks} */ state) => tasks[state] - (outdated?.[state] ?? 0);
   const [done, failed, starting] = [fresh('running'), fresh('failed'), fresh('starting') + fresh('waiting')];
-  const former = trial && outdated ? active(outdated) : Math.max(0, desired - done - failed - starting);
+  const former = unpromoted && outdated ? active(outdated) : Math.max(0, desired - done - failed - starting);
   /** @type {Part[]} */
   const parts = [
     { shape: 'running', tone: 'good', text: 'up to date', size: done },
@@ -52,7 +52,7 @@ export function Update({ service, spec }) {
   const last = Math.ceil(total / size);
   const current = Math.min(last, Math.floor(done / size) + 1);
   const waves = () =>
-    trial
+    unpromoted
       ? [
           { name: 'new', cells: cells.slice(0, total - former), current: true },
           { name: 'old', cells: cells.slice(total - former) },
@@ -62,7 +62,7 @@ export function Update({ service, spec }) {
           cells: cells.slice(n * size, (n + 1) * size),
           current: n + 1 === current,
         }));
-  const title = trial
+  const title = unpromoted
     ? 'Update: new tasks beside the old ones'
     : isRebalancing(service)
       ? 'Rebalance'

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Sub-messages that the peers always emit, even when they are empty (rule 1.1.8). Thread-safe. */
 public final class NonNullable {
 
-    private static final Map<Descriptor, List<Step>> PLANS = new ConcurrentHashMap<>();
+    private static final Map<Descriptor, List<Step>> STEPS = new ConcurrentHashMap<>();
 
     private NonNullable() {}
 
@@ -30,7 +30,7 @@ public final class NonNullable {
     @SuppressWarnings("unchecked") // the builder of a message builds messages of its class
     public static <M extends Message> M fill(M message) {
         Message.Builder builder = null;
-        for (Step step : plan(message)) {
+        for (Step step : steps(message)) {
             Object filled = step.field().isRepeated() ? filledElements(message, step) : filledField(message, step);
             if (filled != null) {
                 builder = builder == null ? message.toBuilder() : builder;
@@ -63,31 +63,31 @@ public final class NonNullable {
         return changed ? elements : null;
     }
 
-    private static List<Step> plan(Message message) {
+    private static List<Step> steps(Message message) {
         Descriptor type = message.getDescriptorForType();
-        List<Step> known = PLANS.get(type);
+        List<Step> known = STEPS.get(type);
         if (known != null) {
             return known;
         }
-        List<Step> plan = newPlan(message);
-        PLANS.putIfAbsent(type, plan);
-        return plan;
+        List<Step> steps = findSteps(message);
+        STEPS.putIfAbsent(type, steps);
+        return steps;
     }
 
-    private static List<Step> newPlan(Message message) {
-        List<Step> plan = new ArrayList<>();
+    private static List<Step> findSteps(Message message) {
+        List<Step> steps = new ArrayList<>();
         for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
             if (field.getJavaType() != FieldDescriptor.JavaType.MESSAGE) {
                 continue;
             }
             if (isNonNullable(field)) {
                 Message.Builder empty = message.newBuilderForType().newBuilderForField(field);
-                plan.add(new Step(field, fill(empty.build())));
+                steps.add(new Step(field, fill(empty.build())));
             } else if (leadsToNonNullable(field.getMessageType(), new HashSet<>())) {
-                plan.add(new Step(field, null));
+                steps.add(new Step(field, null));
             }
         }
-        return List.copyOf(plan);
+        return List.copyOf(steps);
     }
 
     private static boolean leadsToNonNullable(Descriptor type, Set<Descriptor> seen) {

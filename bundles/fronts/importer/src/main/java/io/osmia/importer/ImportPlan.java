@@ -3,11 +3,11 @@ package io.osmia.importer;
 import com.google.protobuf.Message;
 import io.grpc.Channel;
 import io.osmia.client.trial.Trial;
-import io.osmia.importer.internal.Change;
 import io.osmia.importer.internal.Coexistence;
 import io.osmia.importer.internal.Destination;
+import io.osmia.importer.internal.ImportDiff;
+import io.osmia.importer.internal.ImportStep;
 import io.osmia.importer.internal.NodeLabels;
-import io.osmia.importer.internal.Planner;
 import io.osmia.importer.internal.StackSelection;
 import io.osmia.wire.swarmkit.StoreSnapshot;
 import java.util.ArrayList;
@@ -24,11 +24,11 @@ public final class ImportPlan {
 
     private final Destination cluster;
     private final List<Finding> findings = new ArrayList<>();
-    private final List<Change> changes = new ArrayList<>();
+    private final List<ImportStep> changes = new ArrayList<>();
     private final Map<String, String> ids;
     private int applied;
 
-    private ImportPlan(Destination cluster, NodeLabels nodes, Planner objects, List<Finding> warnings) {
+    private ImportPlan(Destination cluster, NodeLabels nodes, ImportDiff objects, List<Finding> warnings) {
         this.cluster = cluster;
         this.ids = new HashMap<>(objects.existingIds());
         findings.addAll(nodes.findings());
@@ -53,7 +53,7 @@ public final class ImportPlan {
         try (Trial trial = new Trial(channel)) {
             return new ImportPlan(cluster,
                     new NodeLabels(swarm.objects().getNodesList(), existing.getNodesList()),
-                    new Planner(moved, existing, trial, stopped),
+                    new ImportDiff(moved, existing, trial, stopped),
                     new Coexistence(swarm.objects(), moved, existing).findings());
         }
     }
@@ -76,7 +76,7 @@ public final class ImportPlan {
     /** Makes the changes one by one. After a failure, a new plan has the remaining ones. */
     public void apply() {
         while (applied < changes.size()) {
-            Change change = changes.get(applied);
+            ImportStep change = changes.get(applied);
             Message request = change.request().apply(ids);
             ids.put(change.swarmId(), cluster.write(request));
             applied++;

@@ -2,7 +2,7 @@ package io.osmia.stack;
 
 import io.osmia.client.OsmiaClient;
 import io.osmia.stack.internal.compose.ComposeFiles;
-import io.osmia.stack.internal.deploy.Planner;
+import io.osmia.stack.internal.deploy.StackDiff;
 import io.osmia.stack.internal.spec.Namespace;
 import io.osmia.stack.internal.spec.StackSpecs;
 import io.osmia.stack.internal.yaml.Findings;
@@ -49,7 +49,7 @@ public final class Stack {
      *
      * @throws StackException if an external object is missing, or a change would be refused
      */
-    public Plan plan(OsmiaClient client, DeployOptions options, Consumer<String> warnings) {
-        return new Planner(client.linearizable(), specs, options, new Findings(warnings)).plan();
+    public StackChanges changes(OsmiaClient client, DeployOptions options, Consumer<String> warnings) {
+        return new StackDiff(client.linearizable(), specs, options, new Findings(warnings)).changes();
     }
 }

@@ -2,7 +2,7 @@ package io.osmia.stack;
 
 import io.osmia.client.OsmiaClient;
 import io.osmia.stack.internal.deploy.PayloadKind;
-import io.osmia.stack.internal.deploy.Planner;
+import io.osmia.stack.internal.deploy.StackDiff;
 import io.osmia.stack.internal.spec.Exporter;
 import io.osmia.stack.internal.spec.Namespace;
 import io.osmia.stack.internal.spec.NormalForm;
@@ -64,20 +64,21 @@ public final class Stacks {
     }
 
     /** Removes services, secrets, configs and networks. Volumes stay. */
-    public Plan removal(String stack) {
+    public StackChanges removal(String stack) {
         Namespace namespace = new Namespace(stack);
-        List<Change> changes = new ArrayList<>(services(stack).stream().map(Planner::removal).toList());
+        List<StackChange> changes = new ArrayList<>(services(stack).stream().map(StackDiff::removal).toList());
         for (PayloadKind kind : PayloadKind.values()) {
             kind.list(client, "", namespace.filter()).stream().map(kind::removal)
-                    .sorted(Comparator.comparing(Change::name)).forEach(changes::add);
+                    .sorted(Comparator.comparing(StackChange::name)).forEach(changes::add);
         }
         client.networks().list().stream()
                 .filter(network -> namespace.owns(network.getSpec().getAnnotations()))
-                .map(network -> new Change(network.getSpec().getAnnotations().getName(), "", TrialRequest.newBuilder()
-                        .setRemoveNetwork(RemoveNetworkRequest.newBuilder().setNetworkId(network.getId()))))
-                .sorted(Comparator.comparing(Change::name))
+                .map(network -> new StackChange(network.getSpec().getAnnotations().getName(), "",
+                        TrialRequest.newBuilder()
+                                .setRemoveNetwork(RemoveNetworkRequest.newBuilder().setNetworkId(network.getId()))))
+                .sorted(Comparator.comparing(StackChange::name))
                 .forEach(changes::add);
-        return new Plan(changes);
+        return new StackChanges(changes);
     }
 
     /**

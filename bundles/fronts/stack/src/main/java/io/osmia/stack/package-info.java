@@ -1,4 +1,4 @@
-/** Stacks: {@link io.osmia.stack.Stack} is read from files, {@link io.osmia.stack.Plan} deploys it. */
+/** Stacks: {@link io.osmia.stack.Stack} is read from files, {@link io.osmia.stack.StackChanges} deploys it. */
 @Export
 @NullMarked
 @Version("0.1.0")

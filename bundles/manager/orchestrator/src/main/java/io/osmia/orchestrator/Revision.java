@@ -44,7 +44,7 @@ public final class Revision {
                     ? changed.clearUpdateStatus().build()
                     : changed.build();
         }
-        if (!(paused || Staging.isTrial(staged)) || !stored.hasPreviousSpec()) {
+        if (!(paused || Staging.isUnpromoted(staged)) || !stored.hasPreviousSpec()) {
             changed.setPreviousSpec(stored.getSpec()).clearPreviousSpecVersion();
             if (stored.hasSpecVersion()) {
                 changed.setPreviousSpecVersion(stored.getSpecVersion());

@@ -27,13 +27,13 @@ public final class Staging {
     private Staging() {}
 
     /** Whether the update has yet to be promoted. */
-    public static boolean isTrial(StagedUpdate update) {
+    public static boolean isUnpromoted(StagedUpdate update) {
         return update.getPhase() == Phase.CANARY || update.getPhase() == Phase.PREVIEW;
     }
 
     /** Whether the service has two sets of tasks. Its previous spec is then the spec of the old set. */
     public static boolean hasTwoSets(StagedUpdate update) {
-        return isTrial(update) || update.getPhase() == Phase.STANDBY;
+        return isUnpromoted(update) || update.getPhase() == Phase.STANDBY;
     }
 
     /** Whether tasks of one spec are outdated for the other. New credentials for a registry outdate no task. */
@@ -47,14 +47,14 @@ public final class Staging {
     public static void updated(Tx tx, Service stored, Service updated) {
         StagedUpdate update = STAGED_UPDATE.get(tx, stored.getId());
         ServiceSpec spec = updated.getSpec();
-        if (!StagingLabels.isStaged(spec) || (isTrial(update) && !differ(updated.getPreviousSpec(), spec))) {
+        if (!StagingLabels.isStaged(spec) || (isUnpromoted(update) && !differ(updated.getPreviousSpec(), spec))) {
             if (hasTwoSets(update)) {
                 put(tx, withLiveSet(update));
             }
         } else if (!updated.hasUpdateStatus() && differ(stored.getSpec(), spec)) {
             begin(tx, update, updated);
-        } else if (isTrial(update) && update.getPhase() != trialPhase(spec)) {
-            put(tx, update.toBuilder().setPhase(trialPhase(spec)).clearSince());
+        } else if (isUnpromoted(update) && update.getPhase() != firstPhase(spec)) {
+            put(tx, update.toBuilder().setPhase(firstPhase(spec)).clearSince());
         }
     }
 
@@ -69,12 +69,12 @@ public final class Staging {
         long first = Math.max(service.getSpecVersion().getIndex(), Math.max(highest, former.getNewFrom()) + 1);
         StagedUpdate.Builder update = withLiveSet(former);
         put(tx, update.setServiceId(service.getId())
-                .setPhase(trialPhase(service.getSpec()))
+                .setPhase(firstPhase(service.getSpec()))
                 .setOldTo(Math.min(update.getOldTo(), first - 1))
                 .setNewFrom(first));
     }
 
-    private static Phase trialPhase(ServiceSpec spec) {
+    private static Phase firstPhase(ServiceSpec spec) {
         return StagingLabels.isBlueGreen(spec) ? Phase.PREVIEW : Phase.CANARY;
     }
 
@@ -89,7 +89,7 @@ public final class Staging {
         }
     }
 
-    /** Promotes an update for which {@link #isTrial} holds, and returns the changed service. */
+    /** Promotes an update for which {@link #isUnpromoted} holds, and returns the changed service. */
     public static Service promote(Tx tx, Service service) {
         StagedUpdate update = STAGED_UPDATE.get(tx, service.getId());
         Service.Builder promoted = service.toBuilder();

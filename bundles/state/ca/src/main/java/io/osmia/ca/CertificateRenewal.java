@@ -1,8 +1,8 @@
 package io.osmia.ca;
 
 import io.osmia.ca.internal.client.CaClient;
-import io.osmia.ca.internal.client.RenewalPlan;
 import io.osmia.ca.internal.client.RenewalRequests;
+import io.osmia.ca.internal.client.RenewalTime;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Registration;
 import io.osmia.roles.Remotes;
@@ -103,7 +103,7 @@ public final class CertificateRenewal implements AutoCloseable {
         locked(() -> requests.expect(role, certificates.role(), System.nanoTime()));
     }
 
-    /** Renews after a short delay, regardless of the plan, and retries until it has succeeded once (rule 7.6.3). */
+    /** Renews after a short delay, regardless of the schedule, and retries until it has succeeded once (rule 7.6.3). */
     public void renewNow() {
         locked(() -> requests.force(System.nanoTime()));
     }
@@ -172,7 +172,7 @@ public final class CertificateRenewal implements AutoCloseable {
         X509Certificate present = certificates.certificate();
         if (!present.equals(plannedFor)) {
             plannedFor = present;
-            planned = RenewalPlan.of(present, random);
+            planned = RenewalTime.of(present, random);
         }
         return planned;
     }

@@ -28,7 +28,7 @@ import io.osmia.store.loop.LoopRunner;
 import io.osmia.store.loop.Reconciler;
 import io.osmia.store.loop.Reconciliation;
 import io.osmia.store.loop.SteppedLoop;
-import io.osmia.volumes.internal.VolumePlan;
+import io.osmia.volumes.internal.VolumePublisher;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -103,7 +103,7 @@ final class Leader implements AutoCloseable {
     }
 
     void runVolumes() {
-        add("volume-plan", mortal, new VolumePlan());
+        add("volume-plan", mortal, new VolumePublisher());
         add("volume-work", mortal, cluster.storage().calls());
     }
 

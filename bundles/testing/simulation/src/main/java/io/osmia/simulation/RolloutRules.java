@@ -90,8 +90,9 @@ final class RolloutRules {
                     .distinct()
                     .count();
             // Rule 3.16.4: the old set has the settings of the previous spec.
-            ServiceSpec spec = Staging.isTrial(STAGED_UPDATE.get(view, service.getId())) ? service.getPreviousSpec()
-                    : service.getSpec();
+            ServiceSpec spec =
+                    Staging.isUnpromoted(STAGED_UPDATE.get(view, service.getId())) ? service.getPreviousSpec()
+                            : service.getSpec();
             require(running >= MinRunning.of(spec).orElse(0), "a drain or a rebalance keeps the minimum",
                     Rules.slot(task));
         }

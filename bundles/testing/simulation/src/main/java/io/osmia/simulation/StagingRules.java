@@ -60,7 +60,7 @@ final class StagingRules {
 
     private static void created(View view, Service service, Task task) {
         StagedUpdate update = STAGED_UPDATE.get(view, service.getId());
-        if (!Staging.isTrial(update)) {
+        if (!Staging.isUnpromoted(update)) {
             return;
         }
         boolean isNew = task.getSpec().equals(service.getSpec().getTask());
@@ -76,7 +76,7 @@ final class StagingRules {
     /** Only scaling, its node or a successor with the same spec may end an old task before the promotion. */
     private static void stopped(View view, Service service, Task task) {
         StagedUpdate update = STAGED_UPDATE.get(view, service.getId());
-        if (Staging.isTrial(update) && role(view, task) == TaskRole.LIVE
+        if (Staging.isUnpromoted(update) && role(view, task) == TaskRole.LIVE
                 && view.get(Table.NODES, task.getNodeId()) instanceof Node node
                 && node.getStatus().getState() != NodeStatus.State.DOWN
                 && node.getSpec().getAvailability() != NodeSpec.Availability.DRAIN) {

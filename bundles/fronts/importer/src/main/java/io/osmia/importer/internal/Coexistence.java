@@ -54,10 +54,10 @@ public record Coexistence(StoreSnapshot swarm, StoreSnapshot moved, StoreSnapsho
         Set<String> arrived = Stream.concat(moved.getServicesList().stream(), cluster.getServicesList().stream())
                 .map(Coexistence::name).collect(Collectors.toSet());
         Set<String> used = new HashSet<>();
-        moved.getServicesList().forEach(service -> used.addAll(ServiceSpecs.references(service)));
+        moved.getServicesList().forEach(service -> used.addAll(ImportedSpecs.references(service)));
         Map<String, Set<String>> staying = new HashMap<>();
         swarm.getServicesList().stream().filter(service -> !arrived.contains(name(service)))
-                .forEach(service -> ServiceSpecs.references(service).stream().filter(used::contains)
+                .forEach(service -> ImportedSpecs.references(service).stream().filter(used::contains)
                         .forEach(id -> staying.computeIfAbsent(id, _ -> new TreeSet<>()).add(name(service))));
         return moved.getNetworksList().stream()
                 .filter(network -> staying.containsKey(network.getId())
@@ -72,7 +72,7 @@ public record Coexistence(StoreSnapshot swarm, StoreSnapshot moved, StoreSnapsho
     private List<Finding> numbers() {
         Set<String> taken = swarm.getNetworksList().stream().flatMap(Coexistence::vxlanIds).collect(Collectors.toSet());
         return cluster.getNetworksList().stream()
-                .filter(network -> !Planner.isEncrypted(network.getSpec())
+                .filter(network -> !ImportDiff.isEncrypted(network.getSpec())
                         && vxlanIds(network).anyMatch(taken::contains))
                 .map(network -> warning("network", network.getSpec().getAnnotations().getName(),
                         "has a VXLAN number of the swarm; upgrade the managers, then remove it and create it again"))
@@ -92,7 +92,8 @@ public record Coexistence(StoreSnapshot swarm, StoreSnapshot moved, StoreSnapsho
         Set<String> wanted = moved.getServicesList().stream()
                 .flatMap(service -> service.getSpec().getEndpoint().getPortsList().stream())
                 .map(Coexistence::text).collect(Collectors.toSet());
-        boolean chooses = moved.getServicesList().stream().map(Service::getSpec).anyMatch(ServiceSpecs::hasDynamicPort);
+        boolean chooses =
+                moved.getServicesList().stream().map(Service::getSpec).anyMatch(ImportedSpecs::hasDynamicPort);
         List<Finding> findings = new ArrayList<>();
         for (Service service : swarm.getServicesList()) {
             for (PortConfig port : service.getEndpoint().getPortsList()) {
@@ -100,7 +101,7 @@ public record Coexistence(StoreSnapshot swarm, StoreSnapshot moved, StoreSnapsho
                 String held = "stays with the swarm while " + name(service) + " runs there";
                 if (number != 0 && (wanted.contains(text(port))
                         || !Set.of(name(service)).containsAll(publishers.getOrDefault(text(port), Set.of())))) {
-                    findings.add(warning("port", text(port), ServiceSpecs.isTakenAtOnce(port)
+                    findings.add(warning("port", text(port), ImportedSpecs.isTakenAtOnce(port)
                             ? "leaves the swarm's " + name(service) + " as soon as the cluster publishes it"
                             : held));
                 } else if (chooses && number >= FIRST_DYNAMIC_PORT && number <= LAST_DYNAMIC_PORT) {

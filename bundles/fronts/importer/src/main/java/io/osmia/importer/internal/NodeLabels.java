@@ -21,7 +21,7 @@ public final class NodeLabels {
             .thenComparingLong(node -> node.getMeta().getCreatedAt().getSeconds());
 
     private final List<Finding> findings = new ArrayList<>();
-    private final List<Change> changes = new ArrayList<>();
+    private final List<ImportStep> changes = new ArrayList<>();
 
     public NodeLabels(List<Node> swarm, List<Node> cluster) {
         Map<String, Node> existing = byHostName(cluster);
@@ -64,7 +64,7 @@ public final class NodeLabels {
                     .setNodeVersion(node.getMeta().getVersion())
                     .setSpec(node.getSpec());
             update.getSpecBuilder().getAnnotationsBuilder().putAllLabels(added);
-            changes.add(new Change(source.getId(), ids -> update.build()));
+            changes.add(new ImportStep(source.getId(), ids -> update.build()));
             report(name, Outcome.UPDATE, "labels " + String.join(", ", added.keySet()));
         }
         if (!differing.isEmpty()) {
@@ -82,7 +82,7 @@ public final class NodeLabels {
         return findings;
     }
 
-    public List<Change> changes() {
+    public List<ImportStep> changes() {
         return changes;
     }
 }

@@ -31,7 +31,7 @@ public final class StackSelection {
         Set<String> used = new HashSet<>();
         Set<String> mounted = new HashSet<>();
         for (Service service : services) {
-            used.addAll(ServiceSpecs.references(service));
+            used.addAll(ImportedSpecs.references(service));
             service.getSpec().getTask().getContainer().getMountsList().stream()
                     .filter(mount -> mount.getType() == Mount.Type.CLUSTER)
                     .forEach(mount -> mounted.add(mount.getSource()));

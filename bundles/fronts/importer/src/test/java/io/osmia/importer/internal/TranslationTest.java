@@ -18,7 +18,7 @@ class TranslationTest {
     void aMountOfDockersSocketKeepsItsSwarmRoutes() throws Exception {
         ServiceSpec spec = service("task { container { mounts { source: '/var/run/docker.sock' target: '/s' } } }");
 
-        assertThat(DockerSocket.of(ServiceSpecs.portable(spec, List.of()))).isEqualTo(DockerSocket.SWARM);
+        assertThat(DockerSocket.of(ImportedSpecs.portable(spec, List.of()))).isEqualTo(DockerSocket.SWARM);
     }
 
     @Test
@@ -27,7 +27,7 @@ class TranslationTest {
                 networks { target: 'n' } task { placement { constraints: ['node.id != abc', 'node.id==gone'] } }""");
         StoreSnapshot swarm = store("nodes { id: 'abc' description { hostname: 'h1' } }");
 
-        assertThat(ServiceSpecs.portable(old, swarm.getNodesList())).isEqualTo(
+        assertThat(ImportedSpecs.portable(old, swarm.getNodesList())).isEqualTo(
                 service("""
                 task { networks { target: 'n' } placement { constraints: ['node.hostname!=h1', 'node.id==gone'] } }"""));
     }
@@ -100,7 +100,7 @@ class TranslationTest {
 
     @Test
     void aStoppedServiceLacksThePortsThatItWouldTakeFromTheSwarm() throws Exception {
-        assertThat(ServiceSpecs.besideSwarm(
+        assertThat(ImportedSpecs.besideSwarm(
                 service("endpoint { ports { published_port: 51821 } ports { protocol: UDP published_port: 51821 } }")))
                 .isEqualTo(service("endpoint { ports { published_port: 51821 } }"));
     }

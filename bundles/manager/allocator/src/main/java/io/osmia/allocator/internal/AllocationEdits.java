@@ -30,7 +30,7 @@ final class AllocationEdits {
         @Override
         public void apply(Tx tx) {
             Network stored = tx.get(Table.NETWORKS, given.getId());
-            if (stored != null && NetworkPlan.subnet(stored).isEmpty()) {
+            if (stored != null && NetworkAllocation.subnet(stored).isEmpty()) {
                 tx.update(
                         Table.NETWORKS,
                         stored.toBuilder()

@@ -105,7 +105,7 @@ final class AllocationIndex {
     }
 
     void learn(String networkId, @Nullable Network network) {
-        Subnet subnet = network == null ? null : NetworkPlan.subnet(network).orElse(null);
+        Subnet subnet = network == null ? null : NetworkAllocation.subnet(network).orElse(null);
         AddressPool pool = pools.get(networkId);
         if (network == null || subnet == null) {
             released |= pools.remove(networkId) != null;
@@ -115,10 +115,10 @@ final class AllocationIndex {
             }
             ingress = networkId.equals(ingress) ? null : ingress;
         } else if (pool == null || !pool.subnet().equals(subnet)) {
-            AddressPool fresh = new AddressPool(subnet, NetworkPlan.range(network));
-            fresh.give(GATEWAY, NetworkPlan.gateway(network));
+            AddressPool fresh = new AddressPool(subnet, NetworkAllocation.range(network));
+            fresh.give(GATEWAY, NetworkAllocation.gateway(network));
             pools.put(networkId, fresh);
-            NetworkPlan.vni(network).ifPresent(vni -> {
+            NetworkAllocation.vni(network).ifPresent(vni -> {
                 vnis.put(networkId, vni);
                 vniNumbers.take(networkId, vni);
             });

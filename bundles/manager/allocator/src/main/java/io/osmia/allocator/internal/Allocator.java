@@ -37,7 +37,7 @@ public final class Allocator implements Reconciler {
 
     private final AllocationIndex index = new AllocationIndex(this::isMember);
     private final AllocationQueue<Network> networks =
-            new AllocationQueue<>(Table.NETWORKS, index::learn, network -> NetworkPlan.subnet(network).isEmpty());
+            new AllocationQueue<>(Table.NETWORKS, index::learn, network -> NetworkAllocation.subnet(network).isEmpty());
     private final AllocationQueue<Service> services =
             new AllocationQueue<>(Table.SERVICES, index::learn, service -> !ServiceEndpoints.allocated(service, index));
     private final AllocationQueue<Task> tasks =
@@ -92,7 +92,8 @@ public final class Allocator implements Reconciler {
             all.forEach(AllocationQueue::retry);
             retryAt = null;
         }
-        List<Edit> edits = networks.give(view, network -> NetworkPlan.give(view, network, index), GiveNetwork::new);
+        List<Edit> edits =
+                networks.give(view, network -> NetworkAllocation.give(view, network, index), GiveNetwork::new);
         if (edits.isEmpty()) {
             edits = services.give(view, service -> ServiceEndpoints.give(service, index), GiveService::new);
         }

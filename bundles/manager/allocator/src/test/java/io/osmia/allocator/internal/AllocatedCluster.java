@@ -118,7 +118,7 @@ abstract class AllocatedCluster {
     }
 
     String subnet(String id) {
-        return NetworkPlan.subnet(Objects.requireNonNull(store.view().get(Table.NETWORKS, id)))
+        return NetworkAllocation.subnet(Objects.requireNonNull(store.view().get(Table.NETWORKS, id)))
                 .map(Subnet::toString)
                 .orElse("");
     }

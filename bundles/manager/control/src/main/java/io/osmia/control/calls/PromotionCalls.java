@@ -34,7 +34,7 @@ public final class PromotionCalls {
     static Service promote(Tx tx, Service service) {
         StagedUpdate update = STAGED_UPDATE.get(tx, service.getId());
         String name = service.getSpec().getAnnotations().getName();
-        if (!Staging.isTrial(update)) {
+        if (!Staging.isUnpromoted(update)) {
             throw Refusal
                     .precondition("service " + name + " has no canary or blue-green update that waits for promotion")
                     .exception();

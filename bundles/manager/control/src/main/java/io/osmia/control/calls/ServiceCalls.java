@@ -194,7 +194,7 @@ public final class ServiceCalls {
         Service changed = Revision.of(
                 stored, request.getSpec(), request.getServiceVersion(), STAGED_UPDATE.get(tx, stored.getId()));
         Staging.updated(tx, stored, changed);
-        if (Staging.isTrial(STAGED_UPDATE.get(tx, stored.getId()))) {
+        if (Staging.isUnpromoted(STAGED_UPDATE.get(tx, stored.getId()))) {
             Refusal.raise(StagingRules.change(stored.getSpec(), changed.getSpec()));
         }
         return tx.update(Table.SERVICES, JobIteration.next(changed, store.now()));

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Overview {
 
-    private static final int MOST_CONCERNS = 50;
+    private static final int MOST_PROBLEMS = 50;
 
     /**
      * One state, with the differences from the last round.
@@ -52,8 +52,8 @@ final class Overview {
     private final Map<TaskList.Key, TaskList> lists = new HashMap<>();
     private final Set<String> readyNodes = new HashSet<>();
 
-    /** The concerns of nodes and services, by their ids. */
-    private final Map<String, Concern> concerns = new HashMap<>();
+    /** The problems of nodes and services, by their ids. */
+    private final Map<String, Concern> problems = new HashMap<>();
 
     private View view;
     private TaskIndex index;
@@ -140,7 +140,7 @@ final class Overview {
         Summaries summaries = new Summaries(view, index, members, dirtyCheck);
         nodes.forEach(id -> judgeNode(id, summaries));
         services.forEach(id -> note(id, Optional.ofNullable(view.get(Table.SERVICES, id))
-                .flatMap(service -> Concerns.ofService(service, index.service(id)))));
+                .flatMap(service -> ProblemRules.ofService(service, index.service(id)))));
         Round round =
                 new Round(view, summaries, cluster(polled), nodes, services, specsChanged, hostnamesChanged, events,
                         key -> lists.computeIfAbsent(key, _ -> new TaskList(key, view)));
@@ -165,7 +165,7 @@ final class Overview {
     private void judgeNode(String id, Summaries summaries) {
         Optional<NodeSummary> node = summaries.node(id);
         boolean member = members.stream().anyMatch(one -> one.nodeId().equals(id));
-        note(id, node.flatMap(present -> Concerns.ofNode(present, member)));
+        note(id, node.flatMap(present -> ProblemRules.ofNode(present, member)));
         if (node.filter(present -> present.getState() == NodeStatus.State.READY).isPresent()) {
             readyNodes.add(id);
         } else {
@@ -173,15 +173,15 @@ final class Overview {
         }
     }
 
-    private void note(String id, Optional<Concern> concern) {
-        concerns.compute(id, (_, _) -> concern.orElse(null));
+    private void note(String id, Optional<Concern> problem) {
+        problems.compute(id, (_, _) -> problem.orElse(null));
     }
 
     private ClusterSummary cluster(List<Concern> polled) {
         List<Concern> all = new ArrayList<>(polled);
-        all.addAll(concerns.values());
-        Concerns.ofManagers(members).ifPresent(all::add);
-        all.sort(Concerns.ORDER);
+        all.addAll(problems.values());
+        ProblemRules.ofManagers(members).ifPresent(all::add);
+        all.sort(ProblemRules.ORDER);
         return ClusterSummary.newBuilder()
                 .setClusterId(view.find(Table.CLUSTERS, By.ALL).stream().map(Cluster::getId).findFirst().orElse(""))
                 .setManagerId(managerId)
@@ -193,7 +193,7 @@ final class Overview {
                 .setReadyNodes(readyNodes.size())
                 .setServices(view.count(Table.SERVICES))
                 .setTasks(index.all())
-                .addAllConcerns(all.subList(0, Math.min(all.size(), MOST_CONCERNS)))
+                .addAllConcerns(all.subList(0, Math.min(all.size(), MOST_PROBLEMS)))
                 .setConcernsTotal(all.size())
                 .build();
     }

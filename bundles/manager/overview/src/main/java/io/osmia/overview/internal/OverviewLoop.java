@@ -87,9 +87,9 @@ final class OverviewLoop {
         }
     }
 
-    private void report(List<Concern> concerns) {
-        if (!concerns.equals(polled)) {
-            polled = concerns;
+    private void report(List<Concern> problems) {
+        if (!problems.equals(polled)) {
+            polled = problems;
             commits.wake();
         }
     }

@@ -142,7 +142,7 @@ public final class OverviewServer extends OverviewsGrpc.OverviewsImplBase {
             next.add(call);
             loop = next;
             Thread.ofVirtual().name("overview")
-                    .start(() -> next.run(new PolledConcerns(store, membership, endpoints, clock)::start));
+                    .start(() -> next.run(new PolledProblems(store, membership, endpoints, clock)::start));
         }
     }
 

@@ -198,7 +198,7 @@ class OverviewTest {
         Map.of("ending", 5, "fresh", 50, "expired", -1, "revoked", 5, "renewed", 5).forEach(this::certificate);
         certificate("renewed", 99);
 
-        assertThat(new CertificateConcerns().find(store.view(), NOW)).extracting(Concern::getName)
+        assertThat(new CertificateProblems().find(store.view(), NOW)).extracting(Concern::getName)
                 .containsExactly("ending");
     }
 
@@ -214,7 +214,7 @@ class OverviewTest {
     @Test
     void aStrategyThatIsSetAsideIsAConcernAndAMissingEngineIsNone() {
         Plugin.Builder active = Plugin.newBuilder().setState("active");
-        assertThat(PolledConcerns.setAside(List.of(
+        assertThat(PolledProblems.setAside(List.of(
                 active.clone().setName("spread").build(),
                 active.clone().setName("slow").setKind("strategy").setMessage("it blocks").build(),
                 active.clone().setName("docker").setExecutor("docker").setMessage("no engine").build())))

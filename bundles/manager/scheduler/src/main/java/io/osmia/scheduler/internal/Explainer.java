@@ -56,6 +56,6 @@ final class Explainer {
         Accounting accounting = new Accounting();
         accounting.put(node);
         tasks.forEach(accounting::place);
-        return Objects.requireNonNull(accounting.trial().node(node.getId()));
+        return Objects.requireNonNull(accounting.tentative().node(node.getId()));
     }
 }

@@ -6,7 +6,7 @@ import io.osmia.scheduler.internal.cluster.Facts;
 import io.osmia.scheduler.internal.cluster.FailureKey;
 import io.osmia.scheduler.internal.cluster.FailureMemory;
 import io.osmia.scheduler.internal.cluster.NodeState;
-import io.osmia.scheduler.internal.cluster.Trial;
+import io.osmia.scheduler.internal.cluster.TentativePlacement;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.swarmkit.Annotations;
@@ -99,12 +99,12 @@ record Group(List<Task> tasks, @Nullable Service service, StrategyChoice strateg
     }
 
     /** The nodes with recent failures of the service; may include nodes with older ones. */
-    Set<NodeState> failed(Trial trial, FailureMemory failures) {
+    Set<NodeState> failed(TentativePlacement tentative, FailureMemory failures) {
         Set<String> failed = failures.nodes(FailureKey.of(sample()));
         return failed.isEmpty()
                 ? Set.of()
                 : failed.stream()
-                        .map(trial::node)
+                        .map(tentative::node)
                         .filter(Objects::nonNull)
                         .collect(Collectors.toCollection(LinkedHashSet::new));
     }

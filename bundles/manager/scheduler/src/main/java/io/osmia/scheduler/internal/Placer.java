@@ -10,7 +10,7 @@ import io.osmia.scheduler.internal.cluster.FailureMemory;
 import io.osmia.scheduler.internal.cluster.NodeState;
 import io.osmia.scheduler.internal.cluster.Ranking;
 import io.osmia.scheduler.internal.cluster.Shortlist;
-import io.osmia.scheduler.internal.cluster.Trial;
+import io.osmia.scheduler.internal.cluster.TentativePlacement;
 import io.osmia.scheduler.internal.filter.Pipeline;
 import io.osmia.scheduler.internal.filter.RefusalCache;
 import io.osmia.scheduler.internal.filter.VolumeFilter;
@@ -38,7 +38,7 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses nodes for tasks. Places them in a {@link Trial}, so that the caller can take them back. Used by one thread.
+ * Chooses nodes for tasks. Places them in a {@link TentativePlacement}, so that the caller can take them back. Used by one thread.
  */
 final class Placer {
 
@@ -75,36 +75,37 @@ final class Placer {
     /**
      * Finds nodes for the tasks of each group, or the reason why there are none (rule 4.4).
      *
-     * @param trial receives the placed tasks
+     * @param tentative receives the placed tasks
      */
-    List<GroupOutcome> place(View view, Trial trial, List<List<Task>> groups, Instant now) {
+    List<GroupOutcome> place(View view, TentativePlacement tentative, List<List<Task>> groups, Instant now) {
         refusals.clear();
         volumes = Objects.requireNonNullElseGet(volumes, () -> VolumeUse.of(view));
         List<GroupOutcome> outcomes = plugins.inTurn(
                 groups,
-                trial,
-                (tasks, tracker) -> place(view, trial, tasks, tracker, now),
+                tentative,
+                (tasks, tracker) -> place(view, tentative, tasks, tracker, now),
                 tasks -> GroupOutcome.again(Group.of(view, tasks)));
         volumes = null; // the view must not stay reachable
         return outcomes;
     }
 
     /** Finds nodes for a single group, with the strategy that it names. */
-    GroupOutcome place(View view, Trial trial, Group group, Instant now) {
+    GroupOutcome place(View view, TentativePlacement tentative, Group group, Instant now) {
         refusals.clear();
         volumes = VolumeUse.of(view);
         GroupOutcome outcome = plugins.inTurn(
                 List.of(group),
-                trial,
-                (each, tracker) -> placeWanted(trial, each, tracker, now),
+                tentative,
+                (each, tracker) -> placeWanted(tentative, each, tracker, now),
                 GroupOutcome::again).getFirst();
         volumes = null;
         return outcome;
     }
 
-    private GroupOutcome place(View view, Trial trial, List<Task> tasks, CallTracker tracker, Instant now) {
+    private GroupOutcome place(View view, TentativePlacement tentative, List<Task> tasks, CallTracker tracker,
+            Instant now) {
         if (allWanted(tasks)) {
-            return placeWanted(trial, Group.of(view, tasks), tracker, now);
+            return placeWanted(tentative, Group.of(view, tasks), tracker, now);
         }
         List<Task> wanted = tasks.stream().filter(TaskStatuses::wanted).toList();
         List<Decision> all = new ArrayList<>();
@@ -114,7 +115,7 @@ final class Placer {
         if (wanted.isEmpty()) {
             return new GroupOutcome("", "", null, all, List.of(), false);
         }
-        GroupOutcome outcome = placeWanted(trial, Group.of(view, wanted), tracker, now);
+        GroupOutcome outcome = placeWanted(tentative, Group.of(view, wanted), tracker, now);
         all.addAll(outcome.decisions());
         return new GroupOutcome(
                 outcome.serviceId(),
@@ -134,7 +135,7 @@ final class Placer {
         return true;
     }
 
-    private GroupOutcome placeWanted(Trial trial, Group group, CallTracker tracker, Instant now) {
+    private GroupOutcome placeWanted(TentativePlacement tentative, Group group, CallTracker tracker, Instant now) {
         StrategyChoice choice = group.strategy();
         Optional<InstalledPlugin<SchedulingStrategy>> strategy = plugins.strategy(choice);
         Optional<String> obstacle = plugins.obstacle(choice, strategy);
@@ -142,13 +143,13 @@ final class Placer {
             return leave(group, obstacle.get());
         }
         @Nullable InstalledPlugin<SchedulingStrategy> used = plugins.usable(strategy).orElse(null);
-        GroupOutcome outcome = placeWith(trial, group, used, tracker, now);
+        GroupOutcome outcome = placeWith(tentative, group, used, tracker, now);
         plugins.worked(used);
         return outcome;
     }
 
     private GroupOutcome placeWith(
-            Trial trial,
+            TentativePlacement tentative,
             Group group,
             @Nullable InstalledPlugin<SchedulingStrategy> strategy,
             CallTracker tracker,
@@ -157,16 +158,16 @@ final class Placer {
         Pipeline pipeline = plugins.pipeline(group, candidates, tracker);
         VolumeUse use = Objects.requireNonNull(volumes);
         if (use.filter(group.sample()).isPresent()) {
-            return placeOneByOne(trial, group, strategy, pipeline, candidates, tracker, use);
+            return placeOneByOne(tentative, group, strategy, pipeline, candidates, tracker, use);
         }
         List<Placed> placed = List.of();
-        if (!refusals.has(trial, pipeline)) {
+        if (!refusals.has(tentative, pipeline)) {
             for (Pipeline relaxed : pipeline.relaxed(constraints(group, tracker), candidates, tracker)) {
                 placed = placeRest(placed, group, rest -> placeTogether(
-                        trial, rest, strategy, relaxed, candidates, tracker));
+                        tentative, rest, strategy, relaxed, candidates, tracker));
             }
         }
-        return outcome(trial, group, placed, strategy, pipeline);
+        return outcome(tentative, group, placed, strategy, pipeline);
     }
 
     private Constraints constraints(Group group, CallTracker tracker) {
@@ -188,30 +189,30 @@ final class Placer {
     }
 
     private List<Placed> placeTogether(
-            Trial trial,
+            TentativePlacement tentative,
             Group group,
             @Nullable InstalledPlugin<SchedulingStrategy> strategy,
             Pipeline pipeline,
             Function<NodeState, Candidate> candidates,
             CallTracker tracker) {
-        Collection<NodeState> nodes = nodes(trial, group, strategy, pipeline, tracker);
+        Collection<NodeState> nodes = nodes(tentative, group, strategy, pipeline, tracker);
         // Skips the strategy when no node passes, because groups that stay pending are retried often.
         List<Placed> placed = pipeline.passesAny(nodes)
-                ? place(trial, nodes, group, strategy, pipeline, candidates, tracker, ALONE)
+                ? place(tentative, nodes, group, strategy, pipeline, candidates, tracker, ALONE)
                 : List.of();
         if (placed.size() == group.tasks().size()
-                || nodes.size() == trial.nodes().size()
-                || !refusals.explain(trial, pipeline).isEmpty()) {
+                || nodes.size() == tentative.nodes().size()
+                || !refusals.explain(tentative, pipeline).isEmpty()) {
             return placed;
         }
         // An evaluator may read more of a node than its key suggests, so the shortlist may have missed a node.
         return placeRest(placed, group, rest -> place(
-                trial, trial.nodes(), rest, strategy, pipeline, candidates, tracker, ALONE));
+                tentative, tentative.nodes(), rest, strategy, pipeline, candidates, tracker, ALONE));
     }
 
     /** The shortlist of nodes for the group; all nodes when the strategy gives no ranks. */
     private Collection<NodeState> nodes(
-            Trial trial,
+            TentativePlacement tentative,
             Group group,
             @Nullable InstalledPlugin<SchedulingStrategy> strategy,
             Pipeline pipeline,
@@ -221,25 +222,26 @@ final class Placer {
                 : GuardedRank.of(strategy, tracker, time).orElse(null);
         // A shortlist breaks ties by node id, so it could leave out a former node.
         if (rank == null || !former.equals(FormerNodes.NONE)) {
-            return trial.nodes();
+            return tentative.nodes();
         }
         long number = strategy == null ? BUILT_IN : strategy.serviceId();
         boolean byRoom = strategy != null && strategy.plugin() instanceof PackingStrategy;
         Shortlist shortlist = pipeline.shortlist(group.sample(), group.tasks().size());
-        Set<NodeState> failed = group.failed(trial, failures);
-        Set<NodeState> hosts = trial.hosts(group.serviceId());
+        Set<NodeState> failed = group.failed(tentative, failures);
+        Set<NodeState> hosts = tentative.hosts(group.serviceId());
         // With preferences the list must include every node of the service, to count the tasks of each branch.
         if (hosts.size() > FEW && shortlist.preferences().isEmpty()) {
             Optional<Ranking> own =
-                    trial.ranking(new Ranking.Key(number, byRoom, shortlist.labels(), group.serviceId()));
+                    tentative.ranking(new Ranking.Key(number, byRoom, shortlist.labels(), group.serviceId()));
             if (own.isPresent()) {
-                return shortlist.of(trial, own.get(), node -> rank.applyAsLong(group.withoutFailures(node)), failed);
+                return shortlist.of(tentative, own.get(), node -> rank.applyAsLong(group.withoutFailures(node)),
+                        failed);
             }
         }
         Set<NodeState> known = failed.isEmpty() ? hosts : union(hosts, failed);
-        return trial.ranking(new Ranking.Key(number, byRoom, shortlist.labels(), ""))
-                .map(ranking -> shortlist.of(trial, ranking, node -> rank.applyAsLong(Group.newcomer(node)), known))
-                .orElse(trial.nodes());
+        return tentative.ranking(new Ranking.Key(number, byRoom, shortlist.labels(), ""))
+                .map(ranking -> shortlist.of(tentative, ranking, node -> rank.applyAsLong(Group.newcomer(node)), known))
+                .orElse(tentative.nodes());
     }
 
     private static <T> Set<T> union(Set<T> some, Set<T> more) {
@@ -253,7 +255,7 @@ final class Placer {
      * any node (rule 4.6).
      */
     private GroupOutcome placeOneByOne(
-            Trial trial,
+            TentativePlacement tentative,
             Group group,
             @Nullable InstalledPlugin<SchedulingStrategy> strategy,
             Pipeline conditions,
@@ -268,9 +270,9 @@ final class Placer {
             pipeline = conditions.and(volume);
             Group single = group.only(List.of(task));
             List<Placed> one = pipeline.relaxed(constraints(group, tracker), candidates, tracker).stream()
-                    .filter(relaxed -> relaxed.passesAny(trial.nodes()))
+                    .filter(relaxed -> relaxed.passesAny(tentative.nodes()))
                     .findFirst()
-                    .map(relaxed -> place(trial, trial.nodes(), single, strategy, relaxed, candidates, tracker,
+                    .map(relaxed -> place(tentative, tentative.nodes(), single, strategy, relaxed, candidates, tracker,
                             volume::attached))
                     .orElse(List.of());
             if (one.isEmpty()) {
@@ -279,14 +281,14 @@ final class Placer {
             placed.addAll(one);
             use = use.with(one.stream().map(Placed::task));
         }
-        GroupOutcome outcome = outcome(trial, group, placed, strategy, pipeline);
+        GroupOutcome outcome = outcome(tentative, group, placed, strategy, pipeline);
         volumes = use; // set last, because a plugin's fault before this line takes the tasks back
         return outcome;
     }
 
     /** @param more adds the chosen volumes to an assigned task */
     private List<Placed> place(
-            Trial trial,
+            TentativePlacement tentative,
             Collection<NodeState> nodes,
             Group group,
             @Nullable InstalledPlugin<SchedulingStrategy> strategy,
@@ -296,18 +298,19 @@ final class Placer {
             BiFunction<Task, NodeState, Task> more) {
         BiFunction<Task, NodeState, Task> assigned =
                 (task, node) -> more.apply(TaskStatuses.assigned(task, node, TaskStatuses.ASSIGNED), node);
-        boolean chosen = nodes.size() == 1 && trial.nodes().size() > 1; // the shortlist has already chosen by rank
+        boolean chosen = nodes.size() == 1 && tentative.nodes().size() > 1; // the shortlist has already chosen by rank
         if (strategy == null || chosen) {
-            return new GroupPlacement(trial, nodes, pipeline, PLAIN, candidates, assigned, former).place(group.tasks());
+            return new GroupPlacement(tentative, nodes, pipeline, PLAIN, candidates, assigned, former)
+                    .place(group.tasks());
         }
         GuardedOrder order = GuardedOrder.of(strategy, group.forPlugins(), tracker, time, former);
         return order.guard(
-                () -> new GroupPlacement(trial, nodes, pipeline, order, candidates, assigned, former)
+                () -> new GroupPlacement(tentative, nodes, pipeline, order, candidates, assigned, former)
                         .place(group.tasks()));
     }
 
     private GroupOutcome outcome(
-            Trial trial,
+            TentativePlacement tentative,
             Group group,
             List<Placed> placed,
             @Nullable InstalledPlugin<SchedulingStrategy> strategy,
@@ -321,7 +324,7 @@ final class Placer {
         if (group.orphaned()) {
             dropped = left;
         } else if (!left.isEmpty()) {
-            decisions.addAll(refuse(left, refusals.explain(trial, pipeline)));
+            decisions.addAll(refuse(left, refusals.explain(tentative, pipeline)));
         }
         return new GroupOutcome(group.serviceId(), group.serviceName(), strategy, decisions, dropped, false);
     }
@@ -361,22 +364,23 @@ final class Placer {
     /**
      * Whether tasks that already have their nodes may run there (rule 4.5.3).
      *
-     * @param trial receives the confirmed tasks
+     * @param tentative receives the confirmed tasks
      */
-    List<Confirmation> confirm(View view, Trial trial, List<Task> tasks, Instant now) {
+    List<Confirmation> confirm(View view, TentativePlacement tentative, List<Task> tasks, Instant now) {
         volumes = VolumeUse.of(view);
         return plugins.inTurn(
                 tasks,
-                trial,
-                (task, tracker) -> new Confirmation(confirm(view, trial, task, tracker, now), false),
+                tentative,
+                (task, tracker) -> new Confirmation(confirm(view, tentative, task, tracker, now), false),
                 task -> new Confirmation(Optional.empty(), true));
     }
 
-    private Optional<Decision> confirm(View view, Trial trial, Task task, CallTracker tracker, Instant now) {
+    private Optional<Decision> confirm(View view, TentativePlacement tentative, Task task, CallTracker tracker,
+            Instant now) {
         if (!TaskStatuses.wanted(task)) {
             return Optional.of(new Decision.Retire(TaskStatuses.retired(task)));
         }
-        @Nullable NodeState node = trial.node(task.getNodeId());
+        @Nullable NodeState node = tentative.node(task.getNodeId());
         if (node == null) {
             return Optional.empty();
         }
@@ -388,15 +392,15 @@ final class Placer {
                 volume.map(conditions::and).orElse(conditions).summary(List.of(node));
         plugins.worked(null);
         Task supplied = explanation.isEmpty() && volume.isPresent() ? volume.get().attached(task, node) : task;
-        Optional<Decision> decision = confirm(trial, supplied, node, explanation);
+        Optional<Decision> decision = confirm(tentative, supplied, node, explanation);
         volumes = use.with(decision.stream().map(Decision::task));
         return decision;
     }
 
-    private Optional<Decision> confirm(Trial trial, Task task, NodeState node, String explanation) {
+    private Optional<Decision> confirm(TentativePlacement tentative, Task task, NodeState node, String explanation) {
         if (explanation.isEmpty()) {
             Placed placed = Placed.of(TaskStatuses.assigned(task, node, TaskStatuses.CONFIRMED), node);
-            trial.place(placed.task());
+            tentative.place(placed.task());
             return Optional.of(new Decision.Assign(placed.task(), placed.nodeVersion()));
         }
         return task.getStatus().getErr().equals(explanation)

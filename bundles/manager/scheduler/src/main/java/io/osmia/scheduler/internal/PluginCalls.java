@@ -8,7 +8,7 @@ import io.osmia.containment.Containment;
 import io.osmia.containment.InstalledPlugin;
 import io.osmia.containment.PluginFault;
 import io.osmia.scheduler.internal.cluster.NodeState;
-import io.osmia.scheduler.internal.cluster.Trial;
+import io.osmia.scheduler.internal.cluster.TentativePlacement;
 import io.osmia.scheduler.internal.filter.ExecutorNeeds;
 import io.osmia.scheduler.internal.filter.Pipeline;
 import io.osmia.scheduler.internal.plugin.ConstraintCompiler;
@@ -91,12 +91,13 @@ final class PluginCalls {
      * Runs the work for each item in order. Items share one attempt until a plugin fails, because each attempt may cost
      * a thread switch.
      *
-     * @param failed the result for an item at which a plugin failed; the trial is then as it was before that item
+     * @param failed the result for an item at which a plugin failed; the tentative placement is then as it was before that item
      */
-    <T, R> List<R> inTurn(List<T> items, Trial trial, BiFunction<T, CallTracker, R> work, Function<T, R> failed) {
+    <T, R> List<R> inTurn(List<T> items, TentativePlacement tentative, BiFunction<T, CallTracker, R> work,
+            Function<T, R> failed) {
         List<R> results = new ArrayList<>(items.size());
         while (results.size() < items.size()) {
-            Trial.Mark before = trial.mark();
+            TentativePlacement.Mark before = tentative.mark();
             try {
                 // An abandoned thread throws when the plugin returns, so it cannot touch these results.
                 attempts.run(tracker -> {

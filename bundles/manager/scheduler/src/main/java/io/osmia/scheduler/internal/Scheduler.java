@@ -6,7 +6,7 @@ import io.osmia.model.Rejections;
 import io.osmia.scheduler.FormerNodes;
 import io.osmia.scheduler.internal.cluster.Accounting;
 import io.osmia.scheduler.internal.cluster.FailureMemory;
-import io.osmia.scheduler.internal.cluster.Trial;
+import io.osmia.scheduler.internal.cluster.TentativePlacement;
 import io.osmia.scheduler.internal.plugin.ConstraintCompiler;
 import io.osmia.store.By;
 import io.osmia.store.Change;
@@ -69,7 +69,7 @@ public final class Scheduler implements Reconciler {
     private final boolean logsPlacements;
     private final Placer placer;
     private Accounting accounting = new Accounting();
-    private Trial trial = accounting.trial();
+    private TentativePlacement tentative = accounting.tentative();
     private Instant notBefore = Instant.EPOCH;
 
     /* The results of the last round, until they are written. */
@@ -112,7 +112,7 @@ public final class Scheduler implements Reconciler {
     @Override
     public void start(View view, Instant now) {
         accounting = new Accounting();
-        trial = accounting.trial();
+        tentative = accounting.tentative();
         queue.clear();
         preassigned.clear();
         preassignedDue.clear();
@@ -251,13 +251,13 @@ public final class Scheduler implements Reconciler {
             return Result.REST;
         }
         // Takes back the placements of a round that was not written.
-        trial.undo();
+        tentative.undo();
         forgetReport();
         decisions = confirm(view, now);
         confirmed = decisions.size();
         List<List<Task>> groups = queue.takeDue(GROUPS_AT_ONCE);
         notBefore = queue.anyDue() ? now : now.plus(SPACING);
-        List<GroupOutcome> outcomes = placer.place(view, trial, groups, now);
+        List<GroupOutcome> outcomes = placer.place(view, tentative, groups, now);
         for (int i = 0; i < groups.size(); i++) {
             decisions.addAll(outcomes.get(i).decisions());
             settle(outcomes.get(i), groups.get(i));
@@ -272,7 +272,7 @@ public final class Scheduler implements Reconciler {
                 .filter(Objects::nonNull)
                 .toList();
         preassignedDue.clear();
-        List<Placer.Confirmation> confirmations = placer.confirm(view, trial, due, now);
+        List<Placer.Confirmation> confirmations = placer.confirm(view, tentative, due, now);
         List<Decision> confirmed = new ArrayList<>();
         for (int i = 0; i < due.size(); i++) {
             confirmations.get(i).decision().ifPresent(confirmed::add);
@@ -299,7 +299,7 @@ public final class Scheduler implements Reconciler {
     /** Updates the accounting from the stored tasks. Tasks whose decision was dropped are retried. */
     @Override
     public void written(View view, Instant now) {
-        trial.keep(); // the loop below corrects each task that was not written
+        tentative.keep(); // the loop below corrects each task that was not written
         if (decisions.stream().anyMatch(Decision.Assign.class::isInstance) && accounting.takeAffinityUse()) {
             everythingDue();
         }

@@ -10,7 +10,7 @@ import io.osmia.scheduler.internal.ShadowRecord.Pair;
 import io.osmia.scheduler.internal.cluster.Accounting;
 import io.osmia.scheduler.internal.cluster.FailureMemory;
 import io.osmia.scheduler.internal.cluster.NodeState;
-import io.osmia.scheduler.internal.cluster.Trial;
+import io.osmia.scheduler.internal.cluster.TentativePlacement;
 import io.osmia.scheduler.internal.filter.Pipeline;
 import io.osmia.scheduler.internal.plugin.GuardedOrder;
 import io.osmia.store.Change;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 final class ShadowPlacer {
 
     private final Accounting accounting = new Accounting();
-    private final Trial trial = accounting.trial();
+    private final TentativePlacement tentative = accounting.tentative();
     private final FailureMemory failures = new FailureMemory();
     private final ShadowRecord decisions;
     private final PluginCalls plugins;
@@ -101,8 +101,8 @@ final class ShadowPlacer {
             decisions.failed(pair, obstacle.get());
             return;
         }
-        GroupOutcome outcome = placer.place(view, trial, shadowed, now);
-        trial.undo();
+        GroupOutcome outcome = placer.place(view, tentative, shadowed, now);
+        tentative.undo();
         if (outcome.again()) {
             decisions.failed(pair, obstacle(choice).orElse("a plugin failed, see the log of this manager"));
             return;
@@ -132,7 +132,7 @@ final class ShadowPlacer {
     /** Ids of the nodes that may get a task of the group, in the order of its strategy; none if that fails. */
     private List<String> order(Group group, Instant now) {
         return plugins.inTurn(
-                List.of(group), trial, (each, tracker) -> order(each, tracker, now), failed -> List.<String>of())
+                List.of(group), tentative, (each, tracker) -> order(each, tracker, now), failed -> List.<String>of())
                 .getFirst();
     }
 
@@ -145,7 +145,7 @@ final class ShadowPlacer {
             return List.of();
         }
         GuardedOrder order = GuardedOrder.of(strategy.get(), group.forPlugins(), tracker, time, FormerNodes.NONE);
-        return order.guard(() -> trial.nodes().stream()
+        return order.guard(() -> tentative.nodes().stream()
                 .filter(pipeline::passes)
                 .map(candidates)
                 .sorted(order)

@@ -25,7 +25,7 @@ public final class VolumesComponent implements BindableService {
     private final ExecutorService threads =
             Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("volume-", 0).factory());
     private final VolumeTroubles troubles = new VolumeTroubles();
-    private final StoreLoop plan;
+    private final StoreLoop publisher;
     private final StoreLoop work;
 
     @Activate
@@ -35,8 +35,8 @@ public final class VolumesComponent implements BindableService {
             @Reference Clock clock,
             @Reference NodeSettings settings) {
         drivers = new StorageDrivers(StorageDrivers.folder(settings.stateDir()));
-        plan = new StoreLoop("volume-plan", store, clock,
-                new Reconciliation(store, leadership.term(), new VolumePlan()))
+        publisher = new StoreLoop("volume-plan", store, clock,
+                new Reconciliation(store, leadership.term(), new VolumePublisher()))
                 .start();
         // Breaks the circular dependency between the work and its loop.
         CompletableFuture<StoreLoop> made = new CompletableFuture<>();
@@ -58,7 +58,7 @@ public final class VolumesComponent implements BindableService {
 
     @Deactivate
     public void close() {
-        plan.close();
+        publisher.close();
         work.close();
         threads.shutdownNow();
         drivers.close();

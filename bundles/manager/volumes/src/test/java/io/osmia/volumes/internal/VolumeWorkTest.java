@@ -302,7 +302,7 @@ class VolumeWorkTest {
         node("n1");
         node("n2");
         volume(volume -> {});
-        simulation.add("plan", new VolumePlan());
+        simulation.add("plan", new VolumePublisher());
         start();
         task("t1", "n1");
     }

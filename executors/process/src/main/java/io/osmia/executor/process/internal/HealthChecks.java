@@ -48,20 +48,21 @@ final class HealthChecks {
         }
     }
 
-    private Round round(String taskId, HealthPlan plan, Instant startedAt) {
-        return rounds.computeIfAbsent(taskId, id -> new Round(startedAt.plus(plan.pause(startedAt, startedAt))));
+    private Round round(String taskId, HealthSchedule schedule, Instant startedAt) {
+        return rounds.computeIfAbsent(taskId, id -> new Round(startedAt.plus(schedule.pause(startedAt, startedAt))));
     }
 
     /** Time until the next check. */
-    Duration untilDue(String taskId, HealthPlan plan, Instant startedAt) {
-        Duration left = Duration.between(Instant.now(), round(taskId, plan, startedAt).due);
+    Duration untilDue(String taskId, HealthSchedule schedule, Instant startedAt) {
+        Duration left = Duration.between(Instant.now(), round(taskId, schedule, startedAt).due);
         // If the check is overdue, another thread may be running it.
         return left.compareTo(Duration.ofMillis(50)) < 0 ? Duration.ofMillis(50) : left;
     }
 
     /** Runs the check if it is due; returns the known health of the task. */
-    Health look(String taskId, HealthPlan plan, Run run, Instant startedAt) throws IOException, InterruptedException {
-        Round round = round(taskId, plan, startedAt);
+    Health look(String taskId, HealthSchedule schedule, Run run, Instant startedAt)
+            throws IOException, InterruptedException {
+        Round round = round(taskId, schedule, startedAt);
         if (Instant.now().isBefore(round.due) || !round.running.tryLock()) {
             return files.health(taskId);
         }
@@ -71,20 +72,20 @@ final class HealthChecks {
                 return known;
             }
             ByteArrayOutputStream output = new ByteArrayOutputStream();
-            boolean passed = passes(taskId, plan, run, output);
+            boolean passed = passes(taskId, schedule, run, output);
             round.output = output.toString(StandardCharsets.UTF_8);
             // A check that failed because the task has ended in the meantime does not count.
-            return passed || run.process().alive() ? judge(taskId, plan, round, known, passed, startedAt) : known;
+            return passed || run.process().alive() ? judge(taskId, schedule, round, known, passed, startedAt) : known;
         } finally {
-            round.due = Instant.now().plus(plan.pause(startedAt, Instant.now()));
+            round.due = Instant.now().plus(schedule.pause(startedAt, Instant.now()));
             round.running.unlock();
         }
     }
 
-    private boolean passes(String taskId, HealthPlan plan, Run run, ByteArrayOutputStream output)
+    private boolean passes(String taskId, HealthSchedule schedule, Run run, ByteArrayOutputStream output)
             throws IOException, InterruptedException {
         try {
-            return execs.succeeds(taskId, run, plan.command(), plan.timeout(), output);
+            return execs.succeeds(taskId, run, schedule.command(), schedule.timeout(), output);
         } catch (ClosedByInterruptException e) {
             throw e;
         } catch (ExecutorException | IOException e) {
@@ -95,11 +96,11 @@ final class HealthChecks {
     }
 
     private Health judge(
-            String taskId, HealthPlan plan, Round round, Health known, boolean passed, Instant startedAt)
+            String taskId, HealthSchedule schedule, Round round, Health known, boolean passed, Instant startedAt)
             throws IOException {
-        boolean starting = known != Health.HEALTHY && Instant.now().isBefore(startedAt.plus(plan.startPeriod()));
+        boolean starting = known != Health.HEALTHY && Instant.now().isBefore(startedAt.plus(schedule.startPeriod()));
         round.failures = passed || starting ? 0 : round.failures + 1;
-        Health now = passed ? Health.HEALTHY : round.failures >= plan.retries() ? Health.UNHEALTHY : known;
+        Health now = passed ? Health.HEALTHY : round.failures >= schedule.retries() ? Health.UNHEALTHY : known;
         if (now == Health.UNHEALTHY) {
             files.setHealthOutput(taskId, round.output);
         }

@@ -43,7 +43,7 @@ final class OutputLimit implements AutoCloseable {
     }
 
     private void run() {
-        String objection = Holes.objection(files.root());
+        String objection = SparseFiles.objection(files.root());
         if (!objection.isEmpty()) {
             LOG.warn("the output of processes is not limited to {} bytes: the file system of {} cannot give back a part"
                     + " of a file ({})", maxBytes, files.root(), objection);
@@ -83,7 +83,7 @@ final class OutputLimit implements AutoCloseable {
                 // Frees a quarter of the limit at once, so that this is not necessary for each new line.
                 long cut = startOfLine(output, size - maxBytes / 4 * 3);
                 OutputHead.set(output, cut);
-                Holes.punch(output, cut);
+                SparseFiles.punch(output, cut);
             }
         } catch (NoSuchFileException e) {
             LOG.debug("task {} is being removed", taskId);

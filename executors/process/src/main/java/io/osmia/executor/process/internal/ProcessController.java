@@ -51,7 +51,7 @@ final class ProcessController implements TaskController, ExitNotice {
             return;
         }
         try {
-            if (plan().isPresent()) {
+            if (schedule().isPresent()) {
                 host.files().setHealth(id, Health.STARTING);
             }
             if (host.isolates()) {
@@ -97,7 +97,7 @@ final class ProcessController implements TaskController, ExitNotice {
                 // to be awaited too.
                 wait(CompletableFuture.anyOf(host.watch().started(id), host.watch().ended(id)), START_BOUND);
             }
-            if (plan().isPresent()) {
+            if (schedule().isPresent()) {
                 awaitHealth();
             }
         } catch (TimeoutException e) {
@@ -133,7 +133,7 @@ final class ProcessController implements TaskController, ExitNotice {
     @Override
     public CompletionStage<?> exitNotice() {
         try {
-            return plan().isEmpty() && host.files().prepared(id)
+            return schedule().isEmpty() && host.files().prepared(id)
                     ? host.watch().ended(id)
                     : CompletableFuture.completedStage(true);
         } catch (IOException e) {
@@ -158,8 +158,8 @@ final class ProcessController implements TaskController, ExitNotice {
         }
     }
 
-    private Optional<HealthPlan> plan() {
-        return HealthPlan.of(task.workload().healthCheck());
+    private Optional<HealthSchedule> schedule() {
+        return HealthSchedule.of(task.workload().healthCheck());
     }
 
     /**
@@ -182,7 +182,7 @@ final class ProcessController implements TaskController, ExitNotice {
     }
 
     private TaskExit awaitEnd() throws ExecutorException, IOException, InterruptedException, TimeoutException {
-        while (plan().isPresent()) {
+        while (schedule().isPresent()) {
             Optional<TaskExit> exit = endOrCheck();
             if (exit.isPresent()) {
                 return exit.get();
@@ -198,12 +198,12 @@ final class ProcessController implements TaskController, ExitNotice {
     private Optional<TaskExit> endOrCheck() throws ExecutorException, IOException, InterruptedException {
         CompletableFuture<TaskExit> ended = host.watch().ended(id);
         Optional<Run> run = host.files().run(id);
-        HealthPlan plan = plan().orElseThrow();
+        HealthSchedule schedule = schedule().orElseThrow();
         Instant startedAt = status().startedAt();
         try {
-            return Optional.of(wait(ended, run.isEmpty() ? PATIENCE : health.untilDue(id, plan, startedAt)));
+            return Optional.of(wait(ended, run.isEmpty() ? PATIENCE : health.untilDue(id, schedule, startedAt)));
         } catch (TimeoutException e) {
-            if (run.isPresent() && health.look(id, plan, run.get(), startedAt) == Health.UNHEALTHY) {
+            if (run.isPresent() && health.look(id, schedule, run.get(), startedAt) == Health.UNHEALTHY) {
                 shutdown();
                 return host.exits().of(id);
             }

@@ -40,7 +40,7 @@ class OutputLimitTest {
 
     @BeforeEach
     void open() throws IOException {
-        String objection = Holes.objection(root);
+        String objection = SparseFiles.objection(root);
         Assumptions.assumeTrue(objection.isEmpty(), objection);
         executor = new ProcessExecutor(Settings.DEFAULT.keeping(LIMIT), "1.0.0", root.resolve("process"), List.of());
     }

@@ -42,13 +42,13 @@ public record TaskRoles(Map<String, StagedUpdate> updates) {
     /** The state of the service's staged update; empty if it has none. */
     public String text(Service service) {
         return switch (update(service.getId()).getPhase()) {
-            case CANARY, PREVIEW -> trial(service);
+            case CANARY, PREVIEW -> unpromoted(service);
             case STANDBY -> "old set stands by";
             case NONE, CLEANUP, UNRECOGNIZED -> "";
         };
     }
 
-    private static String trial(Service service) {
+    private static String unpromoted(Service service) {
         if (service.getUpdateStatus().getState() == UpdateStatus.UpdateState.PAUSED) {
             return "paused";
         }

@@ -1,7 +1,7 @@
 package io.osmia.shell.internal.plan;
 
 import io.osmia.shell.internal.command.NodeConnection;
-import io.osmia.stack.Change;
+import io.osmia.stack.StackChange;
 import io.osmia.wire.osmia.PlanChange;
 import io.osmia.wire.osmia.TrialRequest;
 import io.osmia.wire.swarmkit.NodeSpec;
@@ -19,7 +19,7 @@ public final class Changes {
     }
 
     /** A change of a stack. A created object keeps its provisional id, by which later changes refer to it. */
-    public static PlanChange of(Change change) {
+    public static PlanChange of(StackChange change) {
         TrialRequest request = change.request();
         PlanChange.Builder planned = switch (request.getChangeCase()) {
             case CREATE_SERVICE -> PlanChange.newBuilder().setCreateService(request.getCreateService());

@@ -11,10 +11,10 @@ import io.osmia.shell.internal.plan.Changes;
 import io.osmia.shell.internal.plan.PlanOptions;
 import io.osmia.shell.internal.registry.StoredCredentials;
 import io.osmia.shell.internal.service.WaitOptions;
-import io.osmia.stack.Change;
 import io.osmia.stack.DeployOptions;
-import io.osmia.stack.Plan;
 import io.osmia.stack.Stack;
+import io.osmia.stack.StackChange;
+import io.osmia.stack.StackChanges;
 import io.osmia.stack.StackException;
 import io.osmia.stack.Stacks;
 import io.osmia.text.VisibleText;
@@ -71,20 +71,20 @@ final class StackDeploy extends SessionCommand {
         wait.check();
         Stack stack = files.read(StackName.checked(name), session);
         if (preview.isAsked(wait.isAsked())) {
-            exitWith(preview.show(session, () -> plan(stack).changes().stream().map(Changes::of).toList()));
+            exitWith(preview.show(session, () -> deployment(stack).changes().stream().map(Changes::of).toList()));
             return;
         }
-        Plan plan = plan(stack);
-        apply(plan);
+        StackChanges deployment = deployment(stack);
+        apply(deployment);
         if (wait.isAsked()) {
-            await(stack, plan);
+            await(stack, deployment);
         }
     }
 
-    private void await(Stack stack, Plan plan) {
+    private void await(Stack stack, StackChanges deployment) {
         Set<String> declared = stack.services().stream().map(StackDeploy::name).collect(Collectors.toSet());
-        Set<String> changed = plan.changes().stream().filter(change -> change.kind().equals("service"))
-                .map(Change::name).collect(Collectors.toSet());
+        Set<String> changed = deployment.changes().stream().filter(change -> change.kind().equals("service"))
+                .map(StackChange::name).collect(Collectors.toSet());
         List<Service> services = new Stacks(session.client().linearizable()).services(name).stream()
                 .filter(service -> declared.contains(name(service.getSpec()))).toList();
         StackWait.await(session, services, service -> {
@@ -99,9 +99,9 @@ final class StackDeploy extends SessionCommand {
         return spec.getAnnotations().getName();
     }
 
-    private Plan plan(Stack stack) {
+    private StackChanges deployment(Stack stack) {
         try {
-            return stack.plan(session.client(), new DeployOptions(prune, resolve, this::credentials),
+            return stack.changes(session.client(), new DeployOptions(prune, resolve, this::credentials),
                     warning -> Warning.print(session, warning));
         } catch (StackException e) {
             throw Failure.refused(FileOptions.lastProblem(e, session) + "; nothing was changed");
@@ -114,22 +114,22 @@ final class StackDeploy extends SessionCommand {
                         .find(image.domain(), image.path()).map(auth -> auth.encode(image.domain()));
     }
 
-    private void apply(Plan plan) {
-        Deque<Change> left = new ArrayDeque<>(plan.changes());
+    private void apply(StackChanges deployment) {
+        Deque<StackChange> left = new ArrayDeque<>(deployment.changes());
         if (left.isEmpty()) {
             session.out().println("stack " + name + " is up to date");
         }
         try {
-            plan.apply(session.client(), _ -> print(session, left.remove()));
+            deployment.apply(session.client(), _ -> print(session, left.remove()));
         } catch (StatusRuntimeException e) {
             Warning.print(session,
-                    "stopped at '" + left.element() + "' with " + left.size() + " of " + plan.changes().size()
+                    "stopped at '" + left.element() + "' with " + left.size() + " of " + deployment.changes().size()
                             + " changes left; deploy again to make them");
             throw e;
         }
     }
 
-    static void print(NodeConnection session, Change change) {
+    static void print(NodeConnection session, StackChange change) {
         session.out().println(VisibleText.line(change.kind() + " " + change.name() + " " + change.action() + "d"));
         session.out().flush();
     }

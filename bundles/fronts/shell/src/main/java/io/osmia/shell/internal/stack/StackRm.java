@@ -5,8 +5,8 @@ import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.service.WaitOptions;
-import io.osmia.stack.Change;
-import io.osmia.stack.Plan;
+import io.osmia.stack.StackChange;
+import io.osmia.stack.StackChanges;
 import io.osmia.stack.Stacks;
 import io.osmia.wire.swarmkit.TaskState;
 import java.time.Duration;
@@ -44,20 +44,21 @@ final class StackRm extends SessionCommand {
         names.forEach(StackName::checked);
         Stacks stacks = new Stacks(session.client().linearizable());
         // Services go first, because one stack may use the network of another.
-        List<Change> changes = names.stream().distinct().flatMap(name -> removal(stacks, name).stream())
+        List<StackChange> changes = names.stream().distinct().flatMap(name -> removal(stacks, name).stream())
                 .sorted(Comparator.comparing(change -> !change.kind().equals("service")))
                 .toList();
-        Map<String, Change> byText = new LinkedHashMap<>();
+        Map<String, StackChange> byText = new LinkedHashMap<>();
         changes.forEach(change -> byText.put(change.toString(), change));
-        EachOf.these(List.copyOf(byText.keySet()), text -> new Plan(List.of(Objects.requireNonNull(byText.get(text))))
-                .apply(session.client(), change -> StackDeploy.print(session, change)));
+        EachOf.these(List.copyOf(byText.keySet()),
+                text -> new StackChanges(List.of(Objects.requireNonNull(byText.get(text))))
+                        .apply(session.client(), change -> StackDeploy.print(session, change)));
         if (wait) {
             awaitEnd(stacks, session.now().plus(timeout));
         }
     }
 
-    private List<Change> removal(Stacks stacks, String name) {
-        List<Change> changes = stacks.removal(name).changes();
+    private List<StackChange> removal(Stacks stacks, String name) {
+        List<StackChange> changes = stacks.removal(name).changes();
         if (changes.isEmpty()) {
             throw StackName.notFound(session, name);
         }

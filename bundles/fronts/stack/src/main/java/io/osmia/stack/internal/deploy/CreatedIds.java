@@ -1,6 +1,6 @@
 package io.osmia.stack.internal.deploy;
 
-import io.osmia.stack.Change;
+import io.osmia.stack.StackChange;
 import io.osmia.wire.osmia.TrialRequest;
 import io.osmia.wire.swarmkit.TaskSpec;
 import java.util.HashMap;
@@ -12,20 +12,20 @@ final class CreatedIds {
 
     private final Map<String, String> ids = new HashMap<>();
 
-    void put(Change change, String id) {
+    void put(StackChange change, String id) {
         ids.put(change.provisionalId(), id);
     }
 
-    TrialRequest request(Change change) {
+    TrialRequest request(StackChange change) {
         return withIds(change, id -> ids.getOrDefault(id, id));
     }
 
     /** Real ids have no blanks. */
-    boolean knowsReferencesOf(Change change) {
+    boolean knowsReferencesOf(StackChange change) {
         return request(change).equals(withIds(change, id -> id.contains(" ") ? ids.getOrDefault(id, "") : id));
     }
 
-    private static TrialRequest withIds(Change change, UnaryOperator<String> real) {
+    private static TrialRequest withIds(StackChange change, UnaryOperator<String> real) {
         TrialRequest.Builder request = change.request().toBuilder();
         if (request.hasCreateService() || request.hasUpdateService()) {
             TaskSpec.Builder task = (request.hasCreateService()

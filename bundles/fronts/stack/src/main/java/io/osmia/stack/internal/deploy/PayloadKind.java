@@ -5,7 +5,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.osmia.client.OsmiaClient;
 import io.osmia.client.trial.Trial;
-import io.osmia.stack.Change;
+import io.osmia.stack.StackChange;
 import io.osmia.wire.osmia.TrialRequest;
 import io.osmia.wire.osmia.TrialResponse;
 import io.osmia.wire.swarmkit.Annotations;
@@ -140,8 +140,8 @@ public enum PayloadKind {
 
     abstract TrialRequest.Builder remove(String id);
 
-    public Change removal(Secret stored) {
-        return new Change(stored.getSpec().getAnnotations().getName(), "", remove(stored.getId()));
+    public StackChange removal(Secret stored) {
+        return new StackChange(stored.getSpec().getAnnotations().getName(), "", remove(stored.getId()));
     }
 
     private static List<String> prefixes(String prefix) {

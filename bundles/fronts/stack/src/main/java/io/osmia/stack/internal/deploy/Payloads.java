@@ -2,7 +2,7 @@ package io.osmia.stack.internal.deploy;
 
 import io.osmia.client.OsmiaClient;
 import io.osmia.client.trial.Trial;
-import io.osmia.stack.Change;
+import io.osmia.stack.StackChange;
 import io.osmia.stack.internal.spec.Namespace;
 import io.osmia.stack.internal.spec.StackSpecs.Declared;
 import io.osmia.stack.internal.yaml.Value;
@@ -35,7 +35,7 @@ final class Payloads {
     private final OsmiaClient client;
     private final Namespace namespace;
     private final Map<String, Reference> chosen = new HashMap<>();
-    private final List<Change> changes = new ArrayList<>();
+    private final List<StackChange> changes = new ArrayList<>();
     private final List<Secret> otherVersions = new ArrayList<>();
 
     Payloads(PayloadKind kind, OsmiaClient client, Namespace namespace) {
@@ -68,10 +68,10 @@ final class Payloads {
         }
         String origin = wanted.source().position();
         if (same.isEmpty()) {
-            changes.add(new Change(name, origin,
+            changes.add(new StackChange(name, origin,
                     kind.create(wanted.spec().toBuilder().setAnnotations(annotations).build())));
         } else if (!same.get().getSpec().getAnnotations().getLabelsMap().equals(annotations.getLabelsMap())) {
-            changes.add(new Change(name, origin, kind.relabel(same.get(), annotations.build())));
+            changes.add(new StackChange(name, origin, kind.relabel(same.get(), annotations.build())));
         }
         chosen.put(wanted.name(),
                 new Reference(same.map(Secret::getId).orElseGet(() -> changes.getLast().provisionalId()), name));
@@ -102,7 +102,7 @@ final class Payloads {
         return Objects.requireNonNull(chosen.get(declared));
     }
 
-    List<Change> changes() {
+    List<StackChange> changes() {
         return changes;
     }
 

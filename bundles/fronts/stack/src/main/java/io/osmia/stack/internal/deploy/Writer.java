@@ -4,7 +4,7 @@ import com.google.protobuf.Message;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.osmia.client.OsmiaClient;
-import io.osmia.stack.Change;
+import io.osmia.stack.StackChange;
 import io.osmia.wire.osmia.TrialRequest;
 import io.osmia.wire.swarmkit.ControlGrpc;
 import io.osmia.wire.swarmkit.CreateConfigResponse;
@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Makes the changes of one plan. */
+/** Makes the changes of one deployment. */
 public final class Writer {
 
     static final String STALE_VERSION = "update out of sequence";
@@ -32,7 +32,7 @@ public final class Writer {
         this.client = client;
     }
 
-    public void write(Change change) {
+    public void write(StackChange change) {
         TrialRequest request = ids.request(change);
         for (int tries = 1;; tries++) {
             try {
@@ -59,7 +59,7 @@ public final class Writer {
     }
 
     /** The version also grows when the cluster records the progress of an update. */
-    private TrialRequest withPresentVersion(TrialRequest request, Change change) {
+    private TrialRequest withPresentVersion(TrialRequest request, StackChange change) {
         Service present = client.linearizable().control()
                 .getService(
                         GetServiceRequest.newBuilder().setServiceId(request.getUpdateService().getServiceId()).build())
@@ -88,7 +88,8 @@ public final class Writer {
             case REMOVE_SECRET -> control.removeSecret(request.getRemoveSecret());
             case REMOVE_CONFIG -> control.removeConfig(request.getRemoveConfig());
             case REMOVE_SERVICE -> control.removeService(request.getRemoveService());
-            default -> throw new IllegalArgumentException("a plan cannot have the change " + request.getChangeCase());
+            default ->
+                throw new IllegalArgumentException("a deployment cannot have the change " + request.getChangeCase());
         };
         return switch (response) {
             case CreateNetworkResponse created -> created.getNetwork().getId();

@@ -37,7 +37,7 @@ public record StackSpecs(
     /** @param variables for secrets and configs with the key {@code environment} */
     public static StackSpecs of(Namespace namespace, Value document, Map<String, String> variables, Findings findings) {
         Definitions definitions = new Definitions(document);
-        ServiceSpecs converter = new ServiceSpecs(namespace, definitions, findings);
+        ComposeServices converter = new ComposeServices(namespace, definitions, findings);
         DependsOn dependsOn = new DependsOn(namespace, document.get("services"), findings);
         List<Declared<ServiceSpec>> services = new ArrayList<>();
         new TreeMap<>(document.get("services").map()).forEach((key, service) -> findings.attempt(

@@ -129,7 +129,7 @@ final class StagedUpdates {
             boolean nowhere =
                     service.getSpec().hasGlobal() && secondDiff.keep().isEmpty() && !liveDiff.keep().isEmpty();
             boolean ready = !nowhere && runs(second, secondDiff, now);
-            watchTrial(service, update, second, secondDiff, ready, now).ifPresent(edits::add);
+            watchNewSet(service, update, second, secondDiff, ready, now).ifPresent(edits::add);
         }
         return edits;
     }
@@ -181,7 +181,7 @@ final class StagedUpdates {
                         || slot.tasks().stream().anyMatch(task -> orchestrator.lost.keeps(view, task, now)));
     }
 
-    private Optional<Edit> watchTrial(
+    private Optional<Edit> watchNewSet(
             Service service, StagedUpdate update, TaskSet set, TaskDiff diff, boolean ready, Instant now) {
         UpdateStatus status = service.getUpdateStatus();
         boolean paused = status.getState() != UpdateState.UPDATING;

@@ -93,8 +93,8 @@ public final class Accounting {
     }
 
     /** Starts placements that can be taken back. */
-    public Trial trial() {
-        return new Trial(this);
+    public TentativePlacement tentative() {
+        return new TentativePlacement(this);
     }
 
     private void drop(String nodeId, NodeState state) {

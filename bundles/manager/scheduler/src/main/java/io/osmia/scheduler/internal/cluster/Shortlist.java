@@ -45,10 +45,10 @@ public record Shortlist(
      * @param others nodes whose rank for this group differs from the ranking; they are always included
      */
     public Collection<NodeState> of(
-            Trial trial, Ranking ranking, ToLongFunction<NodeState> rank, Set<NodeState> others) {
-        int maxNodes = trial.nodes().size() / PART;
+            TentativePlacement tentative, Ranking ranking, ToLongFunction<NodeState> rank, Set<NodeState> others) {
+        int maxNodes = tentative.nodes().size() / PART;
         if (most + others.size() > maxNodes) {
-            return trial.nodes();
+            return tentative.nodes();
         }
         ranking.refresh(rank);
         if (most == 1 && preferences.isEmpty() && others.isEmpty() && !ranking.isByRoom()) {
@@ -60,7 +60,7 @@ public record Shortlist(
         Set<NodeState> found = new LinkedHashSet<>();
         for (List<NodeTreap> branch : preferences.isEmpty() ? List.of(suitable(ranking)) : branches(ranking, found)) {
             if (!best(branch, others, found, maxNodes)) {
-                return trial.nodes();
+                return tentative.nodes();
             }
         }
         for (NodeState other : others) {

@@ -1,6 +1,6 @@
 package io.osmia.scheduler.internal.filter;
 
-import io.osmia.scheduler.internal.cluster.Trial;
+import io.osmia.scheduler.internal.cluster.TentativePlacement;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,29 +22,29 @@ public final class RefusalCache {
     }
 
     /** Whether it is known that no node meets the conditions. */
-    public boolean has(Trial trial, Pipeline conditions) {
-        update(trial);
+    public boolean has(TentativePlacement tentative, Pipeline conditions) {
+        update(tentative);
         return !reasons.isEmpty() && reasons.containsKey(conditions.filters());
     }
 
     /** The summary of why no node passes; empty when there are no nodes or one of them passes. */
-    public String explain(Trial trial, Pipeline conditions) {
-        update(trial);
+    public String explain(TentativePlacement tentative, Pipeline conditions) {
+        update(tentative);
         @Nullable String known = reasons.get(conditions.filters());
         if (known != null) {
             return known;
         }
-        String reason = conditions.summary(trial.nodes());
+        String reason = conditions.summary(tentative.nodes());
         if (!reason.isEmpty() && conditions.dependsOnNodesAlone()) {
             reasons.put(conditions.filters(), reason);
         }
         return reason;
     }
 
-    private void update(Trial trial) {
-        if (changes != trial.changes()) {
+    private void update(TentativePlacement tentative) {
+        if (changes != tentative.changes()) {
             reasons.clear();
-            changes = trial.changes();
+            changes = tentative.changes();
         }
     }
 }

@@ -4,7 +4,7 @@ import io.osmia.api.scheduling.Candidate;
 import io.osmia.scheduler.FormerNodes;
 import io.osmia.scheduler.internal.cluster.Label;
 import io.osmia.scheduler.internal.cluster.NodeState;
-import io.osmia.scheduler.internal.cluster.Trial;
+import io.osmia.scheduler.internal.cluster.TentativePlacement;
 import io.osmia.scheduler.internal.filter.Pipeline;
 import io.osmia.wire.swarmkit.Task;
 import java.util.ArrayList;
@@ -17,10 +17,10 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Finds nodes for the tasks of one group, in a trial (rule 4.4). */
+/** Finds nodes for the tasks of one group, in a tentative placement (rule 4.4). */
 public final class GroupPlacement {
 
-    private final Trial trial;
+    private final TentativePlacement tentative;
     private final Collection<NodeState> nodes;
     private final Pipeline pipeline;
     private final Comparator<Candidate> order;
@@ -30,14 +30,14 @@ public final class GroupPlacement {
     private final List<Placed> placed = new ArrayList<>();
 
     /**
-     * @param trial gets the tasks
+     * @param tentative gets the tasks
      * @param nodes all nodes, or a shortlist
      * @param order a total order, the preferred node first
      * @param candidates a node as the strategy sees it now
      * @param assigned builds the task as it is stored with its node
      */
     public GroupPlacement(
-            Trial trial,
+            TentativePlacement tentative,
             Collection<NodeState> nodes,
             Pipeline pipeline,
             Comparator<Candidate> order,
@@ -45,7 +45,7 @@ public final class GroupPlacement {
             BiFunction<Task, NodeState, Task> assigned,
             FormerNodes former) {
         this.former = former;
-        this.trial = trial;
+        this.tentative = tentative;
         this.nodes = nodes;
         this.pipeline = pipeline;
         this.order = order;
@@ -145,7 +145,7 @@ public final class GroupPlacement {
 
     private void assign(Task task, NodeState node) {
         Placed one = Placed.of(assigned.apply(task, node), node);
-        trial.place(one.task());
+        tentative.place(one.task());
         placed.add(one);
     }
 }

@@ -60,40 +60,40 @@ class AccountingTest {
         accounting.place(task());
         accounting.removeNode("n1");
         assertThat(node()).isNull();
-        assertThat(accounting.trial().nodes()).isEmpty();
+        assertThat(accounting.tentative().nodes()).isEmpty();
         oneNode();
         assertThat(node().activeTasks("s")).isOne();
     }
 
     @Test
-    void aTrialTakesBackWhatDoesNotStay() {
+    void aTentativePlacementTakesBackWhatDoesNotStay() {
         NodeState.Account before = node().account();
-        Trial trial = accounting.trial();
-        trial.place(task());
+        TentativePlacement tentative = accounting.tentative();
+        tentative.place(task());
         NodeState.Account one = node().account();
-        Trial.Mark mark = trial.mark();
-        trial.place(task().toBuilder().setId("t2").build());
+        TentativePlacement.Mark mark = tentative.mark();
+        tentative.place(task().toBuilder().setId("t2").build());
 
         assertThat(node().activeTasks("s")).isEqualTo(2);
         assertThat(node().uses(PORT)).isTrue();
         assertThat(node().available().discrete()).containsEntry("apple", 1L);
         mark.restore();
         assertThat(node().account()).isEqualTo(one);
-        trial.undo();
+        tentative.undo();
         assertThat(node().account()).isEqualTo(before);
     }
 
     @Test
-    void aTrialLeavesTasksThatHaveMovedOnAlone() {
-        Trial trial = accounting.trial();
-        trial.place(task());
+    void aTentativePlacementLeavesTasksThatHaveMovedOnAlone() {
+        TentativePlacement tentative = accounting.tentative();
+        tentative.place(task());
         accounting.place(task().toBuilder().setServiceId("other").build());
-        trial.undo();
+        tentative.undo();
         assertThat(node().activeTasks("other")).isOne();
     }
 
     private NodeState node() {
-        return accounting.trial().node("n1");
+        return accounting.tentative().node("n1");
     }
 
     private static Task task() {

@@ -27,7 +27,7 @@ public final class RenewalRequests {
         this.backoff = backoff;
     }
 
-    /** Requests a renewal soon, regardless of the plan; also ends a back-off. */
+    /** Requests a renewal soon, regardless of the schedule; also ends a back-off. */
     public void force(long now) {
         forced = true;
         triggers++;

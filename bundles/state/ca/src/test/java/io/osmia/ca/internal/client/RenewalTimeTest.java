@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Rules 7.6.1 and 7.6.2: when renewals happen. */
-class RenewalPlanTest {
+class RenewalTimeTest {
 
     private static final Instant FROM = Instant.parse("2030-01-01T00:00:00Z");
 
@@ -18,7 +18,7 @@ class RenewalPlanTest {
         SplittableRandom random = new SplittableRandom(7);
         Duration lifetime = Duration.ofMinutes(1000);
 
-        Stream<Duration> plans = Stream.generate(() -> RenewalPlan.of(FROM, FROM.plus(lifetime), random))
+        Stream<Duration> plans = Stream.generate(() -> RenewalTime.of(FROM, FROM.plus(lifetime), random))
                 .limit(2000)
                 .map(planned -> Duration.between(FROM, planned));
 
@@ -33,7 +33,7 @@ class RenewalPlanTest {
 
     @Test
     void aShortOneIsRenewedAtHalfOfIt() {
-        assertThat(RenewalPlan.of(FROM, FROM.plusSeconds(90), new SplittableRandom(7)))
+        assertThat(RenewalTime.of(FROM, FROM.plusSeconds(90), new SplittableRandom(7)))
                 .isEqualTo(FROM.plusSeconds(45));
     }
 

@@ -14,17 +14,17 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** The rules for what needs attention, with the texts. */
-final class Concerns {
+/** The rules for what needs attention, with the texts. The protocol calls a problem {@link Concern}. */
+final class ProblemRules {
 
     static final Comparator<Concern> ORDER = Comparator.comparing(Concern::getSeverity, Comparator.reverseOrder())
             .thenComparing(Concern::getKind)
             .thenComparing(Concern::getName)
             .thenComparing(Concern::getId);
 
-    private Concerns() {}
+    private ProblemRules() {}
 
-    static Concern.Builder concern(Concern.Severity severity, String kind, String name, String reason) {
+    static Concern.Builder problem(Concern.Severity severity, String kind, String name, String reason) {
         return Concern.newBuilder().setSeverity(severity).setKind(kind).setName(Texts.cut(name))
                 .setReason(Texts.cut(reason));
     }
@@ -33,13 +33,13 @@ final class Concerns {
     static Optional<Concern> ofManagers(List<Membership.Member> members) {
         long reachable = members.stream().filter(Membership.Member::reachable).count();
         int quorum = members.size() / 2 + 1;
-        Concern.Builder concern;
+        Concern.Builder problem;
         if (members.stream().noneMatch(Membership.Member::leader) || reachable < quorum) {
-            concern = concern(Concern.Severity.CRITICAL, "cluster", "managers",
+            problem = problem(Concern.Severity.CRITICAL, "cluster", "managers",
                     "There is no leader: nothing can be changed, and this state may be old. Tasks keep running.")
                     .setNextStep("Start managers until " + quorum + " of " + members.size() + " reach each other.");
         } else if (reachable == quorum && members.size() > 1) {
-            concern = concern(Concern.Severity.WARNING, "cluster", "managers",
+            problem = problem(Concern.Severity.WARNING, "cluster", "managers",
                     reachable + " of " + members.size()
                             + " managers are reachable: the quorum is lost if one more fails.")
                     .setNextStep(reachable < members.size() ? "Start or replace the unreachable managers."
@@ -47,29 +47,29 @@ final class Concerns {
         } else {
             return Optional.empty();
         }
-        return Optional.of(concern.setCommand("osmia cluster status").build());
+        return Optional.of(problem.setCommand("osmia cluster status").build());
     }
 
     static Optional<Concern> ofNode(NodeSummary node, boolean member) {
-        Concern.Builder concern;
+        Concern.Builder problem;
         if (node.getState() == NodeStatus.State.DOWN) {
-            concern = concern(Concern.Severity.CRITICAL, "node", node.getHostname(),
+            problem = problem(Concern.Severity.CRITICAL, "node", node.getHostname(),
                     "The node is down" + (node.getMessage().isEmpty() ? "." : ": " + node.getMessage()))
                     .setNextStep("Start it again, or remove it if it is gone for good.");
         } else if (member && !node.getReachable()) {
-            concern = concern(Concern.Severity.WARNING, "node", node.getHostname(), "The manager is unreachable.")
+            problem = problem(Concern.Severity.WARNING, "node", node.getHostname(), "The manager is unreachable.")
                     .setNextStep("Start it again, or check its connection to the other managers.");
         } else {
             return Optional.empty();
         }
-        return Optional.of(concern.setId(node.getId()).setCommand("osmia node inspect " + node.getId()).build());
+        return Optional.of(problem.setId(node.getId()).setCommand("osmia node inspect " + node.getId()).build());
     }
 
     /** The most urgent problem of a service. */
     static Optional<Concern> ofService(Service service, TaskIndex.OfService tasks) {
         TaskCounts counts = tasks.tally.counts();
         String name = service.getSpec().getAnnotations().getName();
-        Concern.Builder concern = Concern.newBuilder()
+        Concern.Builder problem = Concern.newBuilder()
                 .setSeverity(counts.getRunning() == 0 ? Concern.Severity.CRITICAL : Concern.Severity.WARNING)
                 .setKind("service")
                 .setId(service.getId())
@@ -78,7 +78,7 @@ final class Concerns {
         if (update.getState() == UpdateStatus.UpdateState.PAUSED
                 || update.getState() == UpdateStatus.UpdateState.ROLLBACK_PAUSED) {
             boolean back = update.getState() == UpdateStatus.UpdateState.ROLLBACK_PAUSED;
-            return Optional.of(concern
+            return Optional.of(problem
                     .setReason(Texts.cut((back ? "The rollback" : "The update") + " is paused: " + update.getMessage()))
                     .setNextStep(back ? "Update the service with a spec that works."
                             : "Roll back, or update the service with a spec that works.")
@@ -88,7 +88,7 @@ final class Concerns {
         if (!tasks.held.isEmpty()) {
             Task task = tasks.held.firstEntry().getValue();
             String waiting = tasks.held.size() == 1 ? "1 task waits: " : tasks.held.size() + " tasks wait: ";
-            return Optional.of(concern.setReason(Texts.cut(waiting + task.getStatus().getErr()))
+            return Optional.of(problem.setReason(Texts.cut(waiting + task.getStatus().getErr()))
                     .setNextStep("See the reason for each node.")
                     .setCommand("osmia task why " + task.getId())
                     .setTaskId(task.getId())
@@ -97,7 +97,7 @@ final class Concerns {
         int desired = Summaries.desired(service.getSpec(), tasks.tally);
         int done = counts.getRunning() + counts.getCompleted();
         return done >= desired ? Optional.empty()
-                : lastFailure(service, tasks).map(failed -> concern
+                : lastFailure(service, tasks).map(failed -> problem
                         .setReason(Texts.cut(done + " of " + desired + " tasks "
                                 + (ConvergenceRules.isJob(service) ? "run or are done; " : "run; ")
                                 + "the last one has failed: " + failed.getStatus().getErr()))

@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
  * Places tasks in the accounting tentatively, and can take them back. The cost depends on the number of tasks, not of
  * nodes. Used by one thread at a time.
  */
-public final class Trial {
+public final class TentativePlacement {
 
     private final Accounting accounting;
     private final List<Task> placed = new ArrayList<>();
 
-    Trial(Accounting accounting) {
+    TentativePlacement(Accounting accounting) {
         this.accounting = accounting;
     }
 
@@ -57,7 +57,7 @@ public final class Trial {
         return new Mark();
     }
 
-    /** A position to which the trial can return. */
+    /** A position to which the tentative placement can return. */
     public final class Mark {
 
         private int size = placed.size();

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * Converts a service. Tasks are replaced when their spec differs in any way, so the order of lists and the presence of empty messages
  * are those of {@code docker stack deploy}.
  */
-final class ServiceSpecs {
+final class ComposeServices {
 
     private static final int HIGHEST_PORT = 65_535;
     private static final Pattern RESTART = Pattern.compile("always|unless-stopped|on-failure(?::([0-9]{1,9}))?");
@@ -47,7 +47,7 @@ final class ServiceSpecs {
     private final Definitions definitions;
     private final Findings findings;
 
-    ServiceSpecs(Namespace namespace, Definitions definitions, Findings findings) {
+    ComposeServices(Namespace namespace, Definitions definitions, Findings findings) {
         this.namespace = namespace;
         this.definitions = definitions;
         this.findings = findings;

@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The concerns that no commit announces: certificates near their end, and the plugins that the leader has set aside. */
-final class PolledConcerns {
+/** The problems that no commit announces: certificates near their end, and the plugins that the leader has set aside. */
+final class PolledProblems {
 
     private static final Duration INTERVAL = Duration.ofSeconds(5);
 
@@ -31,7 +31,7 @@ final class PolledConcerns {
     private final Endpoints endpoints;
     private final Clock clock;
 
-    PolledConcerns(Store store, Membership membership, Endpoints endpoints, Clock clock) {
+    PolledProblems(Store store, Membership membership, Endpoints endpoints, Clock clock) {
         this.store = store;
         this.membership = membership;
         this.endpoints = endpoints;
@@ -44,7 +44,7 @@ final class PolledConcerns {
     }
 
     private void poll(Consumer<List<Concern>> report) {
-        CertificateConcerns certificates = new CertificateConcerns();
+        CertificateProblems certificates = new CertificateProblems();
         ManagedChannel api = endpoints.openHere();
         try {
             while (true) {
@@ -86,7 +86,7 @@ final class PolledConcerns {
         return plugins.stream()
                 .filter(plugin -> plugin.getState().equals("active") && !plugin.getMessage().isEmpty()
                         && plugin.getExecutor().isEmpty())
-                .map(plugin -> Concerns.concern(Concern.Severity.WARNING, "plugin", plugin.getName(),
+                .map(plugin -> ProblemRules.problem(Concern.Severity.WARNING, "plugin", plugin.getName(),
                         "The " + plugin.getKind() + " is set aside: " + plugin.getMessage())
                         .setNextStep("Replace the plugin, or roll it back.")
                         .setCommand("osmia plugin ls --all")

@@ -5,16 +5,16 @@ import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.Locale;
 
 /**
- * One write of a plan.
+ * One write of a deployment.
  *
  * @param name of the object in the cluster
  * @param origin file and line of the object; empty for a removal
  * @param request it refers to objects that earlier changes create by their {@link #provisionalId}
  * @param former for the update of a service, the spec that it replaces; else the default instance
  */
-public record Change(String name, String origin, TrialRequest request, ServiceSpec former) {
+public record StackChange(String name, String origin, TrialRequest request, ServiceSpec former) {
 
-    public Change(String name, String origin, TrialRequest.Builder request) {
+    public StackChange(String name, String origin, TrialRequest.Builder request) {
         this(name, origin, request.build(), ServiceSpec.getDefaultInstance());
     }
 

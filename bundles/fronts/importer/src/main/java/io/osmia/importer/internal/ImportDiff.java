@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Decides for each network, secret, config and service of a swarm whether it is created, and tries each change. */
-public final class Planner {
+public final class ImportDiff {
 
     private static final String ENCRYPTED = "encrypted";
 
@@ -48,7 +48,7 @@ public final class Planner {
     private final boolean stopped;
     private final List<Node> nodes;
     private final List<Finding> findings = new ArrayList<>();
-    private final List<Change> changes = new ArrayList<>();
+    private final List<ImportStep> changes = new ArrayList<>();
 
     // The keys of these maps are the ids in the swarm.
     private final Map<String, Source> sources = new HashMap<>();
@@ -56,7 +56,7 @@ public final class Planner {
     private final Map<String, String> trialIds = new HashMap<>();
 
     /** @param stopped whether services are created without tasks */
-    public Planner(StoreSnapshot swarm, StoreSnapshot cluster, Trial trial, boolean stopped) {
+    public ImportDiff(StoreSnapshot swarm, StoreSnapshot cluster, Trial trial, boolean stopped) {
         this.trial = trial;
         this.stopped = stopped;
         this.nodes = swarm.getNodesList();
@@ -69,18 +69,18 @@ public final class Planner {
         pair(swarm.getConfigsList(), cluster.getConfigsList(), config -> config.getSpec().getAnnotations(),
                 config -> false, this::config);
         pair(swarm.getServicesList(), cluster.getServicesList(), service -> service.getSpec().getAnnotations(),
-                service -> ServiceSpecs.hasDynamicPort(service.getSpec()), this::service);
+                service -> ImportedSpecs.hasDynamicPort(service.getSpec()), this::service);
     }
 
-    /** Passes each object of the swarm to the planning method, together with the cluster's object of the same name. */
+    /** Passes each object of the swarm to the comparing method, together with the cluster's object of the same name. */
     private static <T> void pair(List<T> swarm, List<T> cluster, Function<T, Annotations> annotations,
-            Predicate<T> last, BiConsumer<T, @Nullable T> plan) {
+            Predicate<T> last, BiConsumer<T, @Nullable T> compare) {
         Function<T, String> name = annotations.andThen(Annotations::getName);
         Map<String, T> existing = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         cluster.forEach(object -> existing.put(name.apply(object), object));
         swarm.stream()
                 .sorted(Comparator.<T, Boolean>comparing(last::test).thenComparing(name))
-                .forEach(object -> plan.accept(object, existing.get(name.apply(object))));
+                .forEach(object -> compare.accept(object, existing.get(name.apply(object))));
     }
 
     private void network(Network network, @Nullable Network existing) {
@@ -154,17 +154,17 @@ public final class Planner {
             return;
         }
         Source source = source("service", service.getSpec().getAnnotations(), service.getId());
-        ServiceSpec portable = ServiceSpecs.portable(service.getSpec(), nodes);
+        ServiceSpec portable = ImportedSpecs.portable(service.getSpec(), nodes);
         String obstacle = obstacle(portable);
         if (!obstacle.isEmpty()) {
             report(source, existing == null ? Outcome.REFUSED : Outcome.DIFFERS, obstacle);
             return;
         }
-        ServiceSpec withoutTasks = ServiceSpecs.stopped(portable);
-        ServiceSpec waiting = ServiceSpecs.isJob(portable) ? withoutTasks : ServiceSpecs.besideSwarm(withoutTasks);
-        ServiceSpec wanted = stopped || ServiceSpecs.isJob(portable) ? waiting : portable;
+        ServiceSpec withoutTasks = ImportedSpecs.stopped(portable);
+        ServiceSpec waiting = ImportedSpecs.isJob(portable) ? withoutTasks : ImportedSpecs.besideSwarm(withoutTasks);
+        ServiceSpec wanted = stopped || ImportedSpecs.isJob(portable) ? waiting : portable;
         if (existing == null) {
-            attempt(source, Outcome.CREATE, String.join("; ", ServiceSpecs.notes(service, portable)),
+            attempt(source, Outcome.CREATE, String.join("; ", ImportedSpecs.notes(service, portable)),
                     ids -> CreateServiceRequest.newBuilder().setSpec(resolved(wanted, ids)).build());
             return;
         }
@@ -190,7 +190,7 @@ public final class Planner {
         if (spec.getTask().getGeneric().getKind().equals("plugin")) {
             return "it installs an engine plugin; run 'docker plugin install' on the nodes";
         }
-        List<String> missing = ServiceSpecs.references(spec).stream()
+        List<String> missing = ImportedSpecs.references(spec).stream()
                 .filter(id -> !trialIds.containsKey(id))
                 .distinct()
                 .map(id -> Stream.ofNullable(sources.get(id)).map(used -> used.kind() + " " + used.name())
@@ -200,7 +200,7 @@ public final class Planner {
     }
 
     private static ServiceSpec resolved(ServiceSpec spec, Map<String, String> ids) {
-        return ServiceSpecs.withIds(spec, id -> ids.getOrDefault(id, id));
+        return ImportedSpecs.withIds(spec, id -> ids.getOrDefault(id, id));
     }
 
     private Source source(String kind, Annotations annotations, String id) {
@@ -216,7 +216,7 @@ public final class Planner {
             report(source, Outcome.REFUSED, response.getRefusal());
         } else {
             trialIds.put(source.id(), response.getId());
-            changes.add(new Change(source.id(), request));
+            changes.add(new ImportStep(source.id(), request));
             report(source, outcome, detail);
         }
     }
@@ -251,7 +251,7 @@ public final class Planner {
     }
 
     /** The accepted changes; an object comes after the objects that it refers to. */
-    public List<Change> changes() {
+    public List<ImportStep> changes() {
         return changes;
     }
 

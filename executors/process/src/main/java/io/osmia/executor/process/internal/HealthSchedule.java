@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param startPeriod time after the start during which failures do not count
  * @param startInterval time between two checks during the start period
  */
-record HealthPlan(
+record HealthSchedule(
         List<String> command,
         Duration interval,
         Duration timeout,
@@ -24,14 +24,14 @@ record HealthPlan(
         Duration startPeriod,
         Duration startInterval) {
 
-    /** The plan of a health check; empty for a task without a check. */
-    static Optional<HealthPlan> of(HealthCheck check) {
+    /** The schedule of a health check; empty for a task without a check. */
+    static Optional<HealthSchedule> of(HealthCheck check) {
         List<String> test = check.test();
         if (test.size() < 2) {
             return Optional.empty();
         }
         List<String> words = test.subList(1, test.size());
-        return Optional.of(new HealthPlan(
+        return Optional.of(new HealthSchedule(
                 test.getFirst().equals("CMD-SHELL") ? List.of("sh", "-c", words.getFirst()) : List.copyOf(words),
                 or(check.interval(), Duration.ofSeconds(30)),
                 or(check.timeout(), Duration.ofSeconds(30)),

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Reads and allocates the subnet, gateway and VXLAN id of a network (rules 5.6.3, 5.6.4 and 5.6.8). */
-final class NetworkPlan {
+final class NetworkAllocation {
 
     private static final String OVERLAY = "overlay";
     private static final String IPAM = "default";
@@ -37,7 +37,7 @@ final class NetworkPlan {
     /** Prefix bits that limit the ingress network to a quarter of a small pool. */
     private static final int QUARTER = 2;
 
-    private NetworkPlan() {}
+    private NetworkAllocation() {}
 
     private static IPAMConfig config(IPAMOptions ipam) {
         return ipam.getConfigsCount() == 0 ? IPAMConfig.getDefaultInstance() : ipam.getConfigs(0);

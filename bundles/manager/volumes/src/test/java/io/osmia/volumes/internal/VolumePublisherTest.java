@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Which nodes have a volume: rules 4.6.3, 4.6.4 and 9.7.11. */
-class VolumePlanTest {
+class VolumePublisherTest {
 
     private final Simulation simulation = new Simulation(Instant.parse("2026-01-01T00:00:00Z"));
 
@@ -27,7 +27,7 @@ class VolumePlanTest {
             tx.create(Table.NODES, Node.newBuilder().setId("n1").build());
             return tx.create(Table.VOLUMES, Volume.newBuilder().setId("v1").build());
         });
-        simulation.add("plan", new VolumePlan());
+        simulation.add("plan", new VolumePublisher());
     }
 
     private void task(String id, TaskState state) {

@@ -16,7 +16,7 @@ import java.nio.file.Path;
  * Frees the disk space at the beginning of a file, through the C library. The file's size and the offsets of the
  * remaining content do not change.
  */
-final class Holes {
+final class SparseFiles {
 
     /** FALLOC_FL_KEEP_SIZE and FALLOC_FL_PUNCH_HOLE. */
     private static final int KEEP_SIZE_PUNCH_HOLE = 1 | 2;
@@ -24,7 +24,7 @@ final class Holes {
     /** O_WRONLY and O_CLOEXEC, the same on x86 and ARM. */
     private static final int WRITE_ONLY = 1 | 0x80000;
 
-    private Holes() {}
+    private SparseFiles() {}
 
     /** Why the file system of this folder does not support holes; empty when it does. Leaves no files behind. */
     static String objection(Path folder) {

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * Publishes volumes on the nodes whose tasks use them, and unpublishes them elsewhere (rules 4.6.3 and 4.6.4). Also
  * ends tasks whose volume is drained (rule 9.7.11).
  */
-public final class VolumePlan implements Reconciler {
+public final class VolumePublisher implements Reconciler {
 
     private final Set<String> touched = new TreeSet<>();
 
@@ -67,7 +67,7 @@ public final class VolumePlan implements Reconciler {
             if (volume != null) {
                 if (volume.getSpec().getAvailability() == VolumeAvailability.DRAIN) {
                     users(view, id).stream()
-                            .filter(VolumePlan::wanted)
+                            .filter(VolumePublisher::wanted)
                             .forEach(task -> edits.add(new Reject(task.getId(), id)));
                 }
                 if (settled(view, volume).isPresent()) {

@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Translates the spec of a swarm's service for another cluster. */
-final class ServiceSpecs {
+final class ImportedSpecs {
 
     /** Keeps a global service from getting tasks, since no node has this id. */
     static final String STOPPED = "node.id==stopped";
@@ -24,7 +24,7 @@ final class ServiceSpecs {
     private static final Pattern NODE_ID =
             Pattern.compile("\\s*node\\.id\\s*([=!]=)\\s*(\\w+)\\s*", Pattern.CASE_INSENSITIVE);
 
-    private ServiceSpecs() {}
+    private ImportedSpecs() {}
 
     /**
      * The spec as a current Docker client would submit it, with host names instead of node ids, which are new in the

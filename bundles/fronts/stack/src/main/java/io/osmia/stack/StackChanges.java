@@ -6,20 +6,20 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** The changes that bring a cluster to a wanted state, in their order. */
-public record Plan(List<Change> changes) {
+public record StackChanges(List<StackChange> changes) {
 
-    public Plan {
+    public StackChanges {
         changes = List.copyOf(changes);
     }
 
     /**
-     * Makes the changes. A failing call ends it; a new plan then has the changes that are left.
+     * Makes the changes. A failing call ends it; a new deployment then has the changes that are left.
      *
      * @param done told after each change
      */
-    public void apply(OsmiaClient client, Consumer<Change> done) {
+    public void apply(OsmiaClient client, Consumer<StackChange> done) {
         Writer writer = new Writer(client);
-        for (Change change : changes) {
+        for (StackChange change : changes) {
             writer.write(change);
             done.accept(change);
         }

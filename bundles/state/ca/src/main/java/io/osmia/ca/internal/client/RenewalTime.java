@@ -6,9 +6,9 @@ import java.time.Instant;
 import java.util.random.RandomGenerator;
 
 /** The planned time for the renewal of a certificate (rule 7.6.1). */
-public final class RenewalPlan {
+public final class RenewalTime {
 
-    private RenewalPlan() {}
+    private RenewalTime() {}
 
     public static Instant of(X509Certificate certificate, RandomGenerator random) {
         return of(certificate.getNotBefore().toInstant(), certificate.getNotAfter().toInstant(), random);

@@ -28,7 +28,7 @@ import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 
 /** Finds certificates near their end: the root, those of ready nodes, and the newest of each client. Not thread-safe. */
-final class CertificateConcerns {
+final class CertificateProblems {
 
     private static final String CLIENTS = "osmia.certificate";
 
@@ -84,7 +84,7 @@ final class CertificateConcerns {
     }
 
     private static Concern.Builder ending(String name, Validity validity) {
-        return Concerns.concern(Concern.Severity.WARNING, "certificate", name,
+        return ProblemRules.problem(Concern.Severity.WARNING, "certificate", name,
                 "The certificate ends at " + validity.end().truncatedTo(ChronoUnit.SECONDS) + ".");
     }
 
@@ -104,7 +104,7 @@ final class CertificateConcerns {
     }
 
     private Optional<Validity> validity(ByteString pem, Map<ByteString, Optional<Validity>> earlier) {
-        return parsed.computeIfAbsent(pem, _ -> earlier.computeIfAbsent(pem, CertificateConcerns::parse));
+        return parsed.computeIfAbsent(pem, _ -> earlier.computeIfAbsent(pem, CertificateProblems::parse));
     }
 
     private static Optional<Validity> parse(ByteString pem) {

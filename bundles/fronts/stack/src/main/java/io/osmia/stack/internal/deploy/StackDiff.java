@@ -6,9 +6,9 @@ import io.osmia.model.PredefinedNetworks;
 import io.osmia.settings.Autoscale;
 import io.osmia.settings.DockerSocket;
 import io.osmia.settings.Schedule;
-import io.osmia.stack.Change;
 import io.osmia.stack.DeployOptions;
-import io.osmia.stack.Plan;
+import io.osmia.stack.StackChange;
+import io.osmia.stack.StackChanges;
 import io.osmia.stack.StackException;
 import io.osmia.stack.Stacks;
 import io.osmia.stack.internal.spec.NormalForm;
@@ -43,7 +43,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Computes the changes of one deployment. */
-public final class Planner {
+public final class StackDiff {
 
     /** The same spec is submitted again in these states, which resumes the update. */
     private static final Set<UpdateState> PAUSED = Set.of(UpdateState.PAUSED, UpdateState.ROLLBACK_PAUSED);
@@ -55,9 +55,9 @@ public final class Planner {
     private final Payloads secrets;
     private final Payloads configs;
     private final Map<String, String> networkIds = new HashMap<>();
-    private final List<Change> changes = new ArrayList<>();
+    private final List<StackChange> changes = new ArrayList<>();
 
-    public Planner(OsmiaClient client, StackSpecs specs, DeployOptions options, Findings findings) {
+    public StackDiff(OsmiaClient client, StackSpecs specs, DeployOptions options, Findings findings) {
         this.client = client;
         this.specs = specs;
         this.options = options;
@@ -66,13 +66,13 @@ public final class Planner {
         this.configs = new Payloads(PayloadKind.CONFIG, client, specs.namespace());
     }
 
-    public static Change removal(Service service) {
-        return new Change(service.getSpec().getAnnotations().getName(), "",
+    public static StackChange removal(Service service) {
+        return new StackChange(service.getSpec().getAnnotations().getName(), "",
                 TrialRequest.newBuilder()
                         .setRemoveService(RemoveServiceRequest.newBuilder().setServiceId(service.getId())));
     }
 
-    public Plan plan() {
+    public StackChanges changes() {
         Map<String, Network> networks = client.networks().list().stream()
                 .collect(Collectors.toMap(network -> network.getSpec().getAnnotations().getName(), network -> network));
         specs.networks().forEach(network -> findings.attempt(() -> network(network, networks.get(network.name()))));
@@ -89,7 +89,7 @@ public final class Planner {
             check(trial, changes, findings);
         }
         findings.throwIfAny();
-        return new Plan(changes);
+        return new StackChanges(changes);
     }
 
     private void network(Declared<NetworkSpec> wanted, @Nullable Network stored) {
@@ -105,7 +105,7 @@ public final class Planner {
             throw wanted.source().problem("the external network " + name
                     + " does not exist; create it with 'osmia network create " + name + "'");
         } else {
-            changes.add(new Change(name, wanted.source().position(),
+            changes.add(new StackChange(name, wanted.source().position(),
                     TrialRequest.newBuilder()
                             .setCreateNetwork(CreateNetworkRequest.newBuilder().setSpec(wanted.spec()))));
             networkIds.put(name, changes.getLast().provisionalId());
@@ -138,8 +138,8 @@ public final class Planner {
         new Images(client, options, findings).complete(wanted,
                 name -> stored.getOrDefault(name, Service.getDefaultInstance()).getSpec());
         // A port that moves to another service has to be free first.
-        List<Change> releasing = new ArrayList<>();
-        List<Change> others = new ArrayList<>();
+        List<StackChange> releasing = new ArrayList<>();
+        List<StackChange> others = new ArrayList<>();
         for (int i = 0; i < wanted.size(); i++) {
             Declared<ServiceSpec> declared = specs.services().get(i);
             ServiceSpec.Builder spec = wanted.get(i);
@@ -153,7 +153,7 @@ public final class Planner {
                     && !spec.getEndpoint().getPortsList().containsAll(present.getSpec().getEndpoint().getPortsList());
             Optional<TrialRequest> request = present == null ? Optional.of(create(spec)) : update(spec, present);
             ServiceSpec former = present == null ? ServiceSpec.getDefaultInstance() : present.getSpec();
-            request.map(write -> new Change(declared.name(), declared.source().position(), write, former))
+            request.map(write -> new StackChange(declared.name(), declared.source().position(), write, former))
                     .ifPresent((releases ? releasing : others)::add);
         }
         if (options.prune()) {
@@ -182,9 +182,9 @@ public final class Planner {
     }
 
     /** Adds the refusals to the findings. A service that refers to a refused object is not tried. */
-    private static void check(Trial trial, List<Change> changes, Findings findings) {
+    private static void check(Trial trial, List<StackChange> changes, Findings findings) {
         CreatedIds ids = new CreatedIds();
-        for (Change change : changes) {
+        for (StackChange change : changes) {
             if (!ids.knowsReferencesOf(change)) {
                 continue;
             }
