@@ -2,6 +2,7 @@ package io.osmia.orchestrator;
 
 import io.osmia.model.FeatureLevel;
 import io.osmia.model.Rebalance;
+import io.osmia.scheduler.PlacementRules;
 import io.osmia.settings.DockerSocket;
 import io.osmia.settings.EndpointSpecs;
 import io.osmia.settings.ServiceSettings;
@@ -29,6 +30,11 @@ public final class DirtyCheck {
     /** @param placement whether a node satisfies the constraints of a placement (rule 3.10) */
     public DirtyCheck(BiPredicate<Placement, Node> placement) {
         this.placement = placement;
+    }
+
+    /** A constraint that cannot be evaluated is no reason to replace a task. */
+    public static DirtyCheck of(PlacementRules rules) {
+        return new DirtyCheck((wanted, node) -> rules.check(wanted, node) != PlacementRules.Match.NO);
     }
 
     /**

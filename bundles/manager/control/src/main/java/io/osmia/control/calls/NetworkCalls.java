@@ -7,6 +7,7 @@ import io.osmia.control.internal.support.UnsupportedFields;
 import io.osmia.model.ContainerTasks;
 import io.osmia.model.PredefinedNetworks;
 import io.osmia.model.Subnet;
+import io.osmia.model.TaskFacts;
 import io.osmia.store.By;
 import io.osmia.store.NetworkUse;
 import io.osmia.store.Table;
@@ -24,7 +25,6 @@ import io.osmia.wire.swarmkit.RemoveNetworkRequest;
 import io.osmia.wire.swarmkit.RemoveNetworkResponse;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
-import io.osmia.wire.swarmkit.TaskState;
 import java.util.Optional;
 
 /** Calls about networks (rule 1.6). */
@@ -143,7 +143,7 @@ public final class NetworkCalls {
             return Optional.of(Refusal.precondition("network " + id + " is in use by service " + service.getId()));
         }
         return tx.find(Table.TASKS, By.network(id)).stream()
-                .filter(task -> runs(task) && !hasLostService(tx, task))
+                .filter(task -> TaskFacts.isAlive(task) && !hasLostService(tx, task))
                 .findFirst()
                 .map(task -> Refusal.precondition("network " + id + " is in use by "
                         + (ContainerTasks.is(task) ? "container " + ContainerTasks.name(task)
@@ -153,10 +153,5 @@ public final class NetworkCalls {
     /** The orchestrator ends such a task a moment later, but 'docker stack rm' removes the networks at once. */
     private static boolean hasLostService(Tx tx, Task task) {
         return !task.getServiceId().isEmpty() && tx.get(Table.SERVICES, task.getServiceId()) == null;
-    }
-
-    private static boolean runs(Task task) {
-        return task.getDesiredState().getNumber() <= TaskState.COMPLETE_VALUE
-                && task.getStatus().getStateValue() <= TaskState.RUNNING_VALUE;
     }
 }

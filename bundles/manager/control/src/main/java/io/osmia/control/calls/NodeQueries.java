@@ -39,14 +39,8 @@ public final class NodeQueries {
                 .names(filters.getNamesList())
                 .namePrefixes(filters.getNamePrefixesList())
                 .idPrefixes(filters.getIdPrefixesList())
-                .filter(
-                        filters.getRolesList(),
-                        NodeQueries::role,
-                        node -> filters.getRolesList().contains(node.getRole()))
-                .filter(
-                        filters.getMembershipsList(),
-                        NodeQueries::membership,
-                        node -> filters.getMembershipsList().contains(node.getSpec().getMembership()))
+                .oneOf(filters.getRolesList(), NodeQueries::role, Node::getRole)
+                .oneOf(filters.getMembershipsList(), NodeQueries::membership, node -> node.getSpec().getMembership())
                 .labels(
                         filters.getLabelsMap(),
                         node -> node.getDescription().getEngine().getLabelsMap())

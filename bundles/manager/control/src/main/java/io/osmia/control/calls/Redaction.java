@@ -1,10 +1,8 @@
 package io.osmia.control.calls;
 
-import io.osmia.model.TaskCredentials;
 import io.osmia.transport.Caller;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Secret;
-import io.osmia.wire.swarmkit.TaskSpec;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -59,11 +57,6 @@ public final class Redaction {
         return Caller.isViewer()
                 ? ViewerRedaction::of
                 : UnaryOperator.identity();
-    }
-
-    /** The spec as a viewer reads it (rule 1.7.8). */
-    public static TaskSpec forViewer(TaskSpec spec) {
-        return TaskCredentials.removed(spec);
     }
 
     /** Rule 1.7.3. */

@@ -31,7 +31,7 @@ final class Selection<T extends Message> {
     }
 
     Selection<T> names(List<String> names) {
-        return filter(names, By::name, object -> names.contains(name.apply(object)));
+        return oneOf(names, By::name, name);
     }
 
     Selection<T> namePrefixes(List<String> prefixes) {
@@ -42,8 +42,13 @@ final class Selection<T extends Message> {
         return filter(prefixes, By::idPrefix, object -> startsWithAny(table.id(object), prefixes));
     }
 
+    /** The field must have one of the values. */
+    <V> Selection<T> oneOf(List<V> values, Function<V, By> term, Function<T, V> field) {
+        return filter(values, term, object -> values.contains(field.apply(object)));
+    }
+
     /** Adds a filter. A filter without values matches all objects. */
-    <V> Selection<T> filter(List<V> values, Function<V, By> term, Predicate<T> test) {
+    private <V> Selection<T> filter(List<V> values, Function<V, By> term, Predicate<T> test) {
         if (!values.isEmpty()) {
             if (index == By.ALL) {
                 index = By.or(values.stream().map(term).toList());

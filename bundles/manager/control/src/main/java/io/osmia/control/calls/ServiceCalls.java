@@ -67,11 +67,8 @@ public final class ServiceCalls {
                 .names(filters.getNamesList())
                 .namePrefixes(filters.getNamePrefixesList())
                 .idPrefixes(filters.getIdPrefixesList())
-                .filter(
-                        filters.getRuntimesList(),
-                        By.Runtime::new,
-                        service -> filters.getRuntimesList()
-                                .contains(Names.runtime(service.getSpec().getTask()).orElse("")))
+                .oneOf(filters.getRuntimesList(), By.Runtime::new,
+                        service -> Names.runtime(service.getSpec().getTask()).orElse(""))
                 .labels(
                         filters.getLabelsMap(),
                         service -> service.getSpec().getAnnotations().getLabelsMap());

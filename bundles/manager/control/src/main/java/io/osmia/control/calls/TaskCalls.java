@@ -26,7 +26,7 @@ public final class TaskCalls {
 
     public TaskCalls(StoreAccess store, PlacementRules placement) {
         this.store = store;
-        dirt = new DirtyCheck((wanted, node) -> placement.check(wanted, node) != PlacementRules.Match.NO);
+        dirt = DirtyCheck.of(placement);
     }
 
     public GetTaskResponse get(GetTaskRequest request) {
@@ -43,19 +43,10 @@ public final class TaskCalls {
                 .names(filters.getNamesList())
                 .namePrefixes(filters.getNamePrefixesList())
                 .idPrefixes(filters.getIdPrefixesList())
-                .filter(
-                        filters.getServiceIdsList(),
-                        By::service,
-                        task -> filters.getServiceIdsList().contains(task.getServiceId()))
-                .filter(
-                        filters.getRuntimesList(),
-                        By.Runtime::new,
-                        task -> filters.getRuntimesList().contains(Names.runtime(task.getSpec()).orElse("")))
-                .filter(
-                        filters.getNodeIdsList(),
-                        By::node,
-                        task -> filters.getNodeIdsList().contains(task.getNodeId()))
-                .filter(states, TaskCalls::desired, task -> states.contains(task.getDesiredState()))
+                .oneOf(filters.getServiceIdsList(), By::service, Task::getServiceId)
+                .oneOf(filters.getRuntimesList(), By.Runtime::new, task -> Names.runtime(task.getSpec()).orElse(""))
+                .oneOf(filters.getNodeIdsList(), By::node, Task::getNodeId)
+                .oneOf(states, TaskCalls::desired, Task::getDesiredState)
                 .labels(
                         filters.getLabelsMap(),
                         task -> task.getServiceAnnotations().getLabelsMap());

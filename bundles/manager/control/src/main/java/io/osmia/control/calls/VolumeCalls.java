@@ -47,15 +47,9 @@ public final class VolumeCalls {
                         Table.VOLUMES, (Volume volume) -> volume.getSpec().getAnnotations().getName())
                         .names(filters.getNamesList())
                         .idPrefixes(filters.getIdPrefixesList())
-                        .filter(
-                                filters.getGroupsList(),
-                                By.VolumeGroup::new,
-                                volume -> filters.getGroupsList().contains(volume.getSpec().getGroup()))
-                        .filter(
-                                filters.getDriversList(),
-                                By.VolumeDriver::new,
-                                volume -> filters.getDriversList()
-                                        .contains(volume.getSpec().getDriver().getName()))
+                        .oneOf(filters.getGroupsList(), By.VolumeGroup::new, volume -> volume.getSpec().getGroup())
+                        .oneOf(filters.getDriversList(), By.VolumeDriver::new,
+                                volume -> volume.getSpec().getDriver().getName())
                         .namePrefixes(filters.getNamePrefixesList())
                         .labels(
                                 filters.getLabelsMap(),

@@ -1,13 +1,21 @@
 package io.osmia.control.internal;
 
 import io.grpc.BindableService;
-import io.grpc.ServerServiceDefinition;
 import io.osmia.ca.CaConfiguration;
+import io.osmia.control.UnaryService;
 import io.osmia.control.calls.ClusterCalls;
+import io.osmia.control.calls.ConfigCalls;
+import io.osmia.control.calls.ExtensionCalls;
 import io.osmia.control.calls.JoinTokenSource;
+import io.osmia.control.calls.NetworkCalls;
 import io.osmia.control.calls.NodeCalls;
+import io.osmia.control.calls.ResourceCalls;
+import io.osmia.control.calls.SecretCalls;
+import io.osmia.control.calls.ServiceCalls;
 import io.osmia.control.calls.StoreAccess;
+import io.osmia.control.calls.TaskCalls;
 import io.osmia.control.calls.UnlockKeySource;
+import io.osmia.control.calls.VolumeCalls;
 import io.osmia.drivers.SecretDrivers;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Credentials;
@@ -18,6 +26,7 @@ import io.osmia.roles.MemberChanges;
 import io.osmia.roles.Membership;
 import io.osmia.scheduler.PlacementRules;
 import io.osmia.store.Store;
+import io.osmia.wire.swarmkit.ControlGrpc;
 import java.security.SecureRandom;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -25,9 +34,7 @@ import org.osgi.service.component.annotations.Reference;
 
 /** The calls of {@code docker.swarmkit.v1.Control} that change something, on the leader. */
 @Component(service = BindableService.class)
-public final class ControlWrites implements BindableService {
-
-    private final ControlWriteCalls calls;
+public final class ControlWrites extends UnaryService {
 
     /** @param founded delays activation until the cluster object exists */
     @Activate
@@ -43,22 +50,52 @@ public final class ControlWrites implements BindableService {
             @Reference Store store,
             @Reference Clock clock,
             @Reference Ids ids) {
+        super(ControlGrpc.getServiceDescriptor());
         StoreAccess access = new StoreAccess(store, leadership.term(), clock, ids);
         SecureRandom random = new SecureRandom();
-        calls = new ControlWriteCalls(
-                access,
-                new NodeCalls(access, membership, changes, manager.clusterId()),
-                new ClusterCalls(
-                        access,
-                        new JoinTokenSource(random),
-                        new UnlockKeySource(random),
-                        new CaConfiguration(credentials, clock)),
-                placement,
-                drivers);
-    }
 
-    @Override
-    public ServerServiceDefinition bindService() {
-        return ControlMethods.writes(calls.bindService());
+        NodeCalls nodes = new NodeCalls(access, membership, changes, manager.clusterId());
+        serve(ControlGrpc.getUpdateNodeMethod(), nodes::update);
+        serve(ControlGrpc.getRemoveNodeMethod(), nodes::remove);
+
+        TaskCalls tasks = new TaskCalls(access, placement);
+        serve(ControlGrpc.getRemoveTaskMethod(), tasks::remove);
+
+        ServiceCalls services = new ServiceCalls(access, placement);
+        serve(ControlGrpc.getCreateServiceMethod(), services::create);
+        serve(ControlGrpc.getUpdateServiceMethod(), services::update);
+        serve(ControlGrpc.getRemoveServiceMethod(), services::remove);
+
+        NetworkCalls networks = new NetworkCalls(access);
+        serve(ControlGrpc.getCreateNetworkMethod(), networks::create);
+        serve(ControlGrpc.getRemoveNetworkMethod(), networks::remove);
+
+        ClusterCalls clusters = new ClusterCalls(access, new JoinTokenSource(random), new UnlockKeySource(random),
+                new CaConfiguration(credentials, clock));
+        serve(ControlGrpc.getUpdateClusterMethod(), clusters::update);
+
+        SecretCalls secrets = new SecretCalls(access);
+        serve(ControlGrpc.getUpdateSecretMethod(), secrets::update);
+        serve(ControlGrpc.getCreateSecretMethod(), wanted -> secrets.create(wanted, drivers));
+        serve(ControlGrpc.getRemoveSecretMethod(), secrets::remove);
+
+        ConfigCalls configs = new ConfigCalls(access);
+        serve(ControlGrpc.getUpdateConfigMethod(), configs::update);
+        serve(ControlGrpc.getCreateConfigMethod(), configs::create);
+        serve(ControlGrpc.getRemoveConfigMethod(), configs::remove);
+
+        ExtensionCalls extensions = new ExtensionCalls(access);
+        serve(ControlGrpc.getCreateExtensionMethod(), extensions::create);
+        serve(ControlGrpc.getRemoveExtensionMethod(), extensions::remove);
+
+        ResourceCalls resources = new ResourceCalls(access);
+        serve(ControlGrpc.getUpdateResourceMethod(), resources::update);
+        serve(ControlGrpc.getCreateResourceMethod(), resources::create);
+        serve(ControlGrpc.getRemoveResourceMethod(), resources::remove);
+
+        VolumeCalls volumes = new VolumeCalls(access);
+        serve(ControlGrpc.getCreateVolumeMethod(), volumes::create);
+        serve(ControlGrpc.getUpdateVolumeMethod(), volumes::update);
+        serve(ControlGrpc.getRemoveVolumeMethod(), volumes::remove);
     }
 }

@@ -1,9 +1,8 @@
 package io.osmia.control.internal;
 
 import io.grpc.BindableService;
-import io.grpc.stub.StreamObserver;
-import io.osmia.control.Answers;
 import io.osmia.control.Refusal;
+import io.osmia.control.UnaryService;
 import io.osmia.roles.ManagerRole;
 import io.osmia.scheduler.Objection;
 import io.osmia.scheduler.ShadowDecisions;
@@ -13,8 +12,6 @@ import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.osmia.ListObjectionsRequest;
 import io.osmia.wire.osmia.ListObjectionsResponse;
-import io.osmia.wire.osmia.ListShadowDecisionsRequest;
-import io.osmia.wire.osmia.ListShadowDecisionsResponse;
 import io.osmia.wire.osmia.PlacementsGrpc;
 import io.osmia.wire.swarmkit.Task;
 import org.osgi.service.component.annotations.Activate;
@@ -23,11 +20,10 @@ import org.osgi.service.component.annotations.Reference;
 
 /** {@code osmia.v1.Placements}, on every manager: answered from its own copy of the state. */
 @Component(service = BindableService.class)
-public final class PlacementReasons extends PlacementsGrpc.PlacementsImplBase {
+public final class PlacementReasons extends UnaryService {
 
     private final TaskObjections objections;
     private final Store store;
-    private final ShadowDecisions shadows;
 
     /** @param manager restricts the component to managers */
     @Activate
@@ -36,20 +32,11 @@ public final class PlacementReasons extends PlacementsGrpc.PlacementsImplBase {
             @Reference TaskObjections objections,
             @Reference Store store,
             @Reference ShadowDecisions shadows) {
+        super(PlacementsGrpc.getServiceDescriptor());
         this.objections = objections;
         this.store = store;
-        this.shadows = shadows;
-    }
-
-    @Override
-    public void listShadowDecisions(
-            ListShadowDecisionsRequest request, StreamObserver<ListShadowDecisionsResponse> answer) {
-        Answers.unary(request, wanted -> shadows.list(wanted.getServiceId()), answer);
-    }
-
-    @Override
-    public void listObjections(ListObjectionsRequest request, StreamObserver<ListObjectionsResponse> answer) {
-        Answers.unary(request, this::objections, answer);
+        serve(PlacementsGrpc.getListShadowDecisionsMethod(), wanted -> shadows.list(wanted.getServiceId()));
+        serve(PlacementsGrpc.getListObjectionsMethod(), this::objections);
     }
 
     private ListObjectionsResponse objections(ListObjectionsRequest request) {

@@ -1,8 +1,7 @@
 package io.osmia.control.internal;
 
 import io.grpc.BindableService;
-import io.grpc.stub.StreamObserver;
-import io.osmia.control.Answers;
+import io.osmia.control.UnaryService;
 import io.osmia.control.calls.StoreAccess;
 import io.osmia.control.internal.registry.RegistryCalls;
 import io.osmia.control.internal.registry.RegistryClient;
@@ -10,11 +9,7 @@ import io.osmia.roles.Clock;
 import io.osmia.roles.Ids;
 import io.osmia.roles.Leadership;
 import io.osmia.store.Store;
-import io.osmia.wire.osmia.LoginRequest;
-import io.osmia.wire.osmia.LoginResponse;
 import io.osmia.wire.osmia.RegistriesGrpc;
-import io.osmia.wire.osmia.ResolveImageRequest;
-import io.osmia.wire.osmia.ResolveImageResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Collectors;
@@ -29,7 +24,7 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 /** {@code osmia.v1.Registries}, on the leader. */
 @Component(service = BindableService.class, configurationPid = "io.osmia.registries")
 @Designate(ocd = RegistryService.Config.class)
-public final class RegistryService extends RegistriesGrpc.RegistriesImplBase {
+public final class RegistryService extends UnaryService {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(9);
 
@@ -47,8 +42,6 @@ public final class RegistryService extends RegistriesGrpc.RegistriesImplBase {
         String certificates() default "/etc/docker/certs.d,/etc/containers/certs.d";
     }
 
-    private final RegistryCalls calls;
-
     @Activate
     public RegistryService(
             Config config,
@@ -56,24 +49,18 @@ public final class RegistryService extends RegistriesGrpc.RegistriesImplBase {
             @Reference Store store,
             @Reference Clock clock,
             @Reference Ids ids) {
+        super(RegistriesGrpc.getServiceDescriptor());
         RegistryClient client = new RegistryClient(
                 words(config.plain_http()).collect(Collectors.toSet()),
                 words(config.certificates()).map(Path::of).toList(),
                 TIMEOUT);
-        calls = new RegistryCalls(new StoreAccess(store, leadership.term(), clock, ids), client, config.resolve());
+        RegistryCalls calls =
+                new RegistryCalls(new StoreAccess(store, leadership.term(), clock, ids), client, config.resolve());
+        serve(RegistriesGrpc.getResolveImageMethod(), calls::resolve);
+        serve(RegistriesGrpc.getLoginMethod(), calls::login);
     }
 
     private static Stream<String> words(String setting) {
         return Stream.of(setting.split(",", -1)).map(String::strip).filter(word -> !word.isEmpty());
-    }
-
-    @Override
-    public void resolveImage(ResolveImageRequest request, StreamObserver<ResolveImageResponse> answer) {
-        Answers.unary(request, calls::resolve, answer);
-    }
-
-    @Override
-    public void login(LoginRequest request, StreamObserver<LoginResponse> answer) {
-        Answers.unary(request, calls::login, answer);
     }
 }

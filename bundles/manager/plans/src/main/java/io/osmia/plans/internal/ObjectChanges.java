@@ -1,7 +1,7 @@
 package io.osmia.plans.internal;
 
 import com.google.protobuf.Message;
-import io.osmia.control.calls.Redaction;
+import io.osmia.model.TaskCredentials;
 import io.osmia.store.Change;
 import io.osmia.store.Table;
 import io.osmia.store.View;
@@ -61,7 +61,7 @@ final class ObjectChanges {
 
     private static Message spec(Message object, boolean viewer) {
         return viewer && object instanceof Service service && service.getSpec().hasTask()
-                ? service.getSpec().toBuilder().setTask(Redaction.forViewer(service.getSpec().getTask())).build()
+                ? service.getSpec().toBuilder().setTask(TaskCredentials.removed(service.getSpec().getTask())).build()
                 : field(object, "spec");
     }
 

@@ -2,9 +2,9 @@ package io.osmia.plans.internal;
 
 import io.osmia.control.Refusal;
 import io.osmia.control.calls.NodeCalls;
-import io.osmia.control.calls.Redaction;
 import io.osmia.control.calls.ServiceCalls;
 import io.osmia.control.calls.StoreAccess;
+import io.osmia.model.TaskCredentials;
 import io.osmia.roles.Ids;
 import io.osmia.scheduler.DryRunPlacement;
 import io.osmia.settings.ServiceSettings;
@@ -74,13 +74,13 @@ public record PlanChanges(DryRunPlacement placement, Function<StoreAccess, NodeC
         if (!viewer || !request.getSpec().hasTask()) {
             return request;
         }
-        TaskSpec asked = Redaction.forViewer(request.getSpec().getTask());
+        TaskSpec asked = TaskCredentials.removed(request.getSpec().getTask());
         TaskSpec stored = fork.store().view().get(Table.SERVICES, request.getServiceId()) instanceof Service service
                 ? service.getSpec().getTask()
                 : asked;
         return request.toBuilder()
                 .setSpec(request.getSpec().toBuilder()
-                        .setTask(asked.equals(Redaction.forViewer(stored)) ? stored : asked))
+                        .setTask(asked.equals(TaskCredentials.removed(stored)) ? stored : asked))
                 .build();
     }
 

@@ -1,6 +1,8 @@
 package io.osmia.plans.internal;
 
+import static io.osmia.model.TaskFacts.isAlive;
 import io.osmia.model.Rejections;
+import io.osmia.model.TaskFacts;
 import io.osmia.settings.StagingLabels;
 import io.osmia.store.By;
 import io.osmia.store.Change;
@@ -120,15 +122,9 @@ final class ServiceTrace {
                 .anyMatch(slot -> slot.concernsNode() || slot.action() == PlanStep.Action.CREATE);
     }
 
-    /** Whether the task is meant to run and has not ended. */
-    static boolean isLive(Task task) {
-        return task.getDesiredStateValue() <= TaskState.COMPLETE_VALUE
-                && task.getStatus().getStateValue() <= TaskState.RUNNING_VALUE;
-    }
-
     /** Updates the number of running tasks. */
     void count(Task task, View view) {
-        if (isLive(task) && task.getStatus().getState() == TaskState.RUNNING
+        if (isAlive(task) && task.getStatus().getState() == TaskState.RUNNING
                 && HealthyNodes.isUp(view, task.getNodeId())) {
             running.add(task.getId());
         } else {
@@ -145,18 +141,18 @@ final class ServiceTrace {
         }
         Task former = origin.get(Table.TASKS, task.getId());
         if (former == null) {
-            if (!removed && isLive(task)) {
+            if (!removed && isAlive(task)) {
                 SlotChange slot = slot(task, now, SlotChange::next);
                 slot.next = task;
                 slot.created = true;
             } else if (staged) {
                 dropNext(task);
             }
-        } else if (isLive(former)
-                && (removed || (!isLive(task) && task.getStatus().getState() != TaskState.COMPLETE))) {
+        } else if (isAlive(former)
+                && (removed || (!isAlive(task) && task.getStatus().getState() != TaskState.COMPLETE))) {
             slot(task, now, SlotChange::old).old = former;
             dropNext(task);
-        } else if (isLive(task) && !Rejections.isOnNode(former) && Rejections.isOnNode(task)) {
+        } else if (isAlive(task) && !Rejections.isOnNode(former) && Rejections.isOnNode(task)) {
             slot(task, now, SlotChange::next).next = task;
         }
     }
@@ -195,7 +191,7 @@ final class ServiceTrace {
 
     /** The plan without its nodes and steps. */
     ServicePlan.Builder summary(View end, PendingReasons reasons) {
-        List<Task> live = end.find(Table.TASKS, By.service(id)).stream().filter(ServiceTrace::isLive).toList();
+        List<Task> live = end.find(Table.TASKS, By.service(id)).stream().filter(TaskFacts::isAlive).toList();
         List<Task> pending = live.stream().filter(task -> task.getStatus().getState() != TaskState.RUNNING).toList();
         long wanted = wanted(end, live);
         boolean awaitsPromotion =
