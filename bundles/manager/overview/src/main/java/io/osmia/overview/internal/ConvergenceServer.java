@@ -2,7 +2,6 @@ package io.osmia.overview.internal;
 
 import io.grpc.BindableService;
 import io.grpc.Status;
-import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.osmia.roles.ManagerRole;
 import io.osmia.scheduler.PlacementRules;
@@ -10,7 +9,7 @@ import io.osmia.store.Store;
 import io.osmia.wire.osmia.ConvergenceGrpc;
 import io.osmia.wire.osmia.ServiceConvergence;
 import io.osmia.wire.osmia.WatchConvergenceRequest;
-import org.jspecify.annotations.Nullable;
+import java.time.Duration;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -20,12 +19,10 @@ import org.osgi.service.component.annotations.Reference;
 @Component(service = BindableService.class)
 public final class ConvergenceServer extends ConvergenceGrpc.ConvergenceImplBase {
 
-    private final Store store;
-    private final PlacementRules placement;
+    /** An evaluation reads all tasks of a service. This rest keeps the loop at 5% of a core. */
+    private static final FeedLoop.Rest REST = new FeedLoop.Rest(19, Duration.ofMillis(20), Duration.ofSeconds(1));
 
-    // all below: guarded by this
-    private @Nullable ConvergenceLoop loop;
-    private boolean stopped;
+    private final FeedLoop<ConvergenceSource.Round> loop;
 
     /** @param manager only its presence counts */
     @Activate
@@ -35,34 +32,21 @@ public final class ConvergenceServer extends ConvergenceGrpc.ConvergenceImplBase
     }
 
     ConvergenceServer(Store store, PlacementRules placement) {
-        this.store = store;
-        this.placement = placement;
+        loop = new FeedLoop<>("convergence", store, REST, commits -> new ConvergenceSource(store, placement, commits));
     }
 
     @Override
     public void watchConvergence(WatchConvergenceRequest request, StreamObserver<ServiceConvergence> observer) {
-        ConvergenceCall call =
-                new ConvergenceCall(request.getServiceId(), (ServerCallStreamObserver<ServiceConvergence>) observer);
         if (request.getServiceId().isEmpty()) {
-            call.fail(Status.INVALID_ARGUMENT.withDescription("service_id is empty; give the full id of a service"));
-        } else if (!add(call)) {
-            call.fail(ConvergenceLoop.STOPPING);
+            observer.onError(Status.INVALID_ARGUMENT
+                    .withDescription("service_id is empty; give the full id of a service").asRuntimeException());
+        } else {
+            loop.open(LatestFeed.convergence(request.getServiceId()), observer);
         }
-    }
-
-    /** A loop ends with its last call, so a manager that nobody asks does not read commits for this. */
-    private synchronized boolean add(ConvergenceCall call) {
-        if (!stopped && (loop == null || !loop.add(call))) {
-            loop = ConvergenceLoop.start(store, placement, call);
-        }
-        return !stopped;
     }
 
     @Deactivate
-    synchronized void stop() {
-        stopped = true;
-        if (loop != null) {
-            loop.stop();
-        }
+    void stop() {
+        loop.stop();
     }
 }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <S> the summary of one object
  */
-final class DifferenceFeed<S, M> implements Feed<M> {
+final class DifferenceFeed<S, M> implements Feed<Overview.Round, M> {
 
     private final Table<?> table;
     private final BiFunction<Summaries, String, Optional<S>> summary;
@@ -48,7 +48,7 @@ final class DifferenceFeed<S, M> implements Feed<M> {
         this.message = message;
     }
 
-    static Feed<NodeSummaries> nodes(Set<String> ids) {
+    static Feed<Overview.Round, NodeSummaries> nodes(Set<String> ids) {
         return new DifferenceFeed<NodeSummary, NodeSummaries>(
                 Table.NODES,
                 (summaries, id) -> ids.isEmpty() ? summaries.node(id)
@@ -56,7 +56,7 @@ final class DifferenceFeed<S, M> implements Feed<M> {
                 (changed, removed) -> NodeSummaries.newBuilder().addAllChanged(changed).addAllRemoved(removed).build());
     }
 
-    static Feed<ServiceSummaries> services(WatchServicesRequest request) {
+    static Feed<Overview.Round, ServiceSummaries> services(WatchServicesRequest request) {
         return new DifferenceFeed<ServiceSummary, ServiceSummaries>(
                 Table.SERVICES,
                 (summaries, id) -> Optional.of(id)

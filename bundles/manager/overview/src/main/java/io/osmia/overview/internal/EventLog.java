@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The stream of events. A client that is behind misses all but the latest ones. */
-final class EventLog implements Feed<ClusterEvents> {
+final class EventLog implements Feed<Overview.Round, ClusterEvents> {
 
     private static final int MOST = 200;
 

@@ -1,28 +1,33 @@
 package io.osmia.overview.internal;
 
 import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
 
 /** One open stream. Thread-safe. */
-final class FeedCall<M> {
+final class FeedCall<R, M> {
 
-    private final Feed<M> feed;
+    private final Feed<R, M> feed;
     private final ServerCallStreamObserver<M> client;
     private boolean ended; // guarded by this, as is the feed
 
     /** Has to be created in the gRPC handler, before the handler returns. */
-    FeedCall(Feed<M> feed, StreamObserver<M> observer) {
+    FeedCall(Feed<R, M> feed, StreamObserver<M> observer) {
         this.feed = feed;
         this.client = (ServerCallStreamObserver<M>) observer;
         client.setOnReadyHandler(this::flush);
         client.setOnCancelHandler(this::cancelled);
     }
 
-    synchronized void update(Overview.Round round) {
-        feed.update(round);
-        flush();
+    synchronized void update(R round) {
+        try {
+            feed.update(round);
+            flush();
+        } catch (StatusRuntimeException end) {
+            fail(end.getStatus());
+        }
     }
 
     private synchronized void flush() {

@@ -1,17 +1,18 @@
 package io.osmia.overview.internal;
 
 import io.osmia.wire.osmia.ClusterSummary;
+import io.osmia.wire.osmia.ServiceConvergence;
 import io.osmia.wire.osmia.TaskWindow;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A stream whose messages replace each other. */
-abstract class LatestFeed<M> implements Feed<M> {
+abstract class LatestFeed<R, M> implements Feed<R, M> {
 
     private @Nullable M latest;
     private boolean unsent;
 
-    static Feed<ClusterSummary> cluster() {
+    static Feed<Overview.Round, ClusterSummary> cluster() {
         return new LatestFeed<>() {
             @Override
             public void update(Overview.Round round) {
@@ -20,7 +21,7 @@ abstract class LatestFeed<M> implements Feed<M> {
         };
     }
 
-    static Feed<TaskWindow> window(TaskList.Key key, int offset, int limit) {
+    static Feed<Overview.Round, TaskWindow> window(TaskList.Key key, int offset, int limit) {
         return new LatestFeed<>() {
             @Override
             public void update(Overview.Round round) {
@@ -41,6 +42,17 @@ abstract class LatestFeed<M> implements Feed<M> {
             @Override
             public Optional<TaskList.Key> list() {
                 return Optional.of(key);
+            }
+        };
+    }
+
+    static Feed<ConvergenceSource.Round, ServiceConvergence> convergence(String serviceId) {
+        return new LatestFeed<>() {
+            @Override
+            public void update(ConvergenceSource.Round round) {
+                if (isNew() || round.touched().test(serviceId)) {
+                    offer(round.state().apply(serviceId));
+                }
             }
         };
     }

@@ -29,8 +29,8 @@ import io.osmia.wire.osmia.WatchServicesRequest;
 import io.osmia.wire.osmia.WatchSummaryRequest;
 import io.osmia.wire.osmia.WatchTasksRequest;
 import io.osmia.wire.swarmkit.Config;
+import java.time.Duration;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -42,18 +42,11 @@ public final class OverviewServer extends OverviewsGrpc.OverviewsImplBase {
 
     private static final int MOST = 500;
     private static final int USUAL_WINDOW = 100;
+    private static final FeedLoop.Rest REST = new FeedLoop.Rest(49, Duration.ofMillis(30), Duration.ofMillis(200));
 
     private final Store store;
-    private final PlacementRules placement;
-    private final Membership membership;
-    private final Endpoints endpoints;
-    private final Credentials credentials;
     private final RecentChanges recent;
-    private final Clock clock;
-
-    // both guarded by this
-    private @Nullable OverviewLoop loop;
-    private boolean stopped;
+    private final FeedLoop<Overview.Round> loop;
 
     @Activate
     public OverviewServer(
@@ -65,29 +58,27 @@ public final class OverviewServer extends OverviewsGrpc.OverviewsImplBase {
             @Reference RecentChanges recent,
             @Reference Clock clock) {
         this.store = store;
-        this.placement = placement;
-        this.membership = membership;
-        this.endpoints = endpoints;
-        this.credentials = credentials;
         this.recent = recent;
-        this.clock = clock;
+        this.loop = new FeedLoop<>("overview", store, REST, commits -> new OverviewSource(
+                new Overview(credentials.nodeId(), DirtyCheck.of(placement), commits.start()),
+                membership, new PolledProblems(store, membership, endpoints, clock), clock, commits::wake));
     }
 
     @Override
     public void watchSummary(WatchSummaryRequest request, StreamObserver<ClusterSummary> client) {
-        open(LatestFeed.cluster(), client);
+        loop.open(LatestFeed.cluster(), client);
     }
 
     @Override
     public void watchNodes(WatchNodesRequest request, StreamObserver<NodeSummaries> client) {
         require(request.getNodeIdsCount() <= MOST,
                 "node_ids has more than " + MOST + " entries; name fewer nodes, or none");
-        open(DifferenceFeed.nodes(Set.copyOf(request.getNodeIdsList())), client);
+        loop.open(DifferenceFeed.nodes(Set.copyOf(request.getNodeIdsList())), client);
     }
 
     @Override
     public void watchServices(WatchServicesRequest request, StreamObserver<ServiceSummaries> client) {
-        open(DifferenceFeed.services(request), client);
+        loop.open(DifferenceFeed.services(request), client);
     }
 
     @Override
@@ -97,13 +88,15 @@ public final class OverviewServer extends OverviewsGrpc.OverviewsImplBase {
         require(Integer.toUnsignedLong(request.getLimit()) <= MOST,
                 "limit is above " + MOST + "; read the tasks in parts");
         TaskList.Key key = new TaskList.Key(request.getServiceId(), request.getNodeId(), request.getHistory());
-        open(LatestFeed.window(key, request.getOffset(), request.getLimit() == 0 ? USUAL_WINDOW : request.getLimit()),
+        loop.open(
+                LatestFeed.window(key, request.getOffset(),
+                        request.getLimit() == 0 ? USUAL_WINDOW : request.getLimit()),
                 client);
     }
 
     @Override
     public void watchEvents(WatchEventsRequest request, StreamObserver<ClusterEvents> client) {
-        open(new EventLog(request.getId(), recent::upTo), client);
+        loop.open(new EventLog(request.getId(), recent::upTo), client);
     }
 
     @Override
@@ -129,28 +122,8 @@ public final class OverviewServer extends OverviewsGrpc.OverviewsImplBase {
         }
     }
 
-    private synchronized <M> void open(Feed<M> feed, StreamObserver<M> client) {
-        FeedCall<M> call = new FeedCall<>(feed, client);
-        if (stopped) {
-            call.fail(OverviewLoop.STOPPING);
-        } else if (loop == null || !loop.add(call)) {
-            DirtyCheck dirtyCheck =
-                    new DirtyCheck((wanted, node) -> placement.check(wanted, node) != PlacementRules.Match.NO);
-            OverviewLoop next =
-                    new OverviewLoop(store, view -> new Overview(credentials.nodeId(), dirtyCheck, view), membership,
-                            clock);
-            next.add(call);
-            loop = next;
-            Thread.ofVirtual().name("overview")
-                    .start(() -> next.run(new PolledProblems(store, membership, endpoints, clock)::start));
-        }
-    }
-
     @Deactivate
-    synchronized void stop() {
-        stopped = true;
-        if (loop != null) {
-            loop.stop();
-        }
+    void stop() {
+        loop.stop();
     }
 }

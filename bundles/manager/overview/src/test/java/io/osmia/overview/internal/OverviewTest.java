@@ -63,7 +63,7 @@ class OverviewTest {
     private final Subscription commits = store.subscribe("test", 10_000);
     private final Overview overview = overview(commits.start());
     private final SortedMap<Long, List<Change<?>>> history = new TreeMap<>();
-    private final List<Feed<?>> feeds = new ArrayList<>();
+    private final List<Feed<Overview.Round, ?>> feeds = new ArrayList<>();
     private List<Membership.Member> members = List.of(member("a", true, true));
 
     OverviewTest() {
@@ -81,9 +81,11 @@ class OverviewTest {
         Random random = new Random(seed);
         Set<String> boxes = Set.of("n0", "n1", "n2");
         List<TaskList.Key> keys = List.of(new TaskList.Key("s0", "", false), new TaskList.Key("", "n1", true));
-        Feed<NodeSummaries> nodes = open(DifferenceFeed.nodes(boxes));
-        Feed<ServiceSummaries> services = open(DifferenceFeed.services(WatchServicesRequest.getDefaultInstance()));
-        List<Feed<TaskWindow>> windows = keys.stream().map(key -> open(LatestFeed.window(key, 1, 5))).toList();
+        Feed<Overview.Round, NodeSummaries> nodes = open(DifferenceFeed.nodes(boxes));
+        Feed<Overview.Round, ServiceSummaries> services =
+                open(DifferenceFeed.services(WatchServicesRequest.getDefaultInstance()));
+        List<Feed<Overview.Round, TaskWindow>> windows =
+                keys.stream().map(key -> open(LatestFeed.window(key, 1, 5))).toList();
         Map<String, Message> known = new TreeMap<>();
         for (int step = 0; step < 400; step++) {
             change(random);
@@ -119,7 +121,8 @@ class OverviewTest {
         }
     }
 
-    private static void read(Feed<NodeSummaries> nodes, Feed<ServiceSummaries> services, List<Feed<TaskWindow>> windows,
+    private static void read(Feed<Overview.Round, NodeSummaries> nodes, Feed<Overview.Round, ServiceSummaries> services,
+            List<Feed<Overview.Round, TaskWindow>> windows,
             Map<String, Message> into) {
         Optional.ofNullable(nodes.take()).ifPresent(message -> {
             message.getChangedList().forEach(node -> into.put(node.getId(), node));
@@ -129,14 +132,14 @@ class OverviewTest {
             message.getChangedList().forEach(service -> into.put(service.getId(), service));
             message.getRemovedList().forEach(into::remove);
         });
-        for (Feed<TaskWindow> window : windows) {
+        for (Feed<Overview.Round, TaskWindow> window : windows) {
             Optional.ofNullable(window.take()).ifPresent(message -> into.put(window.list().toString(), message));
         }
     }
 
     @Test
     void aNodeCountsItsTasksAndWhatTheyReserveUntilTheyEnd() throws InterruptedException {
-        Feed<NodeSummaries> feed = open(DifferenceFeed.nodes(Set.of("a")));
+        Feed<Overview.Round, NodeSummaries> feed = open(DifferenceFeed.nodes(Set.of("a")));
         node("a", NodeStatus.State.READY);
         service("web", 2, "one", UpdateStatus.UpdateState.UNKNOWN);
         task("runs", "web", 1, "a", TaskState.RUNNING, "", true);
@@ -226,8 +229,8 @@ class OverviewTest {
         service("web", 1, "one", UpdateStatus.UpdateState.UNKNOWN);
         task("t", "web", 1, "a", TaskState.STARTING, "", true);
         round();
-        Feed<ClusterEvents> all = open(new EventLog("", version -> history.headMap(version + 1)));
-        Feed<ClusterEvents> ofTask = open(new EventLog("t", version -> history.headMap(version + 1)));
+        Feed<Overview.Round, ClusterEvents> all = open(new EventLog("", version -> history.headMap(version + 1)));
+        Feed<Overview.Round, ClusterEvents> ofTask = open(new EventLog("t", version -> history.headMap(version + 1)));
         service("web", 2, "two", UpdateStatus.UpdateState.UPDATING);
         round();
         task("t", "web", 1, "a", TaskState.FAILED, "exit 3", true);
@@ -247,12 +250,12 @@ class OverviewTest {
         return new Overview("a", new DirtyCheck((_, _) -> true), view);
     }
 
-    private <M> Feed<M> open(Feed<M> feed) {
+    private <M> Feed<Overview.Round, M> open(Feed<Overview.Round, M> feed) {
         feeds.add(feed);
         return feed;
     }
 
-    private static <M> Feed<M> updated(Feed<M> feed, Overview.Round round) {
+    private static <M> Feed<Overview.Round, M> updated(Feed<Overview.Round, M> feed, Overview.Round round) {
         feed.update(round);
         return feed;
     }
