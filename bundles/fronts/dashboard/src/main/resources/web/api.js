@@ -18,10 +18,11 @@ const TRANSIENT = ['UNAVAILABLE', 'ABORTED', 'CANCELLED'];
 const KEY = 'osmia-session-key';
 
 export class ApiError extends Error {
-  /** @param {string} code the name of a gRPC status code @param {string} message */
-  constructor(code, message) {
+  /** @param {string} code the name of a gRPC status code @param {string} message @param {string} reason a RefusalCode */
+  constructor(code, message, reason = 'OTHER') {
     super(message);
     this.code = code;
+    this.reason = reason;
   }
 }
 
@@ -73,7 +74,7 @@ function receive(frame) {
     queued = [];
     announce({ state: 'open', user: frame.user });
   } else if (frame.code) {
-    finish(frame.id, frame.code === 'OK' ? null : new ApiError(frame.code, frame.description));
+    finish(frame.id, frame.code === 'OK' ? null : new ApiError(frame.code, frame.description, frame.reason));
   } else {
     calls.get(frame.id)?.onMessage(frame.message);
   }

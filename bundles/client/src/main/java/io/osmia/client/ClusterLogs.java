@@ -5,6 +5,8 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.osmia.model.MissingOutput;
 import io.osmia.model.TaskFacts;
+import io.osmia.wire.KnownTexts;
+import io.osmia.wire.RefusalCode;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.LogLine;
 import io.osmia.wire.osmia.ReadLogsRequest;
@@ -25,12 +27,6 @@ import java.util.List;
 
 /** Reads the output of tasks on all nodes from the leader's log broker (rule 9.1). */
 final class ClusterLogs {
-
-    /** The start of the broker's error when some output is missing (rule 9.1.6). */
-    private static final String WARNING = "warning: incomplete log stream. some logs could not be retrieved";
-
-    /** Part of the process executor's error when lines since a time are requested. */
-    private static final String TIMELESS = "its output has no times";
 
     private static final ByteString LINE_END = ByteString.copyFromUtf8("\n");
 
@@ -88,12 +84,11 @@ final class ClusterLogs {
                 }
             }
         } catch (StatusRuntimeException e) {
-            String text = String.valueOf(e.getStatus().getDescription());
-            if (!text.startsWith(WARNING)) {
+            if (!RefusalCode.LOGS_INCOMPLETE.is(e)) {
                 throw e;
             }
             query.tasks(); // the listener may want to replace ids in the reason by names
-            for (String reason : text.substring(text.lastIndexOf(": ") + 2).split(", ")) {
+            for (String reason : KnownTexts.logGaps(String.valueOf(e.getStatus().getDescription()))) {
                 query.listener().gap(new LogGap.Reported(reason));
             }
         }
@@ -139,7 +134,7 @@ final class ClusterLogs {
     }
 
     private LogGap gap(String text) {
-        if (text.contains(TIMELESS)) {
+        if (KnownTexts.lacksTimes(text)) {
             return new LogGap.NoTimestamps();
         }
         query.tasks(); // the listener may want to replace ids in the reason by names

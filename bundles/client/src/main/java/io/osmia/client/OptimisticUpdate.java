@@ -1,13 +1,13 @@
 package io.osmia.client;
 
 import io.grpc.StatusRuntimeException;
+import io.osmia.wire.RefusalCode;
 import java.util.function.Supplier;
 
 /** Repeats a read, change and write of an object when another client has written the object in between. */
 public final class OptimisticUpdate {
 
     private static final int ATTEMPTS = 5;
-    private static final String STALE_VERSION = "update out of sequence";
 
     private OptimisticUpdate() {}
 
@@ -26,6 +26,6 @@ public final class OptimisticUpdate {
     }
 
     static boolean isStale(StatusRuntimeException refusal) {
-        return STALE_VERSION.equals(refusal.getStatus().getDescription());
+        return RefusalCode.STALE_VERSION.is(refusal);
     }
 }

@@ -3,8 +3,11 @@ package io.osmia.client;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.osmia.transport.Backoff;
+import io.osmia.wire.RefusalCode;
+import io.osmia.wire.RefusalReason;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -15,8 +18,8 @@ final class Retries {
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
 
     /** Managers report these with the code UNKNOWN, as SwarmKit does (rule 8.6). */
-    private static final String LOST_LEADERSHIP = "node lost leader status";
-    private static final String STOPPED = "the store is stopped";
+    private static final Set<RefusalCode> TEMPORARY =
+            Set.of(RefusalCode.LEADER_CHANGED, RefusalCode.OUTCOME_UNKNOWN, RefusalCode.STORE_STOPPED);
 
     private final OsmiaClient client;
     private @Nullable Instant firstFailure;
@@ -28,10 +31,10 @@ final class Retries {
 
     /** Whether the failure is due to the state of a manager and not to the request. */
     static boolean isTemporary(StatusRuntimeException failure) {
-        String text = String.valueOf(failure.getStatus().getDescription());
+
         Status.Code code = failure.getStatus().getCode();
         return code == Status.Code.UNAVAILABLE || code == Status.Code.DEADLINE_EXCEEDED
-                || (code == Status.Code.UNKNOWN && (text.contains(LOST_LEADERSHIP) || text.contains(STOPPED)));
+                || (code == Status.Code.UNKNOWN && TEMPORARY.contains(RefusalReason.of(failure).code()));
     }
 
     <T> T run(Supplier<T> attempt) {

@@ -13,7 +13,7 @@
  * @typedef {{protocol: string, targetPort: number, publishedPort: number, publishMode: string}} Port
  * @typedef {{id: string, name: string, stack: string, mode: string, image: string, desired: number, tasks: TaskCounts,
  *   outdated?: TaskCounts, updateStatus?: {state: string, message: string, startedAt?: string, completedAt?: string}, ports: Port[],
- *   networkIds: string[], secretIds: string[], configIds: string[], volumes: string[], version: string}} ServiceSummary
+ *   networkIds: string[], secretIds: string[], configIds: string[], volumes: string[], version: string, updateCode: string}} ServiceSummary
  * @typedef {{id: string, name: string, serviceId: string, nodeId: string, hostname: string, state: string, desiredState: string,
  *   since?: string, message: string, err: string, image: string, outdated: boolean}} TaskSummary
  * @typedef {{time?: string, kind: string, id: string, name: string, action: string, detail: string, state: string}} ClusterEvent

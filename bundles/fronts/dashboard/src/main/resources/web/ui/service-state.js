@@ -18,14 +18,12 @@ const UPDATES = {
 /** @param {ServiceSummary} service */
 export const isUpdating = (service) => Boolean(UPDATES[service.updateStatus?.state ?? '']);
 
-// SwarmKit's protocol has no states for these kinds of update, so the message of the status names them.
-const says =
-  (/** @type {RegExp} */ message) =>
-  (/** @type {ServiceSummary} */ { updateStatus: status }) =>
-    status?.state === 'UPDATING' && message.test(status.message);
-export const awaitsPromotion = says(/^waiting for promotion/);
-export const isUnpromoted = says(/^(waiting for promotion|starting the (canaries|new set))/);
-export const isRebalancing = says(/^rebalance/);
+/** @param {ServiceSummary} service */
+export const awaitsPromotion = (service) => service.updateCode === 'PROMOTABLE';
+/** @param {ServiceSummary} service */
+export const isUnpromoted = (service) => service.updateCode === 'STAGING' || awaitsPromotion(service);
+/** @param {ServiceSummary} service */
+export const isRebalancing = (service) => service.updateCode === 'REBALANCING';
 
 /** @param {ServiceSummary} service @returns {Condition} */
 export function condition(service) {

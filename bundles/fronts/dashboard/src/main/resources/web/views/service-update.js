@@ -4,7 +4,7 @@ import { count, number, words } from '../ui/format.js';
 import { Meter } from '../ui/meter.js';
 import { active } from '../ui/overview.js';
 import { Section } from '../ui/page.js';
-import { isUnpromoted, isRebalancing, isUpdating } from '../ui/service-state.js';
+import { isRebalancing, isUnpromoted, isUpdating } from '../ui/service-state.js';
 import { Notice } from '../ui/state.js';
 import { Text, Time } from '../ui/text.js';
 

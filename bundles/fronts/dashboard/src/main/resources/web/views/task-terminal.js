@@ -102,7 +102,7 @@ function attach(Xterm, element, start, onOutcome) {
         terminal.write(toBytes(output.stdout ?? output.stderr ?? ''));
       },
       onEnd(error) {
-        if (tty && error?.code === 'FAILED_PRECONDITION' && error.message.includes('terminal')) {
+        if (tty && error?.reason === 'NO_TERMINAL') {
           terminal.setOption('convertEol', true);
           typed = lineEditor(terminal, sendInput, () => call.send({ end: true }));
           call = run(false);

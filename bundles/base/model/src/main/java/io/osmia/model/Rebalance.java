@@ -2,6 +2,8 @@ package io.osmia.model;
 
 import com.google.protobuf.Timestamp;
 import io.osmia.wire.Times;
+import io.osmia.wire.UpdateCodes;
+import io.osmia.wire.osmia.UpdateCode;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.UpdateStatus;
@@ -13,12 +15,6 @@ import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
  */
 public final class Rebalance {
 
-    public static final String COMPLETED = "rebalance completed";
-
-    /** The start of the message of a rebalance that has ended early. */
-    public static final String STOPPED = "rebalance stopped";
-
-    private static final String IN_PROGRESS = "rebalance in progress";
     private static final String MOVE = "osmia.move";
 
     private Rebalance() {}
@@ -31,16 +27,15 @@ public final class Rebalance {
 
     public static Service begun(Service service, Timestamp start) {
         return service.toBuilder()
-                .setUpdateStatus(UpdateStatus.newBuilder()
-                        .setState(UpdateState.UPDATING)
-                        .setMessage(IN_PROGRESS)
-                        .setStartedAt(start))
+                .setUpdateStatus(
+                        UpdateCodes.set(UpdateStatus.newBuilder(), UpdateCode.REBALANCING, "rebalance in progress")
+                                .setState(UpdateState.UPDATING)
+                                .setStartedAt(start))
                 .build();
     }
 
     public static boolean isUnderWay(Service service) {
-        return service.getUpdateStatus().getState() == UpdateState.UPDATING
-                && service.getUpdateStatus().getMessage().equals(IN_PROGRESS);
+        return UpdateCodes.of(service.getUpdateStatus()) == UpdateCode.REBALANCING;
     }
 
     /** Whether the service's present rebalance replaces the task. */

@@ -1,8 +1,9 @@
 package io.osmia.settings;
 
+import io.osmia.wire.UpdateCodes;
+import io.osmia.wire.osmia.UpdateCode;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
-import io.osmia.wire.swarmkit.UpdateStatus;
 
 /**
  * The labels of canary and blue-green updates (rule 3.16). An invalid value, which an earlier version may have stored,
@@ -14,9 +15,6 @@ public final class StagingLabels {
 
     /** The value of {@link ServiceSettings#PROMOTE}. */
     public static final String NOW = "now";
-
-    /** The start of the update message while all new tasks run and the update is not promoted. */
-    public static final String AWAITING = "waiting for promotion";
 
     private StagingLabels() {}
 
@@ -36,8 +34,7 @@ public final class StagingLabels {
 
     /** Whether all new tasks run, and the update has neither paused nor been promoted. */
     public static boolean awaitsPromotion(Service service) {
-        return service.getUpdateStatus().getState() == UpdateStatus.UpdateState.UPDATING
-                && service.getUpdateStatus().getMessage().startsWith(AWAITING);
+        return UpdateCodes.of(service.getUpdateStatus()) == UpdateCode.PROMOTABLE;
     }
 
 }

@@ -14,6 +14,8 @@ import io.grpc.Status;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
+import io.osmia.wire.RefusalCode;
+import io.osmia.wire.RefusalReason;
 import io.osmia.wire.swarmkit.ControlGrpc;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -29,9 +31,6 @@ final class LongLists implements ClientInterceptor {
 
     /** The digits of ids (base 36, rule 1.1.1), in the order in which lists are sorted. */
     private static final String DIGITS = "0123456789abcdefghijklmnopqrstuvwxyz";
-
-    /** gRPC's text for an oversized answer; a manager's refusals have the same status code. */
-    private static final String TOO_LONG = "gRPC message exceeds maximum size";
 
     private static final int ID_LENGTH = 25;
     private static final String ID_PREFIXES = "id_prefixes";
@@ -146,7 +145,7 @@ final class LongLists implements ClientInterceptor {
 
         private void failed(String prefix, Status status, @Nullable Metadata trailers) {
             boolean tooLong = status.getCode() == Status.Code.RESOURCE_EXHAUSTED
-                    && String.valueOf(status.getDescription()).startsWith(TOO_LONG);
+                    && RefusalReason.of(status).code() == RefusalCode.ANSWER_TOO_LARGE;
             if (!tooLong || !canBeDivided(prefix)) {
                 listener().onClose(status, trailers == null ? new Metadata() : trailers);
                 return;

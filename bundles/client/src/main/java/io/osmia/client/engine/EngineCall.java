@@ -8,6 +8,7 @@ import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.BlockingClientCall;
 import io.grpc.stub.ClientCalls;
+import io.osmia.wire.RefusalCode;
 import io.osmia.wire.engine.EngineRoute;
 import io.osmia.wire.osmia.EngineAnswer;
 import io.osmia.wire.osmia.EngineInput;
@@ -165,17 +166,13 @@ public final class EngineCall implements AutoCloseable {
             complete = message == null || (message.getEnd() && call.read() == null);
             return message;
         } catch (StatusException e) {
-            throw (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED && isUnknownMethod(e.getStatus())
+            throw (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED && RefusalCode.UNKNOWN_METHOD.is(e)
                     ? Status.UNIMPLEMENTED
                             .withDescription("the cluster's leader is too old to reach engines; upgrade it")
-                    : e.getStatus()).asRuntimeException();
+                    : e.getStatus()).asRuntimeException(e.getTrailers());
         } catch (InterruptedException e) {
             throw interrupted();
         }
-    }
-
-    private static boolean isUnknownMethod(Status status) {
-        return String.valueOf(status.getDescription()).contains(EnginesGrpc.SERVICE_NAME);
     }
 
     private static StatusRuntimeException interrupted() {

@@ -8,6 +8,8 @@ import io.grpc.StatusRuntimeException;
 import io.osmia.client.NodeName;
 import io.osmia.client.OsmiaClient;
 import io.osmia.model.ContainerTasks;
+import io.osmia.wire.KnownTexts;
+import io.osmia.wire.RefusalCode;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.osmia.EngineRequest;
 import io.osmia.wire.swarmkit.Node;
@@ -148,7 +150,7 @@ public record NodeEngines(Channel channel, List<Node> nodes) {
             return new Outcome(reader.read(node, call), null);
         } catch (StatusRuntimeException e) {
             String why = String.valueOf(e.getStatus().getDescription());
-            boolean ofNode = why.contains("node " + NodeName.of(node));
+            boolean ofNode = RefusalCode.NODE_FAILED.is(e) || KnownTexts.namesNode(why, node);
             return new Outcome(new EngineReply(node, EngineReply.UNREACHABLE, why), ofNode ? null : e);
         } catch (IOException | RuntimeException e) {
             return new Outcome(new EngineReply(node, 500, String.valueOf(e.getMessage())), null);

@@ -16,6 +16,7 @@ import io.osmia.roles.memory.MemoryLease;
 import io.osmia.roles.memory.MemoryRefusal;
 import io.osmia.roles.memory.MemoryShare;
 import io.osmia.wire.HeapSize;
+import io.osmia.wire.RefusalReason;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -148,6 +149,7 @@ final class BridgedCall extends ClientCall.Listener<ByteString> {
         JsonObject frame = new JsonObject();
         frame.addProperty("id", id);
         frame.addProperty("code", status.getCode().name());
+        frame.addProperty("reason", RefusalReason.of(status).code().name());
         frame.addProperty("description", Objects.requireNonNullElse(status.getDescription(), ""));
         return frame.toString();
     }

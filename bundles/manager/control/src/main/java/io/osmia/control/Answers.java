@@ -39,6 +39,6 @@ public final class Answers {
                     case OUTCOME_UNKNOWN -> Status.Code.UNAVAILABLE;
                     default -> Status.Code.UNKNOWN;
                 };
-        return code.toStatus().withDescription(refused.getMessage());
+        return refused.code().on(code.toStatus().withDescription(refused.getMessage()));
     }
 }

@@ -1,6 +1,8 @@
 package io.osmia.control;
 
 import io.grpc.Status;
+import io.osmia.wire.RefusalCode;
+import io.osmia.wire.RefusalReason;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -10,10 +12,18 @@ import java.util.function.Supplier;
  * @param code gRPC status code
  * @param text message, in the wording of the rules
  */
-public record Refusal(Status.Code code, String text) {
+public record Refusal(Status.Code code, String text, RefusalReason reason) {
 
     /** A mandatory argument is missing (rule 1.3.1). */
     public static final Refusal INVALID_ARGUMENT = invalid("invalid argument");
+
+    public Refusal(Status.Code code, String text) {
+        this(code, text, RefusalReason.OTHER);
+    }
+
+    public Refusal because(RefusalCode why, String object) {
+        return new Refusal(code, text, why.about(object));
+    }
 
     public static Refusal invalid(String text) {
         return new Refusal(Status.Code.INVALID_ARGUMENT, text);
@@ -71,7 +81,7 @@ public record Refusal(Status.Code code, String text) {
 
     /** The refusal as a gRPC status. */
     public Status status() {
-        return code.toStatus().withDescription(text);
+        return reason.on(code.toStatus().withDescription(text));
     }
 
     /** For {@code throw refusal.exception()}. */

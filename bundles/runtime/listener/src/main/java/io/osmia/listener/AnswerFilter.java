@@ -8,6 +8,7 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
+import io.osmia.wire.RefusalReason;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 
@@ -55,7 +56,9 @@ final class AnswerFilter implements ServerInterceptor {
         @Override
         public void close(Status status, Metadata trailers) {
             if (closed.compareAndSet(false, true)) {
-                super.close(ErrorStatuses.shortened(ErrorStatuses.status(status, getMethodDescriptor())), trailers);
+                Status sent = ErrorStatuses.shortened(ErrorStatuses.status(status, getMethodDescriptor()));
+                RefusalReason.of(sent).addTo(trailers);
+                super.close(sent, trailers);
             }
         }
 

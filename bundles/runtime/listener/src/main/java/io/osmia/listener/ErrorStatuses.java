@@ -53,7 +53,7 @@ final class ErrorStatuses {
                     case STOPPED, OUTCOME_UNKNOWN -> Status.UNAVAILABLE;
                     default -> Status.UNKNOWN;
                 };
-        return status.withDescription(refusal.getMessage());
+        return refusal.code().on(status.withDescription(refusal.getMessage()));
     }
 
     private static Status unforeseen(Throwable thrown, MethodDescriptor<?, ?> method) {

@@ -6,6 +6,8 @@ import io.grpc.ClientStreamTracer;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import io.osmia.wire.RefusalCode;
+import io.osmia.wire.RefusalReason;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +40,7 @@ final class ForwardAttempt extends ClientCall.Listener<byte[]> {
 
         private boolean refusedAsRedirect() {
             return status.getCode() == Status.Code.RESOURCE_EXHAUSTED
-                    && String.valueOf(status.getDescription()).startsWith(LeaderFinder.ONE_REDIRECT);
+                    && RefusalReason.of(status, trailers).code() == RefusalCode.SECOND_REDIRECT;
         }
     }
 

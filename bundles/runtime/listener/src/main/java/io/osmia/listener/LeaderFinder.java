@@ -11,6 +11,7 @@ import io.grpc.Status;
 import io.osmia.roles.Channels;
 import io.osmia.roles.Membership;
 import io.osmia.roles.Membership.Member;
+import io.osmia.wire.RefusalCode;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -159,7 +160,8 @@ final class LeaderFinder implements AutoCloseable {
             return absentForGood(method);
         }
         if (redirects.isPresent()) {
-            return nobody(Status.RESOURCE_EXHAUSTED.withDescription(ONE_REDIRECT + redirects.get()));
+            return nobody(RefusalCode.SECOND_REDIRECT
+                    .on(Status.RESOURCE_EXHAUSTED.withDescription(ONE_REDIRECT + redirects.get())));
         }
         boolean tooEarly = unreachable
                 .filter(tried -> tried.leader().nodeId().equals(leader.get().nodeId()))

@@ -1,5 +1,6 @@
 package io.osmia.store;
 
+import io.osmia.wire.RefusalCode;
 import java.io.Serial;
 
 /**
@@ -64,6 +65,18 @@ public class StoreException extends RuntimeException {
     public StoreException(Reason reason, String message) {
         super(message);
         this.reason = reason;
+    }
+
+    /** The code for clients. */
+    public RefusalCode code() {
+        return switch (reason) {
+            case NAME_CONFLICT -> RefusalCode.NAME_TAKEN;
+            case OUT_OF_SEQUENCE -> RefusalCode.STALE_VERSION;
+            case LOST_LEADERSHIP -> RefusalCode.LEADER_CHANGED;
+            case OUTCOME_UNKNOWN -> RefusalCode.OUTCOME_UNKNOWN;
+            case STOPPED -> RefusalCode.STORE_STOPPED;
+            default -> RefusalCode.OTHER;
+        };
     }
 
     public Reason reason() {

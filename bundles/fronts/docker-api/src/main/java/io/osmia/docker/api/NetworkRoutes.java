@@ -10,6 +10,7 @@ import io.osmia.docker.api.host.ContainerNetworks;
 import io.osmia.docker.api.json.DockerJson;
 import io.osmia.docker.api.json.Json;
 import io.osmia.listener.http.HttpException;
+import io.osmia.wire.RefusalCode;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.CreateNetworkRequest;
@@ -123,7 +124,7 @@ final class NetworkRoutes {
                     out -> out.beginObject().name("Id").value(id).name("Warning").value("").endObject());
         } catch (StatusRuntimeException e) {
             // As in SwarmKit, this refusal has the code UNKNOWN.
-            if (String.valueOf(e.getStatus().getDescription()).startsWith("name conflicts")) {
+            if (RefusalCode.NAME_TAKEN.is(e)) {
                 throw new HttpException(409, "network with name " + name + " already exists");
             }
             throw e;

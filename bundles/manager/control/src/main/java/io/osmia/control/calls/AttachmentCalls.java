@@ -8,6 +8,7 @@ import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
+import io.osmia.wire.RefusalCode;
 import io.osmia.wire.swarmkit.AttachNetworkRequest;
 import io.osmia.wire.swarmkit.AttachNetworkResponse;
 import io.osmia.wire.swarmkit.DetachNetworkRequest;
@@ -76,7 +77,8 @@ public final class AttachmentCalls {
     public static Network attachable(View view, String target) {
         Network network = network(view, target).orElseThrow(() -> Refusal.notFound("network", target).exception());
         if (!network.getSpec().getAttachable()) {
-            throw Refusal.denied("network " + target + " not manually attachable").exception();
+            throw Refusal.denied("network " + target + " not manually attachable")
+                    .because(RefusalCode.NOT_ATTACHABLE, target).exception();
         }
         return network;
     }

@@ -13,6 +13,7 @@ import io.osmia.store.NetworkUse;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
+import io.osmia.wire.RefusalCode;
 import io.osmia.wire.swarmkit.CreateNetworkRequest;
 import io.osmia.wire.swarmkit.CreateNetworkResponse;
 import io.osmia.wire.swarmkit.GetNetworkRequest;
@@ -81,7 +82,8 @@ public final class NetworkCalls {
         Optional<Network> ingress = NetworkUse.isIngress(network) ? NetworkUse.ingress(tx) : Optional.empty();
         if (ingress.isPresent()) {
             return Optional.of(
-                    Refusal.exists("ingress network (" + ingress.get().getId() + ") is already present"));
+                    Refusal.exists("ingress network (" + ingress.get().getId() + ") is already present")
+                            .because(RefusalCode.INGRESS_EXISTS, ingress.get().getId()));
         }
         return network.getSpec().getIpam().getConfigsList().stream()
                 .flatMap(config -> Subnet.parse(config.getSubnet()).stream())
@@ -147,7 +149,9 @@ public final class NetworkCalls {
                 .findFirst()
                 .map(task -> Refusal.precondition("network " + id + " is in use by "
                         + (ContainerTasks.is(task) ? "container " + ContainerTasks.name(task)
-                                : "task " + task.getId())));
+                                : "task " + task.getId()))
+                        .because(ContainerTasks.is(task) ? RefusalCode.OTHER : RefusalCode.NETWORK_HAS_TASK,
+                                task.getId()));
     }
 
     /** The orchestrator ends such a task a moment later, but 'docker stack rm' removes the networks at once. */

@@ -11,6 +11,7 @@ import io.osmia.store.By;
 import io.osmia.store.Feature;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
+import io.osmia.wire.RefusalCode;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeRole;
 import io.osmia.wire.swarmkit.RemoveNodeRequest;
@@ -76,13 +77,15 @@ public final class NodeCalls {
     /** Why the manager cannot be demoted now. */
     private Optional<Refusal> objection(Tx tx, Node node) {
         if (isLastManager(tx, node)) {
-            return Optional.of(Refusal.precondition("attempting to demote the last manager of the swarm"));
+            return Optional.of(Refusal.precondition("attempting to demote the last manager of the swarm")
+                    .because(RefusalCode.LAST_MANAGER, node.getId()));
         }
         Optional<Membership.Member> member = membership.members().stream()
                 .filter(candidate -> candidate.nodeId().equals(node.getId()))
                 .findFirst();
         if (member.isEmpty()) {
-            return Optional.of(new Refusal(Status.Code.NOT_FOUND, "can't find manager in raft memberlist"));
+            return Optional.of(new Refusal(Status.Code.NOT_FOUND, "can't find manager in raft memberlist")
+                    .because(RefusalCode.NO_MEMBER, node.getId()));
         }
         return changes.objection(member.get().raftId())
                 .map(loss -> Refusal.precondition(

@@ -8,6 +8,7 @@ import io.osmia.store.NetworkUse;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
+import io.osmia.wire.RefusalCode;
 import io.osmia.wire.swarmkit.Network;
 import io.osmia.wire.swarmkit.NetworkAttachmentConfig;
 import io.osmia.wire.swarmkit.NetworkSpec;
@@ -102,7 +103,8 @@ final class ServiceNetworks {
                 .findFirst()
                 .map(theirs -> Refusal.invalid("port '" + theirs.getPublishedPort() + "' is already in use by service '"
                         + other.getSpec().getAnnotations().getName() + "' (" + other.getId() + ") as "
-                        + (onAll(theirs) ? "an ingress port" : "a host-published port")));
+                        + (onAll(theirs) ? "an ingress port" : "a host-published port"))
+                        .because(RefusalCode.PORT_IN_USE, other.getSpec().getAnnotations().getName()));
     }
 
     private static boolean onAll(PortConfig port) {

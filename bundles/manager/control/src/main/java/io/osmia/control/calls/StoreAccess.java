@@ -11,6 +11,7 @@ import io.osmia.store.StoreException;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
+import io.osmia.wire.RefusalCode;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.Version;
 import java.util.function.Function;
@@ -84,7 +85,9 @@ public record StoreAccess(Store store, long term, Clock clock, Ids ids) {
         try {
             return tx.create(table, object);
         } catch (StoreException refused) {
-            throw refused.reason() == StoreException.Reason.NAME_CONFLICT ? taken.exception() : refused;
+            throw refused.reason() == StoreException.Reason.NAME_CONFLICT
+                    ? taken.because(RefusalCode.NAME_TAKEN, "").exception()
+                    : refused;
         }
     }
 

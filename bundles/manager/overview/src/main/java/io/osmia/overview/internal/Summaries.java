@@ -8,6 +8,7 @@ import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.Times;
+import io.osmia.wire.UpdateCodes;
 import io.osmia.wire.osmia.NodeSummary;
 import io.osmia.wire.osmia.ServiceSummary;
 import io.osmia.wire.osmia.ServiceTasks;
@@ -117,7 +118,7 @@ final class Summaries {
                 .addAllPorts(service.getEndpoint().getPortsList())
                 .setVersion(service.getMeta().getVersion().getIndex());
         if (service.hasUpdateStatus()) {
-            summary.setUpdateStatus(
+            summary.setUpdateCode(UpdateCodes.of(service.getUpdateStatus())).setUpdateStatus(
                     service.getUpdateStatus().toBuilder()
                             .setMessage(Texts.cut(service.getUpdateStatus().getMessage())));
         }

@@ -21,6 +21,7 @@ import io.osmia.scheduler.internal.plugin.Constraints;
 import io.osmia.scheduler.internal.plugin.GuardedOrder;
 import io.osmia.scheduler.internal.plugin.GuardedRank;
 import io.osmia.store.View;
+import io.osmia.wire.KnownTexts;
 import io.osmia.wire.swarmkit.Task;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -42,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Placer {
 
-    private static final String NO_NODE = "no suitable node";
+    private static final String NO_NODE = KnownTexts.NO_SUITABLE_NODE;
     /** The strategy number of {@link #PLAIN} in rankings; installed strategies use their service id. */
     private static final long BUILT_IN = -1;
 

@@ -5,20 +5,13 @@ import io.grpc.StatusRuntimeException;
 import io.osmia.client.LookupException;
 import io.osmia.shell.ExitCode;
 import io.osmia.text.Nearest;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import io.osmia.wire.RefusalCode;
+import io.osmia.wire.RefusalReason;
 
 /** Ends a command with an exit code. The message is one line: the problem, the object, and what to do. */
 public final class Failure extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
-
-    private static final Pattern REMOVED = Pattern.compile("node (\\S+) was removed from swarm$");
-
-    /** The prefix of a manager's errors about raft; such an error shows that the manager itself is reachable. */
-    private static final String OF_MANAGERS = "raft: ";
-
-    private static final String LOST_LEADERSHIP = "raft: failed to process the request: node lost leader status";
 
     private final int exitCode;
 
@@ -50,7 +43,8 @@ public final class Failure extends RuntimeException {
     /** Words a failed call for the user, and chooses the exit code. */
     public static Failure of(StatusRuntimeException e) {
         Status status = e.getStatus();
-        String text = worded(status);
+        RefusalReason reason = e instanceof LookupException ? RefusalReason.OTHER : RefusalReason.of(e);
+        String text = worded(status, reason);
         if (e instanceof LookupException lookup) {
             return switch (lookup.reason()) {
                 case EMPTY -> usage(text);
@@ -63,58 +57,59 @@ public final class Failure extends RuntimeException {
         return switch (status.getCode()) {
             case UNAVAILABLE -> new Failure(
                     ExitCode.UNREACHABLE,
-                    text.contains("try again") || answered(status)
+                    text.contains("try again") || answered(reason)
                             ? text // the node answered, and said what to do
                             : "the node went away: " + text + "; see whether it still runs, then try again");
             case DEADLINE_EXCEEDED -> new Failure(
                     ExitCode.UNREACHABLE,
-                    answered(status) ? text : "the node does not answer in time; look at its log, then try again");
-            case UNIMPLEMENTED -> refused(
-                    text.startsWith("Method not found") || text.startsWith("unknown ")
-                            ? "this node does not offer that: " + text
-                            : text);
-            case PERMISSION_DENIED -> refused(denied(text));
-            default -> refused(Advice.addedTo(text));
+                    answered(reason) ? text : "the node does not answer in time; look at its log, then try again");
+            default -> refused(text);
         };
     }
 
-    private static boolean answered(Status status) {
-        return status.getDescription() != null && status.getDescription().startsWith(OF_MANAGERS);
+    /** Whether the refusal shows that the manager itself is reachable. */
+    private static boolean answered(RefusalReason reason) {
+        return switch (reason.code()) {
+            case LEADER_CHANGED, OUTCOME_UNKNOWN, MANAGERS_FAILED -> true;
+            default -> false;
+        };
     }
 
-    /**
-     * The description of the status, with SwarmKit's text for a lost leadership replaced by advice. The code UNKNOWN without
-     * "outcome unknown" means that the store has discarded the change.
-     */
-    private static String worded(Status status) {
+    /** The description with advice. The API's own texts are fixed, because programs for SwarmKit compare them. */
+    private static String worded(Status status, RefusalReason reason) {
         String text = status.getDescription() == null ? status.getCode().toString() : status.getDescription();
-        if (!text.startsWith(LOST_LEADERSHIP)) {
-            return text;
-        }
-        return status.getCode() == Status.Code.UNKNOWN && !text.contains("outcome unknown")
-                ? "this was not carried out: the leader changed, or was too busy; try again"
-                : "nobody knows whether this was carried out: the leader changed, or was too busy; look before you try again";
-    }
-
-    private static String denied(String text) {
-        if (text.contains("not part of OUs")) {
-            return "this certificate does not allow that; the socket of a manager does, or a certificate with another role"
-                    + " ('osmia cluster certificate')";
-        }
-        Matcher removed = REMOVED.matcher(text);
-        return removed.find()
-                ? "the certificate of " + removed.group(1)
-                        + " is not accepted any more: it was revoked, or the node removed"
-                : Advice.addedTo(text);
+        return switch (reason.code()) {
+            // Only the store, whose refusals are UNKNOWN, knows that it has discarded a change.
+            case LEADER_CHANGED, OUTCOME_UNKNOWN ->
+                reason.code() == RefusalCode.LEADER_CHANGED && status.getCode() == Status.Code.UNKNOWN
+                        ? "this was not carried out: the leader changed, or was too busy; try again"
+                        : "nobody knows whether this was carried out: the leader changed, or was too busy; look before you try again";
+            case UNKNOWN_METHOD -> "this node does not offer that: " + text;
+            case WRONG_ROLE -> "this certificate does not allow that; the socket of a manager does, or a certificate"
+                    + " with another role ('osmia cluster certificate')";
+            case CALLER_REMOVED -> "the certificate of " + reason.object()
+                    + " is not accepted any more: it was revoked, or the node removed";
+            case STALE_VERSION -> text + ": it was changed meanwhile; try again";
+            case NAME_TAKEN -> text + "; choose another name, or update the existing object";
+            case INGRESS_EXISTS -> text + "; 'osmia network rm " + reason.object() + "' removes it";
+            case NOT_ATTACHABLE -> text + "; containers can only join a network that was created with --attachable";
+            case COMPARISON_SIGN ->
+                text + "; write lt, le, gt or ge for <, <=, > or >=, as in 'where==node.labels.cores ge 16'";
+            case NO_DRIVER ->
+                text + "; start it on each manager, with the socket /run/docker/plugins/" + reason.object() + ".sock";
+            case NO_PLUGIN -> text + "; 'osmia plugin ls' lists them";
+            default -> text;
+        };
     }
 
     /** As {@link #of}, for a call that creates an object: adds the name and advice where the manager's text lacks them. */
     public static Failure ofCreate(String kind, String name, StatusRuntimeException e) {
         String text = String.valueOf(e.getStatus().getDescription());
-        return switch (text) {
-            case "name conflicts with an existing object" ->
-                refused(kind + " " + name + " already exists; take another name");
-            case "name must be valid as a DNS name component" -> refused(text + ": '" + name
+        return switch (RefusalReason.of(e).code()) {
+            // With ALREADY_EXISTS, the text has the name.
+            case NAME_TAKEN -> e.getStatus().getCode() == Status.Code.ALREADY_EXISTS ? of(e)
+                    : refused(kind + " " + name + " already exists; take another name");
+            case INVALID_NAME -> refused(text + ": '" + name
                     + "' may only have letters, digits, - and _, and needs a letter or digit at both ends");
             default -> of(e);
         };

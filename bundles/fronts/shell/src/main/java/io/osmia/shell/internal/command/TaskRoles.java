@@ -52,7 +52,7 @@ public record TaskRoles(Map<String, StagedUpdate> updates) {
         if (service.getUpdateStatus().getState() == UpdateStatus.UpdateState.PAUSED) {
             return "paused";
         }
-        return StagingLabels.awaitsPromotion(service) ? StagingLabels.AWAITING : "starting";
+        return StagingLabels.awaitsPromotion(service) ? "waiting for promotion" : "starting";
     }
 
     private StagedUpdate update(String serviceId) {

@@ -6,6 +6,7 @@ import io.osmia.shell.ExitCode;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.OutputOptions;
+import io.osmia.wire.RefusalCode;
 import io.osmia.wire.osmia.GetPlanRequest;
 import io.osmia.wire.osmia.GetPlanResponse;
 import io.osmia.wire.osmia.PlanChange;
@@ -63,8 +64,7 @@ public final class PlanOptions {
             try {
                 return session.plans().getPlan(asked);
             } catch (StatusRuntimeException e) {
-                String text = String.valueOf(e.getStatus().getDescription());
-                if (text.startsWith("Method not found") || text.startsWith("unknown service")) {
+                if (RefusalCode.UNKNOWN_METHOD.is(e)) {
                     throw Failure.refused(
                             "the managers cannot make plans: they run SwarmKit or an older Osmia; nothing was changed");
                 }

@@ -7,6 +7,7 @@ import io.osmia.shell.internal.command.Slots;
 import io.osmia.shell.internal.command.TaskTable;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.shell.internal.text.Words;
+import io.osmia.wire.KnownTexts;
 import io.osmia.wire.swarmkit.Task;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -59,14 +60,11 @@ final class ServicePs extends ListCommand<Task> {
             session.err().println(
                     "osmia: " + (services.size() == 1 ? "its" : "their") + " tasks have ended; --all shows them");
         }
-        Optional<Task> waiting = tasks.stream().filter(ServicePs::foundNoNode).findFirst();
+        Optional<Task> waiting = tasks.stream().filter(KnownTexts::foundNoNode).findFirst();
         if (waiting.isPresent() && AtTerminal.is(session.out())) {
             Words.print(session.err(), "", "The command 'task why " + new Slots(session).name(waiting.get(), "")
                     + "' tells the reason for each node.");
         }
     }
 
-    private static boolean foundNoNode(Task task) {
-        return task.getNodeId().isEmpty() && task.getStatus().getErr().startsWith("no suitable node");
-    }
 }

@@ -1,14 +1,15 @@
 package io.osmia.shell.internal.service;
 
-import io.osmia.model.Rebalance;
 import io.osmia.shell.internal.command.ChangeOutput;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.plan.PlanOptions;
+import io.osmia.wire.UpdateCodes;
 import io.osmia.wire.osmia.PlanChange;
 import io.osmia.wire.osmia.RebalanceRequest;
 import io.osmia.wire.osmia.ServiceMoves;
+import io.osmia.wire.osmia.UpdateCode;
 import io.osmia.wire.swarmkit.Service;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,9 +73,9 @@ final class ServiceRebalance extends SessionCommand {
 
     private void await(ServiceMoves moves) {
         wait.await(session, session.client().services().get(moves.getServiceId()));
-        String message = session.client().services().get(moves.getServiceId()).getUpdateStatus().getMessage();
-        if (message.startsWith(Rebalance.STOPPED)) {
-            throw Failure.refused("service " + moves.getServiceName() + ": " + message);
+        var status = session.client().services().get(moves.getServiceId()).getUpdateStatus();
+        if (UpdateCodes.of(status) == UpdateCode.REBALANCE_STOPPED) {
+            throw Failure.refused("service " + moves.getServiceName() + ": " + status.getMessage());
         }
     }
 }

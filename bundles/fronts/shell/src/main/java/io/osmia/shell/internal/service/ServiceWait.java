@@ -1,10 +1,11 @@
 package io.osmia.shell.internal.service;
 
 import io.osmia.client.ConvergenceWait;
-import io.osmia.settings.StagingLabels;
 import io.osmia.shell.internal.command.Failure;
+import io.osmia.wire.UpdateCodes;
 import io.osmia.wire.osmia.ServiceConvergence;
 import io.osmia.wire.osmia.ServiceConvergence.State;
+import io.osmia.wire.osmia.UpdateCode;
 import io.osmia.wire.osmia.WaitingTask;
 import io.osmia.wire.swarmkit.TaskState;
 import java.io.PrintStream;
@@ -86,7 +87,7 @@ public final class ServiceWait {
     }
 
     private static boolean awaitsPromotion(ServiceConvergence state) {
-        return state.getUpdateStatus().getMessage().startsWith(StagingLabels.AWAITING);
+        return UpdateCodes.of(state.getUpdateStatus()) == UpdateCode.PROMOTABLE;
     }
 
     private static String count(ServiceConvergence state) {

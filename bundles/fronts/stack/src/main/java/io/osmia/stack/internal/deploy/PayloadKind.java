@@ -6,8 +6,9 @@ import io.grpc.StatusRuntimeException;
 import io.osmia.client.OsmiaClient;
 import io.osmia.client.trial.Trial;
 import io.osmia.stack.StackChange;
+import io.osmia.wire.KnownTexts;
+import io.osmia.wire.RefusalCode;
 import io.osmia.wire.osmia.TrialRequest;
-import io.osmia.wire.osmia.TrialResponse;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.ConfigSpec;
 import io.osmia.wire.swarmkit.CreateConfigRequest;
@@ -47,21 +48,20 @@ public enum PayloadKind {
                     .setSecretVersion(Version.getDefaultInstance())
                     .setSpec(stored.getSpec().toBuilder().setData(data))
                     .build();
-            return trial.run(TrialRequest.newBuilder().setUpdateSecret(update).build()).map(TrialResponse::getRefusal)
-                    .orElseGet(() -> refusal(client, update))
-                    .equals(Writer.STALE_VERSION);
+            return trial.run(TrialRequest.newBuilder().setUpdateSecret(update).build())
+                    .map(response -> KnownTexts.refusal(response.getRefusal()).code() == RefusalCode.STALE_VERSION)
+                    .orElseGet(() -> isStale(client, update));
         }
 
-        private String refusal(OsmiaClient client, UpdateSecretRequest update) {
+        private boolean isStale(OsmiaClient client, UpdateSecretRequest update) {
             try {
                 client.control().updateSecret(update);
                 throw new IllegalStateException("the manager has accepted an update of version zero");
             } catch (StatusRuntimeException e) {
-                String text = String.valueOf(e.getStatus().getDescription());
-                if (!text.equals(Writer.STALE_VERSION) && e.getStatus().getCode() != Status.Code.INVALID_ARGUMENT) {
+                if (!RefusalCode.STALE_VERSION.is(e) && e.getStatus().getCode() != Status.Code.INVALID_ARGUMENT) {
                     throw e;
                 }
-                return text;
+                return RefusalCode.STALE_VERSION.is(e);
             }
         }
 

@@ -15,6 +15,8 @@ import io.osmia.stack.internal.spec.NormalForm;
 import io.osmia.stack.internal.spec.StackSpecs;
 import io.osmia.stack.internal.spec.StackSpecs.Declared;
 import io.osmia.stack.internal.yaml.Findings;
+import io.osmia.wire.KnownTexts;
+import io.osmia.wire.RefusalCode;
 import io.osmia.wire.osmia.TrialRequest;
 import io.osmia.wire.osmia.TrialResponse;
 import io.osmia.wire.swarmkit.ConfigReference;
@@ -197,7 +199,7 @@ public final class StackDiff {
             String refusal = response.get().getRefusal();
             if (refusal.isEmpty()) {
                 ids.put(change, response.get().getId());
-            } else if (!refusal.equals(Writer.STALE_VERSION)) {
+            } else if (KnownTexts.refusal(refusal).code() != RefusalCode.STALE_VERSION) {
                 findings.add(new StackException((change.origin().isEmpty() ? "" : change.origin() + ": ") + "cannot "
                         + change + ": " + refusal));
             }

@@ -5,6 +5,8 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.osmia.client.OsmiaClient;
 import io.osmia.stack.StackChange;
+import io.osmia.wire.RefusalCode;
+import io.osmia.wire.RefusalReason;
 import io.osmia.wire.osmia.TrialRequest;
 import io.osmia.wire.swarmkit.ControlGrpc;
 import io.osmia.wire.swarmkit.CreateConfigResponse;
@@ -18,8 +20,6 @@ import java.util.List;
 
 /** Makes the changes of one deployment. */
 public final class Writer {
-
-    static final String STALE_VERSION = "update out of sequence";
 
     private static final Duration PAUSE = Duration.ofMillis(100);
     private static final int TRIES = 30;
@@ -40,10 +40,10 @@ public final class Writer {
                 changed.add(change.name());
                 return;
             } catch (StatusRuntimeException e) {
-                String text = String.valueOf(e.getStatus().getDescription());
-                if (tries < TRIES && text.equals(STALE_VERSION) && request.hasUpdateService()) {
+
+                if (tries < TRIES && RefusalCode.STALE_VERSION.is(e) && request.hasUpdateService()) {
                     request = withPresentVersion(request, change);
-                } else if (tries < TRIES && endsSoon(text)) {
+                } else if (tries < TRIES && endsSoon(RefusalReason.of(e))) {
                     client.sleep(PAUSE);
                 } else {
                     throw e;
@@ -53,9 +53,9 @@ public final class Writer {
     }
 
     /** The cluster releases ports and stops tasks shortly after a service has given them up. */
-    private boolean endsSoon(String refusal) {
-        return refusal.contains("is in use by task")
-                || changed.stream().anyMatch(name -> refusal.contains("in use by service '" + name + "'"));
+    private boolean endsSoon(RefusalReason reason) {
+        return reason.code() == RefusalCode.NETWORK_HAS_TASK
+                || (reason.code() == RefusalCode.PORT_IN_USE && changed.contains(reason.object()));
     }
 
     /** The version also grows when the cluster records the progress of an update. */

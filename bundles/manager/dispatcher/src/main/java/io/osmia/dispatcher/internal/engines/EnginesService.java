@@ -1,5 +1,6 @@
 package io.osmia.dispatcher.internal.engines;
 
+import static io.osmia.wire.RefusalCode.NODE_FAILED;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.StreamObserver;
@@ -64,12 +65,14 @@ final class EnginesService extends EnginesGrpc.EnginesImplBase implements Protoc
             throw Status.NOT_FOUND.withDescription("node " + nodeId + " not found").asException();
         }
         if (node.getStatus().getState() == NodeStatus.State.DOWN) {
-            throw Status.UNAVAILABLE.withDescription(name(nodeId) + " is down; try again when it is back")
+            throw NODE_FAILED.on(Status.UNAVAILABLE)
+                    .withDescription(name(nodeId) + " is down; try again when it is back")
                     .asException();
         }
         if (FeatureLevel.isBelow(node, LEVEL)) {
-            throw Status.UNIMPLEMENTED.withDescription(name(nodeId) + " runs " + FeatureLevel.describe(node)
-                    + ", which passes no requests to its engine; upgrade it, or use the engine on that machine")
+            throw NODE_FAILED.on(Status.UNIMPLEMENTED)
+                    .withDescription(name(nodeId) + " runs " + FeatureLevel.describe(node)
+                            + ", which passes no requests to its engine; upgrade it, or use the engine on that machine")
                     .asException();
         }
         return new Rendezvous.Destination<>(nodeId, first.toBuilder().setRights(rights).build());
@@ -93,10 +96,15 @@ final class EnginesService extends EnginesGrpc.EnginesImplBase implements Protoc
 
     @Override
     public Optional<Status> failure(EngineOutput message) {
-        return message.hasFailure()
-                ? Optional.of(Status.fromCodeValue(message.getFailure().getCode())
-                        .withDescription(message.getFailure().getMessage()))
-                : Optional.empty();
+        if (!message.hasFailure()) {
+            return Optional.empty();
+        }
+        Status status =
+                Status.fromCodeValue(message.getFailure().getCode()).withDescription(message.getFailure().getMessage());
+        return Optional.of(switch (status.getCode()) {
+            case PERMISSION_DENIED, INVALID_ARGUMENT -> status; // the request is at fault
+            default -> NODE_FAILED.on(status);
+        });
     }
 
     @Override
@@ -106,12 +114,13 @@ final class EnginesService extends EnginesGrpc.EnginesImplBase implements Protoc
 
     @Override
     public Status lost(String nodeId) {
-        return Status.UNAVAILABLE.withDescription(name(nodeId) + " went away during the request; see 'docker node ls'");
+        return NODE_FAILED.on(Status.UNAVAILABLE)
+                .withDescription(name(nodeId) + " went away during the request; see 'docker node ls'");
     }
 
     @Override
     public Status silent(String nodeId) {
-        return Status.UNAVAILABLE
+        return NODE_FAILED.on(Status.UNAVAILABLE)
                 .withDescription(name(nodeId) + " does not answer; see 'docker node ls', and try again");
     }
 

@@ -25,6 +25,7 @@ import io.osmia.store.loop.Edit;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.StagedUpdate;
 import io.osmia.wire.osmia.StagedUpdate.Phase;
+import io.osmia.wire.osmia.UpdateCode;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
@@ -206,13 +207,14 @@ final class StagedUpdates {
         String message = message(update, ready, due);
         return message.equals(status.getMessage())
                 ? Optional.empty()
-                : Optional.of(new UpdateEdits.Explain(service.getId(), message));
+                : Optional.of(new UpdateEdits.Explain(service.getId(),
+                        ready ? UpdateCode.PROMOTABLE : UpdateCode.STAGING, message));
     }
 
     private static String message(StagedUpdate update, boolean ready, Optional<Instant> due) {
         String tasks = update.getPhase() == Phase.CANARY ? "the canaries" : "the new set";
         return ready
-                ? StagingLabels.AWAITING + " of " + tasks
+                ? "waiting for promotion of " + tasks
                         + due.map(time -> "; promotes itself at " + time.truncatedTo(ChronoUnit.SECONDS)).orElse("")
                 : "starting " + tasks;
     }

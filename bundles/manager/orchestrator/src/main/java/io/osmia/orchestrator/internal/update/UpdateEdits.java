@@ -5,6 +5,8 @@ import io.osmia.orchestrator.Staging;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.loop.Edit;
+import io.osmia.wire.UpdateCodes;
+import io.osmia.wire.osmia.UpdateCode;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.UpdateStatus;
@@ -44,7 +46,7 @@ public final class UpdateEdits {
     }
 
     /** Sets the message of an update that is under way. */
-    public record Explain(String serviceId, String message) implements Edit {
+    public record Explain(String serviceId, UpdateCode code, String message) implements Edit {
         @Override
         public void apply(Tx tx) {
             Service service = tx.get(Table.SERVICES, serviceId);
@@ -52,7 +54,7 @@ public final class UpdateEdits {
                     && service.getUpdateStatus().getState() == UpdateState.UPDATING
                     && !service.getUpdateStatus().getMessage().equals(message)) {
                 Service.Builder explained = service.toBuilder();
-                explained.getUpdateStatusBuilder().setMessage(message);
+                UpdateCodes.set(explained.getUpdateStatusBuilder(), code, message);
                 tx.update(Table.SERVICES, explained.build());
             }
         }

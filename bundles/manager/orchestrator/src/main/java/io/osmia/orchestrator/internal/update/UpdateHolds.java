@@ -9,6 +9,7 @@ import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
+import io.osmia.wire.osmia.UpdateCode;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.UpdateStatus;
 import java.time.Instant;
@@ -36,7 +37,7 @@ public record UpdateHolds(StartOrder order, LostNodes lost, Drains drains) {
         if (view.get(Table.SERVICES, service.getId()) instanceof Service stored
                 && stored.getUpdateStatus().getState() == UpdateStatus.UpdateState.UPDATING
                 && !stored.getUpdateStatus().getMessage().equals(message)) {
-            edits.add(new UpdateEdits.Explain(service.getId(), message));
+            edits.add(new UpdateEdits.Explain(service.getId(), UpdateCode.PLAIN_UPDATE, message));
         }
         return reason.isPresent();
     }

@@ -3,6 +3,8 @@ package io.osmia.orchestrator.internal.update;
 import com.google.protobuf.Timestamp;
 import io.osmia.model.Rebalance;
 import io.osmia.store.loop.Edit;
+import io.osmia.wire.UpdateCodes;
+import io.osmia.wire.osmia.UpdateCode;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.UpdateConfig;
 import io.osmia.wire.swarmkit.UpdateStatus;
@@ -23,7 +25,7 @@ public final class UpdateReport {
         UpdateStatus.Builder status = rollback
                 ? status(UpdateState.ROLLBACK_COMPLETED, "rollback completed")
                 : status(UpdateState.COMPLETED,
-                        Rebalance.isUnderWay(service) ? Rebalance.COMPLETED : "update completed");
+                        Rebalance.isUnderWay(service) ? "rebalance completed" : "update completed");
         return progress(service, status);
     }
 
@@ -32,7 +34,8 @@ public final class UpdateReport {
         String reason = " due to failure or early termination of task " + task;
         if (Rebalance.isUnderWay(service)) {
             // The spec is not at fault, and a paused update would give new slots the previous spec (rule 3.17.3).
-            return progress(service, status(UpdateState.COMPLETED, Rebalance.STOPPED + reason));
+            return progress(service, UpdateCodes.set(UpdateStatus.newBuilder().setState(UpdateState.COMPLETED),
+                    UpdateCode.REBALANCE_STOPPED, "rebalance stopped" + reason));
         }
         boolean rollBack = rules.action() == UpdateConfig.FailureAction.ROLLBACK;
         if (rollBack && !rules.rollback()) {

@@ -4,6 +4,8 @@ import com.google.protobuf.Duration;
 import io.grpc.Channel;
 import io.grpc.Status;
 import io.osmia.agent.internal.task.Worker;
+import io.osmia.wire.RefusalCode;
+import io.osmia.wire.RefusalReason;
 import io.osmia.wire.swarmkit.AssignmentsMessage;
 import io.osmia.wire.swarmkit.AssignmentsRequest;
 import io.osmia.wire.swarmkit.DispatcherGrpc;
@@ -39,7 +41,6 @@ final class Session {
     private static final long CALL = TimeUnit.SECONDS.toNanos(5);
     private static final long MIN_HEARTBEAT_TIMEOUT = TimeUnit.SECONDS.toNanos(1);
     private static final long DESCRIBE_EVERY = TimeUnit.SECONDS.toNanos(20);
-    private static final String NOT_OURS = "cannot update a task not assigned this node";
 
     private final DispatcherGrpc.DispatcherStub dispatcher;
     private final Worker worker;
@@ -372,12 +373,13 @@ final class Session {
 
     private void notReported(Map<String, TaskStatus> batch, Status status) throws SessionEndedException {
         reporting = false;
-        if (status.getCode() == Status.Code.NOT_FOUND && !"node not registered".equals(status.getDescription())) {
+        if (status.getCode() == Status.Code.NOT_FOUND && RefusalReason.of(status).code() != RefusalCode.NO_SESSION) {
             LOG.warn("the manager does not know tasks {} any more", batch.keySet());
             report();
             return;
         }
-        if (status.getCode() == Status.Code.PERMISSION_DENIED && NOT_OURS.equals(status.getDescription())) {
+        if (status.getCode() == Status.Code.PERMISSION_DENIED
+                && RefusalReason.of(status).code() == RefusalCode.FOREIGN_TASK) {
             refused(batch);
             return;
         }

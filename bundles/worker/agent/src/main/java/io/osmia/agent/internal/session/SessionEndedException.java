@@ -1,6 +1,8 @@
 package io.osmia.agent.internal.session;
 
 import io.grpc.Status;
+import io.osmia.wire.RefusalCode;
+import io.osmia.wire.RefusalReason;
 import java.io.Serial;
 import java.security.GeneralSecurityException;
 import org.jspecify.annotations.Nullable;
@@ -10,9 +12,6 @@ final class SessionEndedException extends Exception {
 
     @Serial
     private static final long serialVersionUID = 1L;
-
-    private static final String REMOVED = "was removed from swarm";
-    private static final String NO_OBJECT = "node not found";
 
     private final String why;
     private final boolean removed;
@@ -40,13 +39,10 @@ final class SessionEndedException extends Exception {
     }
 
     private static boolean saysRemoved(Status status) {
-        @Nullable String text = status.getDescription();
-        if (text == null) {
-            return false;
-        }
+        RefusalCode code = RefusalReason.of(status).code();
         return switch (status.getCode()) {
-            case PERMISSION_DENIED -> text.contains(REMOVED);
-            case UNKNOWN -> text.equals(NO_OBJECT);
+            case PERMISSION_DENIED -> code == RefusalCode.CALLER_REMOVED;
+            case UNKNOWN -> code == RefusalCode.NODE_UNKNOWN;
             default -> false;
         };
     }

@@ -1,0 +1,43 @@
+package io.osmia.wire;
+
+import com.google.protobuf.UnknownFieldSet;
+import io.osmia.wire.osmia.UpdateCode;
+import io.osmia.wire.swarmkit.UpdateStatus;
+import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
+import java.util.Objects;
+
+/**
+ * Stores an {@link UpdateCode} in SwarmKit's update status, in a field that its clients skip. An older leader keeps that field
+ * when it changes the status, so the field also has a hash of the message to which the code belongs.
+ */
+public final class UpdateCodes {
+
+    /** A fixed64: the hash in the upper half, the code in the lower. */
+    private static final int FIELD = 1001;
+
+    private UpdateCodes() {}
+
+    public static UpdateStatus.Builder set(UpdateStatus.Builder status, UpdateCode code, String message) {
+        UnknownFieldSet.Builder fields = status.getUnknownFields().toBuilder().clearField(FIELD);
+        if (code != UpdateCode.PLAIN_UPDATE) {
+            fields.addField(FIELD, UnknownFieldSet.Field.newBuilder()
+                    .addFixed64(((long) message.hashCode() << Integer.SIZE) | code.getNumber()).build());
+        }
+        return status.setMessage(message).setUnknownFields(fields.build());
+    }
+
+    public static UpdateCode of(UpdateStatus status) {
+        UpdateCode code = stored(status);
+        return code == UpdateCode.REBALANCE_STOPPED || status.getState() == UpdateState.UPDATING ? code
+                : UpdateCode.PLAIN_UPDATE;
+    }
+
+    private static UpdateCode stored(UpdateStatus status) {
+        for (long field : status.getUnknownFields().getField(FIELD).getFixed64List()) {
+            if ((int) (field >> Integer.SIZE) == status.getMessage().hashCode()) {
+                return Objects.requireNonNullElse(UpdateCode.forNumber((int) field), UpdateCode.PLAIN_UPDATE);
+            }
+        }
+        return KnownTexts.update(status.getMessage());
+    }
+}
