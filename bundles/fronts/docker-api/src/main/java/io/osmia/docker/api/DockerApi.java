@@ -1,7 +1,7 @@
 package io.osmia.docker.api;
 
 import io.grpc.StatusRuntimeException;
-import io.osmia.docker.api.host.HostRoutes;
+import io.osmia.docker.api.containers.HostRoutes;
 import io.osmia.docker.api.json.InvalidJsonException;
 import io.osmia.listener.http.HttpException;
 import io.osmia.listener.http.HttpExchange;

@@ -3,7 +3,7 @@ package io.osmia.docker.api;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.osmia.client.OsmiaClient;
-import io.osmia.docker.api.host.ContainerEvents;
+import io.osmia.docker.api.containers.ContainerEvents;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.ListChangesRequest;
 import io.osmia.wire.osmia.ListChangesResponse;

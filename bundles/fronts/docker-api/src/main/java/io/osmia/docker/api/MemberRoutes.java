@@ -1,8 +1,8 @@
 package io.osmia.docker.api;
 
 import com.google.gson.JsonObject;
-import io.osmia.docker.api.host.ContainerCreation;
-import io.osmia.docker.api.host.ContainerNetworks;
+import io.osmia.docker.api.containers.ContainerCreation;
+import io.osmia.docker.api.containers.ContainerNetworks;
 import io.osmia.docker.api.json.Json;
 import io.osmia.listener.http.HttpException;
 import io.osmia.roles.LocalAttachments;

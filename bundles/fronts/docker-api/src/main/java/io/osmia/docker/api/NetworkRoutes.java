@@ -6,7 +6,7 @@ import com.google.gson.JsonPrimitive;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.osmia.client.OsmiaClient;
-import io.osmia.docker.api.host.ContainerNetworks;
+import io.osmia.docker.api.containers.ContainerNetworks;
 import io.osmia.docker.api.json.DockerJson;
 import io.osmia.docker.api.json.Json;
 import io.osmia.listener.http.HttpException;

@@ -3,7 +3,7 @@ package io.osmia.docker.api;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.osmia.client.OsmiaClient;
-import io.osmia.docker.api.host.LocalVolumes;
+import io.osmia.docker.api.containers.LocalVolumes;
 import io.osmia.docker.api.json.DockerJson;
 import io.osmia.docker.api.json.Json;
 import io.osmia.docker.api.json.SpecMerge;
