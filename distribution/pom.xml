@@ -64,15 +64,15 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-docker-api</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-drivers</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-embed</artifactId>
-    <dependency><groupId>io.osmia</groupId><artifactId>osmia-model</artifactId></dependency>
-    <dependency><groupId>io.osmia</groupId><artifactId>osmia-overview</artifactId></dependency>
-    <dependency><groupId>io.osmia</groupId><artifactId>osmia-plans</artifactId></dependency>
       <!-- osmia-lib-slf4j contains it. -->
       <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></exclusion></exclusions>
     </dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-model</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-network</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-node</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-orchestrator</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-overview</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-plans</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-plugins</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-raft</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-roles</artifactId></dependency>

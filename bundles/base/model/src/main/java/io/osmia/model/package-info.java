@@ -1,4 +1,4 @@
-/** Rules and text formats of the objects, on which managers, workers and clients have to agree. No I/O and no state. */
+/** Rules and text formats of the objects, on which managers, workers and clients agree. No I/O and no state. */
 @Export
 @NullMarked
 @Version("0.1.0")
