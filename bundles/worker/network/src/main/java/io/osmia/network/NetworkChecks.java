@@ -1,6 +1,6 @@
 package io.osmia.network;
 
-import io.osmia.network.internal.Diagnosis;
+import io.osmia.network.internal.diagnosis.Diagnosis;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

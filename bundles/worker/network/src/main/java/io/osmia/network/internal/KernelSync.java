@@ -1,5 +1,23 @@
 package io.osmia.network.internal;
 
+import io.osmia.network.internal.facts.KnownNetwork;
+import io.osmia.network.internal.facts.NetworkState;
+import io.osmia.network.internal.facts.PortPublication;
+import io.osmia.network.internal.facts.ResolverRoute;
+import io.osmia.network.internal.kernel.Conntrack;
+import io.osmia.network.internal.kernel.Flows;
+import io.osmia.network.internal.kernel.InstalledTable;
+import io.osmia.network.internal.kernel.KernelNames;
+import io.osmia.network.internal.kernel.Machine;
+import io.osmia.network.internal.overlay.Gateway;
+import io.osmia.network.internal.overlay.OverlaySwitches;
+import io.osmia.network.internal.overlay.Tunnel;
+import io.osmia.network.internal.ports.GatewayRules;
+import io.osmia.network.internal.ports.HostPortTable;
+import io.osmia.network.internal.ports.PortPublisher;
+import io.osmia.network.internal.task.ReturnPath;
+import io.osmia.network.internal.task.TaskNamespace;
+import io.osmia.network.internal.task.TaskRulesInstaller;
 import io.osmia.wire.osmia.NetworkPeer;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,6 +1,9 @@
 package io.osmia.network.internal;
 
 import io.osmia.network.Finding;
+import io.osmia.network.internal.kernel.Machine;
+import io.osmia.network.internal.overlay.Tunnel;
+import io.osmia.network.internal.ports.GatewayRules;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -8,7 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Checks the programs and kernel features that networks need. Kernel checks run in a temporary namespace. */
-final class MachineRequirements {
+public final class MachineRequirements {
 
     private static final Map<String, String> PACKAGES = new TreeMap<>(Map.of(
             "ip", "iproute2", "bridge", "iproute2", "nft", "nftables", "nsenter", "util-linux", "unshare",
@@ -17,7 +20,7 @@ final class MachineRequirements {
     private MachineRequirements() {}
 
     /** Why this machine cannot have networks. */
-    static Optional<Finding> networks(Machine machine, String user) throws InterruptedException {
+    public static Optional<Finding> networks(Machine machine, String user) throws InterruptedException {
         if (!user.equals("root")) {
             return lack("networks", "the node does not run as root", "sudo osmia node");
         }
@@ -36,7 +39,7 @@ final class MachineRequirements {
     }
 
     /** Why a machine with networks cannot encrypt them. */
-    static Optional<Finding> encryption(Machine machine) throws InterruptedException {
+    public static Optional<Finding> encryption(Machine machine) throws InterruptedException {
         if (!machine.has("wg")) {
             return lack("encryption", "there is no program wg", "apt install wireguard-tools");
         }
@@ -51,7 +54,7 @@ final class MachineRequirements {
     }
 
     /** Why tasks of a machine with networks cannot resolve names while its node is stopped. */
-    static Optional<Finding> spareNameServers(Machine machine) throws InterruptedException {
+    public static Optional<Finding> spareNameServers(Machine machine) throws InterruptedException {
         try {
             machine.run(GatewayRules.spares(List.of()).replacement(), List.of("unshare", "--net", "nft", "-f", "-"));
             return Optional.empty();

@@ -6,6 +6,12 @@ import io.osmia.agent.TaskNetworks;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.TaskNetwork;
 import io.osmia.network.Finding;
+import io.osmia.network.internal.facts.NetworkLeaderCalls;
+import io.osmia.network.internal.kernel.KernelNames;
+import io.osmia.network.internal.kernel.LocalMachine;
+import io.osmia.network.internal.kernel.Machine;
+import io.osmia.network.internal.kernel.MachineFacts;
+import io.osmia.network.internal.overlay.Tunnel;
 import io.osmia.roles.LocalAttachments;
 import io.osmia.roles.ManagerLink;
 import io.osmia.roles.NodeSettings;
@@ -82,7 +88,7 @@ public final class NetworkComponent implements TaskNetworks, ManagerLink, LocalA
         }
     }
 
-    static Path folder(Path stateDir) {
+    public static Path folder(Path stateDir) {
         return stateDir.resolve("worker").resolve("networks");
     }
 

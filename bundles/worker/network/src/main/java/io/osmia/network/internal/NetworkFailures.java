@@ -10,13 +10,13 @@ import org.slf4j.LoggerFactory;
  * The current failures by subject. A lasting failure is logged once, and becomes the error of the tasks that wait for
  * its subject. Not thread-safe.
  */
-final class NetworkFailures {
+public final class NetworkFailures {
 
     private static final Logger LOG = LoggerFactory.getLogger(NetworkFailures.class);
 
     private final Map<String, String> reasons = new TreeMap<>();
 
-    interface Work {
+    public interface Work {
         void run() throws IOException, InterruptedException;
     }
 

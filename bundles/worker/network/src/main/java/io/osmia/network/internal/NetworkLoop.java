@@ -1,5 +1,15 @@
 package io.osmia.network.internal;
 
+import io.osmia.network.internal.dns.DnsResolver;
+import io.osmia.network.internal.dns.ExternalResolver;
+import io.osmia.network.internal.dns.NameDirectory;
+import io.osmia.network.internal.dns.NameServer;
+import io.osmia.network.internal.dns.UpstreamDns;
+import io.osmia.network.internal.facts.NetworkState;
+import io.osmia.network.internal.facts.SavedFacts;
+import io.osmia.network.internal.kernel.KernelNames;
+import io.osmia.network.internal.kernel.ResolvConf;
+import io.osmia.network.internal.overlay.Gateway;
 import io.osmia.wire.osmia.NetworkNews;
 import java.io.IOException;
 import java.net.InetSocketAddress;

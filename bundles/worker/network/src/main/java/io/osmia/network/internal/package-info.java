@@ -1,4 +1,4 @@
-/** Implementation; not exported. */
+/** The component and its loop, which bring the kernel to the leader's facts and connect tasks. */
 @NullMarked
 package io.osmia.network.internal;
 

@@ -1,0 +1,138 @@
+package io.osmia.network.internal.diagnosis;
+
+import io.osmia.network.Finding;
+import io.osmia.network.internal.MachineRequirements;
+import io.osmia.network.internal.NetworkComponent;
+import io.osmia.network.internal.dns.NameServer;
+import io.osmia.network.internal.facts.SavedFacts;
+import io.osmia.network.internal.kernel.KernelNames;
+import io.osmia.network.internal.kernel.ListeningPort;
+import io.osmia.network.internal.kernel.LocalMachine;
+import io.osmia.network.internal.kernel.Machine;
+import io.osmia.network.internal.kernel.MachineFacts;
+import io.osmia.network.internal.kernel.Namespaces;
+import io.osmia.network.internal.overlay.Gateway;
+import io.osmia.network.internal.overlay.OverlaySwitches;
+import io.osmia.network.internal.overlay.Tunnel;
+import io.osmia.network.internal.ports.ForwardChains;
+import io.osmia.wire.osmia.NetworkFact;
+import io.osmia.wire.osmia.NetworkPeer;
+import io.osmia.wire.osmia.OverlayNetwork;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
+import java.net.SocketTimeoutException;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/** The checks of {@link io.osmia.network.NetworkChecks}. */
+public final class Diagnosis {
+
+    private static final int PROBE_MILLIS = 3_000;
+    private static final int PROBES_AT_ONCE = 64;
+
+    private Diagnosis() {}
+
+    public static List<Finding> run(Path stateDir, List<Integer> tcpPorts, int tunnelPort)
+            throws IOException, InterruptedException {
+        Machine machine = new LocalMachine();
+        Optional<Finding> unable = MachineRequirements.networks(machine, System.getProperty("user.name", ""));
+        if (unable.isPresent()) {
+            return List.of(unable.get());
+        }
+        List<NetworkFact> facts = new SavedFacts(NetworkComponent.folder(stateDir)).load();
+        boolean encrypts = facts.stream().anyMatch(fact -> fact.getNetwork().getEncrypted());
+        int tunnel = Tunnel.portOrDefault(tunnelPort);
+        List<Finding> findings = new ArrayList<>();
+        MachineRequirements.encryption(machine).ifPresent(findings::add);
+        MachineRequirements.spareNameServers(machine).ifPresent(findings::add);
+        Firewall firewall = firewall(machine);
+        tcpPorts.forEach(port -> firewall.input("tcp", port).ifPresent(findings::add));
+        firewall.input("udp", OverlaySwitches.PORT).ifPresent(findings::add);
+        firewall.input("udp", tunnel).filter(any -> encrypts).ifPresent(findings::add);
+        findings.addAll(firewall.forwarding(machine.succeeds("iptables", "--wait", "10", "-S", "FORWARD")));
+        Set<ListeningPort> listeners = ListeningPort.in(MachineFacts.NET);
+        findings.addAll(Collisions.of(facts, listeners));
+        // The kernel shares the port between the networks of a swarm and those of the node.
+        if (!Collisions.hasSwarm(listeners) && KernelNames.namespaces(KernelNames.NETWORK).isEmpty()
+                && !ListeningPort.isFree("udp", OverlaySwitches.PORT)) {
+            findings.add(new Finding("ports", "another program has UDP port " + OverlaySwitches.PORT,
+                    "end it; 'ss -ulpn' and 'ip -d link show type vxlan' tell which"));
+        }
+        if (!machine.in(Gateway.NAMESPACE).shows("ip", "link", "show").contains(KernelNames.TUNNEL)
+                && !ListeningPort.isFree("udp", tunnel)) {
+            findings.add(new Finding("encryption", "another program has UDP port " + tunnel,
+                    "set wireguard.port in io.osmia.network.cfg"));
+        }
+        if (KernelNames.exists(Gateway.NAMESPACE)) {
+            findings.addAll(unreachable(facts, MachineFacts.addresses()));
+        }
+        return findings;
+    }
+
+    private static Firewall firewall(Machine machine) throws IOException, InterruptedException {
+        return new Firewall(
+                machine.run("nft", "list", "ruleset"),
+                ForwardChains.legacyInUse(ForwardChains.LEGACY_TABLES)
+                        ? machine.shows("iptables-legacy", "--wait", "10", "-S")
+                        : "");
+    }
+
+    /**
+     * Returns the nodes that do not answer. Probes each node's name server through a plain and an encrypted network, on
+     * the route that packets of tasks take.
+     */
+    private static List<Finding> unreachable(List<NetworkFact> facts, Set<String> own) {
+        Map<String, OverlayNetwork> networks = new HashMap<>();
+        facts.stream().filter(NetworkFact::hasNetwork)
+                .forEach(fact -> networks.put(fact.getNetwork().getId(), fact.getNetwork()));
+        Map<Finding, String> probes = new TreeMap<>(Comparator.comparing(Finding::text));
+        for (NetworkPeer peer : facts.stream().map(NetworkFact::getPeer).toList()) {
+            OverlayNetwork network = networks.get(peer.getNetworkId());
+            if (network != null && !peer.getDown() && !own.contains(peer.getMachine())) {
+                int port = network.getEncrypted() ? Tunnel.portOrDefault(peer.getTunnelPort()) : OverlaySwitches.PORT;
+                probes.putIfAbsent(new Finding("nodes",
+                        "node " + peer.getNodeId() + " at " + peer.getMachine() + " does not answer through UDP port "
+                                + port,
+                        "run 'osmia node doctor' there, and open the port in firewalls between the two"),
+                        peer.getAddress());
+            }
+        }
+        Queue<Finding> findings = new ConcurrentLinkedQueue<>();
+        try (ExecutorService threads = Executors.newFixedThreadPool(PROBES_AT_ONCE)) {
+            probes.forEach((finding, address) -> threads.execute(() -> {
+                if (!answers(address)) {
+                    findings.add(finding);
+                }
+            }));
+        }
+        return probes.keySet().stream().filter(findings::contains).toList();
+    }
+
+    /**
+     * Whether the name server's address is reachable. A refused connection counts, since the node's process may be
+     * stopped.
+     */
+    private static boolean answers(String address) {
+        try (SocketChannel channel = Namespaces.open(Gateway.NAMESPACE, SocketChannel::open)) {
+            channel.socket().connect(new InetSocketAddress(address, NameServer.PORT), PROBE_MILLIS);
+            return true;
+        } catch (SocketTimeoutException | NoRouteToHostException | InterruptedException e) {
+            return false;
+        } catch (IOException e) {
+            return true;
+        }
+    }
+}

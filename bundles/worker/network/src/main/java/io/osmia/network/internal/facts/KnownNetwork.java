@@ -1,0 +1,199 @@
+package io.osmia.network.internal.facts;
+
+import io.osmia.model.Subnet;
+import io.osmia.wire.osmia.NetworkEndpoint;
+import io.osmia.wire.osmia.NetworkFact;
+import io.osmia.wire.osmia.NetworkPeer;
+import io.osmia.wire.osmia.NetworkService;
+import io.osmia.wire.osmia.OverlayNetwork;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** One network as the leader has described it. Not thread-safe. */
+public final class KnownNetwork {
+
+    private static final Pattern KEY = Pattern.compile("[A-Za-z0-9+/]{43}=");
+
+    private final String self;
+    private @Nullable OverlayNetwork info;
+    private final Map<String, NetworkPeer> peers = new TreeMap<>();
+    private final Map<String, NetworkEndpoint> endpoints = new TreeMap<>();
+    private final Map<String, NetworkService> services = new TreeMap<>();
+
+    /** @param self id of this node */
+    KnownNetwork(String self) {
+        this.self = self;
+    }
+
+    void learn(NetworkFact fact) {
+        switch (fact.getFactCase()) {
+            case NETWORK -> info = fact.getNetwork();
+            case PEER -> peers.put(fact.getPeer().getNodeId(), fact.getPeer());
+            case ENDPOINT -> endpoints.put(fact.getEndpoint().getTaskId(), fact.getEndpoint());
+            case SERVICE -> services.put(fact.getService().getServiceId(), fact.getService());
+            case FACT_NOT_SET -> {
+                // A kind of fact that only a newer leader knows; ignored.
+            }
+        }
+    }
+
+    void forget(NetworkFact fact) {
+        switch (fact.getFactCase()) {
+            case NETWORK -> info = null;
+            case PEER -> peers.remove(fact.getPeer().getNodeId());
+            case ENDPOINT -> endpoints.remove(fact.getEndpoint().getTaskId());
+            case SERVICE -> services.remove(fact.getService().getServiceId());
+            case FACT_NOT_SET -> {
+            }
+        }
+    }
+
+    static String idOf(NetworkFact fact) {
+        return switch (fact.getFactCase()) {
+            case NETWORK -> fact.getNetwork().getId();
+            case PEER -> fact.getPeer().getNetworkId();
+            case ENDPOINT -> fact.getEndpoint().getNetworkId();
+            case SERVICE -> fact.getService().getNetworkId();
+            case FACT_NOT_SET -> "";
+        };
+    }
+
+    public Optional<OverlayNetwork> info() {
+        return Optional.ofNullable(info);
+    }
+
+    /** This node's entry in the network; empty while it has no address there. */
+    public Optional<NetworkPeer> own() {
+        return Optional.ofNullable(peers.get(self));
+    }
+
+    public boolean ingress() {
+        return info().filter(OverlayNetwork::getIngress).isPresent();
+    }
+
+    public boolean internal() {
+        return info().filter(OverlayNetwork::getInternal).isPresent();
+    }
+
+    boolean hasNode(String nodeId) {
+        return peers.containsKey(nodeId);
+    }
+
+    public boolean encrypted() {
+        return info().filter(OverlayNetwork::getEncrypted).isPresent();
+    }
+
+    /** Nodes that packets of an encrypted network can be sent to. */
+    public List<NetworkPeer> encryptedPeers() {
+        return encrypted() ? others().stream().filter(peer -> !destination(peer).isEmpty()).toList() : List.of();
+    }
+
+    /**
+     * The VXLAN destination of a node: its machine, or its tunnel address if the network is encrypted. Empty if the
+     * node's data are invalid, so that one such node does not break the tables for all.
+     */
+    private String destination(NetworkPeer peer) {
+        if (Subnet.parse(peer.getMachine() + "/32").isEmpty()) {
+            return "";
+        }
+        if (!encrypted()) {
+            return peer.getMachine();
+        }
+        return KEY.matcher(peer.getKey()).matches() ? TunnelAddress.of(peer.getNodeId()) : "";
+    }
+
+    /** The VXLAN source address of this node. */
+    public String local() {
+        return own().map(this::destination).orElse("");
+    }
+
+    /** The VXLAN destination of each address on another node, both of tasks and of the nodes themselves. */
+    public Map<String, String> remotes() {
+        Map<String, String> remotes = new TreeMap<>();
+        others().forEach(peer -> remotes.put(peer.getAddress(), destination(peer)));
+        for (NetworkEndpoint endpoint : endpoints.values()) {
+            NetworkPeer peer = peers.get(endpoint.getNodeId());
+            if (peer != null && !endpoint.getNodeId().equals(self)) {
+                remotes.put(endpoint.getAddress(), destination(peer));
+            }
+        }
+        remotes.values().removeIf(String::isEmpty);
+        return remotes;
+    }
+
+    public Collection<NetworkEndpoint> endpoints() {
+        return endpoints.values();
+    }
+
+    public Optional<NetworkEndpoint> endpoint(String taskId) {
+        return Optional.ofNullable(endpoints.get(taskId));
+    }
+
+    /** The ports in mode ingress that lead to a task. */
+    public List<PortPublication.Port> ports(String taskId) {
+        return endpoint(taskId).map(endpoint -> services.get(endpoint.getServiceId()))
+                .map(PortPublication::ports)
+                .orElse(List.of());
+    }
+
+    /** The tasks of this node that have a preserve-source port. */
+    public List<String> tasksWithSource() {
+        return ownTasks().stream()
+                .filter(task -> ports(task).stream().anyMatch(PortPublication.Port::preserveSource))
+                .toList();
+    }
+
+    /** Addresses of all nodes in the network, in order. */
+    public List<String> nodes() {
+        return peers.values().stream().map(NetworkPeer::getAddress).sorted().toList();
+    }
+
+    /** The tasks of this node. */
+    List<String> ownTasks() {
+        return endpoints.values().stream()
+                .filter(endpoint -> endpoint.getNodeId().equals(self))
+                .map(NetworkEndpoint::getTaskId)
+                .toList();
+    }
+
+    /** The other nodes. */
+    List<NetworkPeer> others() {
+        return peers.values().stream().filter(peer -> !peer.getNodeId().equals(self)).toList();
+    }
+
+    public Iterable<NetworkService> services() {
+        return services.values();
+    }
+
+    /** Addresses of the tasks that take connections, by service, in order. */
+    public Map<String, List<String>> backends() {
+        Map<String, List<String>> backends = new TreeMap<>();
+        for (NetworkEndpoint endpoint : endpoints.values()) {
+            if (endpoint.getServing()) {
+                backends.computeIfAbsent(endpoint.getServiceId(), any -> new ArrayList<>()).add(endpoint.getAddress());
+            }
+        }
+        return backends;
+    }
+
+    /**
+     * The backends of each virtual address. Empty for the ingress network, whose virtual addresses tasks cannot use.
+     */
+    public Map<String, List<String>> virtualAddresses() {
+        Map<String, List<String>> all = new TreeMap<>();
+        if (!ingress()) {
+            Map<String, List<String>> backends = backends();
+            services.values().stream()
+                    .filter(service -> !service.getVirtualAddress().isEmpty())
+                    .forEach(service -> all.put(
+                            service.getVirtualAddress(), backends.getOrDefault(service.getServiceId(), List.of())));
+        }
+        return all;
+    }
+}

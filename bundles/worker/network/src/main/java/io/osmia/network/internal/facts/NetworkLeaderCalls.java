@@ -1,0 +1,112 @@
+package io.osmia.network.internal.facts;
+
+import io.grpc.Channel;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.osmia.transport.StandingCall;
+import io.osmia.transport.StandingCall.Pauses;
+import io.osmia.wire.osmia.AwaitWithdrawalRequest;
+import io.osmia.wire.osmia.ConfirmNetworksRequest;
+import io.osmia.wire.osmia.ContainerNetworksGrpc;
+import io.osmia.wire.osmia.FollowNetworksRequest;
+import io.osmia.wire.osmia.NetworkNews;
+import io.osmia.wire.osmia.NodeNetworksGrpc;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The calls about networks that this node makes to the leader, on one connection. Thread-safe. */
+public final class NetworkLeaderCalls implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(NetworkLeaderCalls.class);
+    private static final Pauses PAUSES = Pauses.doubling(Duration.ofMillis(200), Duration.ofMinutes(1));
+    private static final int CONFIRM_SECONDS = 10;
+
+    /**
+     * Entries in a full message. Leaders of earlier versions do not mark a message as continued, so this size implies
+     * it.
+     */
+    private static final int FULL_MESSAGE = 1_000;
+
+    private final Channel manager;
+    private final BiConsumer<List<NetworkNews>, LongConsumer> listener;
+    private final StandingCall following;
+
+    /** @param listener as {@code NetworkLoop.learn} */
+    public NetworkLeaderCalls(Channel manager, BiConsumer<List<NetworkNews>, LongConsumer> listener) {
+        this.manager = manager;
+        this.listener = listener;
+        this.following = StandingCall.begin("network-news", PAUSES, () -> {
+            FactStream call = new FactStream();
+            NodeNetworksGrpc.newStub(manager)
+                    .withMaxInboundMessageSize(Integer.MAX_VALUE)
+                    .follow(FollowNetworksRequest.getDefaultInstance(), call);
+            return call;
+        });
+    }
+
+    /**
+     * The stream of network facts. It collects continued messages, since half of a complete state would look as if the
+     * other networks were gone.
+     */
+    private final class FactStream extends StandingCall.Call<FollowNetworksRequest, NetworkNews> {
+
+        private final List<NetworkNews> collected = new ArrayList<>();
+
+        @Override
+        protected void take(NetworkNews news) {
+            collected.add(news);
+            if (!news.getContinued() && news.getFactsCount() + news.getGoneCount() != FULL_MESSAGE) {
+                listener.accept(List.copyOf(collected), NetworkLeaderCalls.this::confirm);
+                collected.clear();
+            }
+        }
+
+        @Override
+        protected void ended(Status why) {
+            LOG.debug("networks: the stream from the leader has ended: {}", why);
+        }
+    }
+
+    /** Tells the leader that this version is applied. A failure is not retried, because the next leader asks again. */
+    private void confirm(long version) {
+        Thread.ofVirtual().name("network-confirm").start(() -> {
+            try {
+                NodeNetworksGrpc.newBlockingStub(manager)
+                        .withDeadlineAfter(CONFIRM_SECONDS, TimeUnit.SECONDS)
+                        .confirm(ConfirmNetworksRequest.newBuilder().setVersion(version).build());
+            } catch (StatusRuntimeException e) {
+                LOG.debug("networks: version {} is not confirmed: {}", version, e.getStatus());
+            }
+        });
+    }
+
+    /** Returns OK when no node sends new connections to the task any more. */
+    public Status awaitWithdrawal(String taskId, Duration limit) throws InterruptedException {
+        try {
+            NodeNetworksGrpc.newBlockingStub(manager)
+                    .withDeadlineAfter(limit.toNanos(), TimeUnit.NANOSECONDS)
+                    .awaitWithdrawal(AwaitWithdrawalRequest.newBuilder().setTaskId(taskId).build());
+            return Status.OK;
+        } catch (StatusRuntimeException e) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            return e.getStatus();
+        }
+    }
+
+    public ContainerNetworksGrpc.ContainerNetworksBlockingStub attachments() {
+        return ContainerNetworksGrpc.newBlockingStub(manager).withDeadlineAfter(Duration.ofMinutes(1));
+    }
+
+    @Override
+    public void close() {
+        following.close();
+    }
+}

@@ -1,0 +1,96 @@
+package io.osmia.network.internal.facts;
+
+import io.osmia.model.Subnet;
+import io.osmia.settings.PortAddresses;
+import io.osmia.wire.osmia.NetworkService;
+import io.osmia.wire.osmia.PublishedPort;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Ports of this machine and the tasks behind them: the ports of a service in mode ingress, or those of one task in mode host.
+ *
+ * @param name name of its part in tables
+ * @param backends addresses of the tasks; without any, connections are refused
+ */
+public record PortPublication(String name, List<Port> ports, List<String> backends) {
+
+    private static final int HIGHEST = 65_535;
+
+    /**
+     * @param protocol as nftables names it
+     * @param addresses the port is open on the machine's addresses in these subnets; on all if there are none
+     */
+    public record Port(String protocol, int published, int target, boolean preserveSource, List<Subnet> addresses) {
+
+        public Port(String protocol, int published, int target, boolean preserveSource) {
+            this(protocol, published, target, preserveSource, List.of());
+        }
+
+        public Port on(List<String> subnets) {
+            return new Port(protocol, published, target, preserveSource,
+                    subnets.stream().map(PortAddresses::address).toList());
+        }
+
+        public Port publishedAt(int number) {
+            return new Port(protocol, number, target, preserveSource, addresses);
+        }
+
+        public boolean isOpenOn(String address) {
+            return addresses.isEmpty()
+                    || addresses.stream().anyMatch(subnet -> subnet.contains(Subnet.address(address).orElse(-1)));
+        }
+
+        /** The published port as a key of a set. */
+        public String key() {
+            return key(protocol, published);
+        }
+
+        public static String key(String protocol, int port) {
+            return protocol + " . " + port;
+        }
+    }
+
+    /** The ports of a service, without those that earlier versions stored although no kernel can have them. */
+    public static List<Port> ports(NetworkService service) {
+        return Stream.concat(service.getPortsList().stream(), service.getBoundPortsList().stream())
+                .filter(port -> port.getProtocol() != PublishedPort.Protocol.UNRECOGNIZED
+                        && isPort(port.getPublished()) && isPort(port.getTarget()))
+                .map(port -> new Port(port.getProtocol().name().toLowerCase(Locale.ROOT), port.getPublished(),
+                        port.getTarget(), port.getPreserveSource()).on(port.getAddressesList()))
+                .toList();
+    }
+
+    private static boolean isPort(int number) {
+        return number > 0 && number <= HIGHEST;
+    }
+
+    /**
+     * All publications of this node. A port is in one of them at most, also while it passes from one service to another.
+     *
+     * @param ofTasks the ports in mode host
+     */
+    public static List<PortPublication> all(List<KnownNetwork> networks, List<PortPublication> ofTasks) {
+        List<PortPublication> all = new ArrayList<>();
+        for (KnownNetwork network : networks) {
+            if (network.ingress()) {
+                Map<String, List<String>> backends = network.backends();
+                for (NetworkService service : network.services()) {
+                    all.add(new PortPublication("s_" + service.getServiceId().replaceAll("[^A-Za-z0-9]", "_"),
+                            ports(service), backends.getOrDefault(service.getServiceId(), List.of())));
+                }
+            }
+        }
+        all.addAll(ofTasks);
+        Set<String> seen = new HashSet<>();
+        all.replaceAll(one -> new PortPublication(
+                one.name, one.ports.stream().filter(port -> seen.add(port.key())).toList(), one.backends));
+        all.removeIf(one -> one.ports.isEmpty());
+        return all;
+    }
+}

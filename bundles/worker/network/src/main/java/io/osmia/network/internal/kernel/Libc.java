@@ -1,0 +1,59 @@
+package io.osmia.network.internal.kernel;
+
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemorySegment;
+import java.lang.invoke.MethodHandle;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Functions of the C library that Java has no API for. Each fails with a negative result and {@code errno}. */
+@SuppressWarnings("ImmutableEnumChecker") // method handles are immutable
+enum Libc {
+    OPEN("open", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT)),
+    CLOSE("close", FunctionDescriptor.of(JAVA_INT, JAVA_INT)),
+    SETNS("setns", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT)),
+    SOCKET("socket", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT)),
+    SEND("send", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG, JAVA_INT)),
+    RECV("recv", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG, JAVA_INT));
+
+    /** Flag of {@code open} and {@code socket}: child processes do not inherit the descriptor. */
+    static final int CLOSE_ON_EXEC = 0x80000;
+
+    private final String function;
+    private final MethodHandle handle;
+
+    @SuppressWarnings("restricted")
+    Libc(String function, FunctionDescriptor type) {
+        Linker linker = Linker.nativeLinker();
+        this.function = function;
+        this.handle = linker.downcallHandle(
+                linker.defaultLookup().findOrThrow(function), type, Linker.Option.captureCallState("errno"));
+    }
+
+    int call(Object... arguments) throws IOException {
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment errno = arena.allocate(Linker.Option.captureStateLayout());
+            List<Object> all = new ArrayList<>(List.of(arguments));
+            all.addFirst(errno);
+            int result = invoke(all).intValue();
+            if (result < 0) {
+                throw new IOException(function + " failed with errno " + errno.get(JAVA_INT, 0));
+            }
+            return result;
+        }
+    }
+
+    private Number invoke(List<Object> arguments) {
+        try {
+            return (Number) handle.invokeWithArguments(arguments);
+        } catch (Throwable e) { // declared by every method handle; a C function throws nothing
+            throw new IllegalStateException("wrong arguments for " + function, e);
+        }
+    }
+}

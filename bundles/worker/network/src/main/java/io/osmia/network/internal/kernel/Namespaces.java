@@ -1,0 +1,64 @@
+package io.osmia.network.internal.kernel;
+
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.nio.channels.DatagramChannel;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+
+/** Opens sockets in other network namespaces. A socket stays in the namespace in which it was opened, on any thread. */
+public final class Namespaces {
+
+    /** Stands for the machine's own namespace, which has no name. */
+    public static final String MACHINE = "";
+
+    private static final int NETWORK_NAMESPACE = 0x40000000;
+
+    static {
+        // The JDK probes the network when its first channel is opened; that must not happen in another namespace.
+        try {
+            DatagramChannel.open().close();
+        } catch (IOException e) {
+            // Opening the next channel reports the same error.
+        }
+    }
+
+    private Namespaces() {}
+
+    /**
+     * Calls the opener on a new platform thread that enters the namespace and then ends. On a virtual thread the
+     * carrier would stay in the namespace while it runs other virtual threads.
+     *
+     * @param opener must not block, and must not start threads or processes
+     */
+    public static <T> T open(String namespace, Callable<T> opener) throws IOException, InterruptedException {
+        FutureTask<T> opening = new FutureTask<>(() -> {
+            if (!namespace.equals(MACHINE)) {
+                enter(namespace);
+            }
+            return opener.call();
+        });
+        if (namespace.equals(MACHINE)) {
+            opening.run();
+        } else {
+            Thread.ofPlatform().name("networks-namespace").daemon(true).start(opening);
+        }
+        try {
+            return opening.get();
+        } catch (ExecutionException e) {
+            throw new IOException("no socket in namespace '" + namespace + "': " + e.getCause(), e);
+        }
+    }
+
+    private static void enter(String namespace) throws IOException {
+        try (Arena arena = Arena.ofConfined()) {
+            int file = Libc.OPEN.call(arena.allocateFrom(KernelNames.path(namespace)), Libc.CLOSE_ON_EXEC);
+            try {
+                Libc.SETNS.call(file, NETWORK_NAMESPACE);
+            } finally {
+                Libc.CLOSE.call(file);
+            }
+        }
+    }
+}

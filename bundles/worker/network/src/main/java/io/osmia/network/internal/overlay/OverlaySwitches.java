@@ -1,0 +1,237 @@
+package io.osmia.network.internal.overlay;
+
+import io.osmia.model.Subnet;
+import io.osmia.network.internal.facts.KnownNetwork;
+import io.osmia.network.internal.kernel.KernelNames;
+import io.osmia.network.internal.kernel.Machine;
+import io.osmia.wire.osmia.NetworkPeer;
+import io.osmia.wire.osmia.OverlayNetwork;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Creates and repairs the switch of each network: a bridge in its own namespace, where no packet filter of the machine
+ * reaches it, with a VXLAN to the other nodes. Address learning is off and all table entries are static, so no task can
+ * take over the address of another one. Not thread-safe.
+ */
+public final class OverlaySwitches {
+
+    public static final int PORT = 4789;
+
+    /** VXLAN port of encrypted networks. It is open only in the gateway, and reachable only through the tunnel. */
+    private static final int ENCRYPTED_PORT = 4790;
+
+    /** Bytes that VXLAN adds to a packet, over IPv4 and over IPv6. */
+    private static final int OVERHEAD = 50;
+
+    private static final int OVERHEAD_IPV6 = 70;
+
+    private static final int USUAL_MTU = 1500;
+    private static final Pattern FDB_ENTRY = Pattern.compile(
+            "02:42:([0-9a-f]{2}):([0-9a-f]{2}):([0-9a-f]{2}):([0-9a-f]{2}) dst ([0-9a-f.:]+) .*self");
+
+    private final Machine machine;
+
+    /** By VXLAN id: the destination of each remote address, as the kernel has it. */
+    private final Map<Integer, Map<String, String>> known = new HashMap<>();
+
+    /** By VXLAN id: this node's entry at the time when the switch was created or verified. */
+    private final Map<Integer, NetworkPeer> self = new HashMap<>();
+
+    public OverlaySwitches(Machine machine) {
+        this.machine = machine;
+    }
+
+    /** The MTU of the network on this node. */
+    public static int mtu(OverlayNetwork network, NetworkPeer own) throws IOException {
+        NetworkInterface underlay = underlay(own);
+        int envelope = network.getEncrypted() ? Tunnel.OVERHEAD + OVERHEAD_IPV6 : OVERHEAD;
+        if (network.getMtu() > underlay.getMTU() - envelope) {
+            throw new IOException("packets of network " + network.getName() + " may have " + network.getMtu()
+                    + " bytes, and interface " + underlay.getName() + " carries " + (underlay.getMTU() - envelope));
+        }
+        return network.getMtu() == 0 ? Math.min(underlay.getMTU(), USUAL_MTU) - envelope : network.getMtu();
+    }
+
+    /** The interface that leads to the other nodes. */
+    static NetworkInterface underlay(NetworkPeer own) throws IOException {
+        NetworkInterface underlay = Subnet.address(own.getMachine()).isEmpty()
+                ? null
+                : NetworkInterface.getByInetAddress(InetAddress.ofLiteral(own.getMachine()));
+        if (underlay == null) {
+            throw new IOException("the other nodes know this machine as " + own.getMachine()
+                    + ", which is no IPv4 address of it; start the node with an address of its own to advertise");
+        }
+        return underlay;
+    }
+
+    /** Creates the switch unless it exists, and updates its tables. */
+    public void keep(KnownNetwork network) throws IOException, InterruptedException {
+        OverlayNetwork info = network.info().orElseThrow();
+        NetworkPeer own = network.own().orElseThrow();
+        int vni = info.getVni();
+        if (!known.containsKey(vni) || !own.equals(self.get(vni))) {
+            Subnet subnet = Subnet.parse(info.getSubnet()).orElseThrow();
+            if (subnet.reserved().isPresent()) {
+                throw new IOException("its subnet " + subnet + " overlaps the reserved range " + subnet.reserved().get()
+                        + "; create the network again with another subnet");
+            }
+            known.remove(vni);
+            int mtu = mtu(info, own);
+            keepBridge(vni, mtu);
+            keepVxlan(info, network.local(), mtu);
+            keepGatewayPort(vni, own.getAddress(), subnet.bits(), mtu);
+            known.put(vni, destinations(vni));
+            self.put(vni, own);
+        }
+        remotes(vni, network.remotes());
+    }
+
+    /** Makes the next {@link #keep} read the kernel's tables again. */
+    public void audit() {
+        known.clear();
+    }
+
+    private Machine inSwitch(int vni) {
+        return machine.in(KernelNames.network(vni));
+    }
+
+    // Creates the bridge unless it is up. Bridge, VXLAN and gateway port are repaired separately, so that the
+    // interfaces of tasks stay. Each is set up as its last step, so a device that is up is complete.
+
+    private void keepBridge(int vni, int mtu) throws IOException, InterruptedException {
+        if (inSwitch(vni).shows("ip", "link", "show", "dev", "br0", "up").isBlank()) {
+            remove(vni);
+            machine.run("ip", "netns", "add", KernelNames.network(vni));
+            inSwitch(vni).batch("ip",
+                    "link add br0 mtu %d type bridge mcast_snooping 0%nlink set br0 up%n".formatted(mtu));
+        }
+    }
+
+    private void keepVxlan(OverlayNetwork info, String local, int mtu) throws IOException, InterruptedException {
+        int vni = info.getVni();
+        Machine inside = inSwitch(vni);
+        String present = inside.shows("ip", "-d", "link", "show", "dev", "vx0", "up");
+        if (present.contains(" local " + local + " ")
+                && present.contains("link-netns " + Gateway.NAMESPACE) == info.getEncrypted()) {
+            return;
+        }
+        // The socket of a VXLAN stays in the namespace in which it was made.
+        Machine home = info.getEncrypted() ? machine.in(Gateway.NAMESPACE) : machine;
+        inside.succeeds("ip", "link", "del", "vx0");
+        home.succeeds("ip", "link", "del", "vx" + vni);
+        home.batch("ip", """
+                link add vx%1$d mtu %2$d type vxlan id %1$d local %3$s dstport %4$d nolearning proxy
+                link set vx%1$d netns %5$s name vx0
+                """.formatted(vni, mtu, local, info.getEncrypted() ? ENCRYPTED_PORT : PORT, KernelNames.network(vni)));
+        inside.batch("ip", "link set vx0 master br0\n");
+        inside.batch("bridge", "link set dev vx0 learning off flood off mcast_flood off neigh_suppress on\n");
+        inside.batch("ip", "link set vx0 up\n");
+    }
+
+    /**
+     * Connects the gateway to the switch. Deleting the former port also removes the interface and route that earlier
+     * versions gave the machine.
+     */
+    private void keepGatewayPort(int vni, String address, int bits, int mtu) throws IOException, InterruptedException {
+        Machine gateway = machine.in(Gateway.NAMESPACE);
+        Machine inside = inSwitch(vni);
+        String name = KernelNames.gatewayInterface(vni);
+        if (gateway.shows("ip", "addr", "show", "dev", name, "up").contains(" " + address + "/")) {
+            return;
+        }
+        String mac = KernelNames.mac(address);
+        inside.succeeds("ip", "link", "del", "hp0");
+        inside.batch("ip", """
+                link add hp0 mtu %1$d type veth peer name %2$s address %3$s mtu %1$d netns %4$s
+                link set hp0 master br0 up
+                """.formatted(mtu, name, mac, Gateway.NAMESPACE));
+        inside.batch("bridge", staticPort("hp0", mac));
+        gateway.batch("ip", "addr replace %s/%d dev %s%nlink set %s up%n".formatted(address, bits, name, name));
+    }
+
+    /** Commands of {@code bridge} for a port that gets the frames for one hardware address and no others. */
+    public static String staticPort(String port, String mac) {
+        return """
+                link set dev %1$s learning off flood off mcast_flood off
+                fdb replace %2$s dev %1$s master static
+                """.formatted(port, mac);
+    }
+
+    /** Reads the VXLAN destination of each remote address from the kernel. */
+    private Map<String, String> destinations(int vni) throws IOException, InterruptedException {
+        Map<String, String> destinations = new TreeMap<>();
+        String table = inSwitch(vni).run("bridge", "fdb", "show", "dev", "vx0");
+        Set<String> neighbours = inSwitch(vni).run("ip", "neigh", "show", "dev", "vx0").lines()
+                .map(line -> line.split(" ", 2)[0])
+                .collect(Collectors.toSet());
+        for (MatchResult destination : FDB_ENTRY.matcher(table).results().toList()) {
+            long address = 0;
+            for (int part = 1; part <= 4; part++) {
+                address = address << 8 | Integer.parseInt(destination.group(part), 16);
+            }
+            destinations.put(Subnet.text(address), destination.group(5));
+        }
+        destinations.keySet().retainAll(neighbours); // the neighbour entry is written last; without it the address is incomplete
+        return destinations;
+    }
+
+    private void remotes(int vni, Map<String, String> wanted) throws IOException, InterruptedException {
+        Map<String, String> present = known.getOrDefault(vni, Map.of());
+        StringBuilder destinations = new StringBuilder();
+        StringBuilder neighbours = new StringBuilder();
+        wanted.forEach((address, to) -> {
+            if (!to.equals(present.get(address))) {
+                String mac = KernelNames.mac(address);
+                destinations.append("fdb replace %s dev vx0 dst %s self permanent%n".formatted(mac, to));
+                destinations.append("fdb replace %s dev vx0 master static%n".formatted(mac));
+                neighbours.append("neigh replace %s lladdr %s dev vx0 nud permanent%n".formatted(address, mac));
+            }
+        });
+        StringBuilder oldDestinations = new StringBuilder();
+        StringBuilder oldNeighbours = new StringBuilder();
+        present.forEach((address, to) -> {
+            if (!wanted.containsKey(address)) {
+                String mac = KernelNames.mac(address);
+                oldDestinations.append("fdb del %s dev vx0 dst %s self%n".formatted(mac, to));
+                oldDestinations.append("fdb del %s dev vx0 master%n".formatted(mac));
+                oldNeighbours.append("neigh del %s dev vx0%n".formatted(address));
+            }
+        });
+        known.remove(vni); // the kernel's tables are unknown until all commands have succeeded
+        inSwitch(vni).batch("bridge", destinations);
+        inSwitch(vni).batch("ip", neighbours);
+        forced("bridge", vni, oldDestinations);
+        forced("ip", vni, oldNeighbours);
+        known.put(vni, new TreeMap<>(wanted));
+    }
+
+    /** Runs delete commands and ignores their failures, since an entry may be gone already. */
+    private void forced(String program, int vni, StringBuilder lines) throws InterruptedException {
+        if (!lines.isEmpty()) {
+            try {
+                inSwitch(vni).run(lines.toString(), List.of(program, "-force", "-batch", "-"));
+            } catch (IOException e) {
+                // The program fails if any entry was missing.
+            }
+        }
+    }
+
+    /** Removes the switch, with the interfaces of tasks that are in it. */
+    public void remove(int vni) throws InterruptedException {
+        known.remove(vni);
+        // The kernel removes a namespace later; until then the number of the VXLAN and the gateway's interface would be taken.
+        inSwitch(vni).succeeds("ip", "link", "del", "vx0");
+        inSwitch(vni).succeeds("ip", "link", "del", "hp0");
+        machine.succeeds("ip", "netns", "del", KernelNames.network(vni));
+    }
+}

@@ -1,0 +1,122 @@
+package io.osmia.network.internal.ports;
+
+import io.osmia.network.internal.kernel.Machine;
+import io.osmia.network.internal.kernel.MachineFacts;
+import io.osmia.network.internal.overlay.Gateway;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Two rules in the FORWARD chain of iptables that accept the gateway's packets. Docker and ufw give that chain the policy DROP, which
+ * no rule of another table can overrule. The two stand last, so DOCKER-USER and the operator's own rules decide first.
+ */
+public final class ForwardChains {
+
+    /** Lists the tables that the legacy backend has loaded. */
+    public static final Path LEGACY_TABLES = MachineFacts.NET.resolve("ip_tables_names");
+
+    private static final String COMMENT = "-m comment --comment osmia";
+    private static final List<String> RULES = Stream.of("-i", "-o")
+            .map(side -> "-A FORWARD " + side + " " + Gateway.MACHINE_LINK + " " + COMMENT + " -j ACCEPT")
+            .toList();
+
+    /** Matches a catch-all rule that refuses the remaining packets. */
+    private static final Pattern FINAL = Pattern.compile("-A FORWARD -j (DROP|REJECT.*|ufw-after-logging-forward)");
+
+    private final Machine machine;
+    private final Path legacyTables;
+
+    /** @param legacyTables as {@link #LEGACY_TABLES} */
+    ForwardChains(Machine machine, Path legacyTables) {
+        this.machine = machine;
+        this.legacyTables = legacyTables;
+    }
+
+    public static boolean legacyInUse(Path tables) throws IOException {
+        return Files.exists(tables) && Files.readAllLines(tables).contains("filter");
+    }
+
+    /**
+     * The iptables programs that get the rules. The machine's default backend gets them even while its chain is empty,
+     * since Docker may start later. The other backend gets them only when it is in use: querying the legacy one would
+     * load its kernel modules.
+     */
+    private List<String> programs() throws IOException, InterruptedException {
+        List<String> programs = new ArrayList<>();
+        String version = machine.shows("iptables", "--version").toLowerCase(Locale.ROOT);
+        if (!version.isEmpty()) {
+            programs.add("iptables");
+        }
+        if (version.contains("nf_tables")) {
+            if (legacyInUse(legacyTables)) {
+                programs.add("iptables-legacy");
+            }
+        } else if (machine.succeeds("nft", "list", "chain", "ip", "filter", "FORWARD") && machine.has("iptables-nft")) {
+            programs.add("iptables-nft");
+        }
+        return programs;
+    }
+
+    void keep() throws IOException, InterruptedException {
+        for (String program : programs()) {
+            String chain = chain(program);
+            List<String> rules = rules(chain);
+            List<String> foreign = rules.stream().filter(rule -> !rule.contains(COMMENT)).toList();
+            int position = (int) foreign.stream().takeWhile(FINAL.asMatchPredicate().negate()).count();
+            if (!chain.isEmpty() && !inPlace(rules)) {
+                delete(program, rules);
+                for (String rule : RULES) {
+                    run(program, rule.replace("-A FORWARD", "-I FORWARD " + ++position));
+                }
+            }
+        }
+    }
+
+    /**
+     * Whether the two rules follow DOCKER-USER and precede any catch-all refusal. Rules that were appended later may
+     * stay behind them, since moving the two would interrupt traffic.
+     */
+    private static boolean inPlace(List<String> rules) {
+        int first = rules.indexOf(RULES.getFirst());
+        return rules.stream().filter(rule -> rule.contains(COMMENT)).toList().equals(RULES)
+                && rules.lastIndexOf("-A FORWARD -j DOCKER-USER") < first
+                && rules.subList(0, first).stream().noneMatch(FINAL.asMatchPredicate());
+    }
+
+    /**
+     * Lists the FORWARD chain. Empty when iptables cannot read a chain that nft has written; {@code Firewall} suggests
+     * commands for that case.
+     */
+    private String chain(String program) throws InterruptedException {
+        return machine.shows(program, "--wait", "10", "-S", "FORWARD");
+    }
+
+    private static List<String> rules(String chain) {
+        return chain.lines().filter(line -> line.startsWith("-A ")).toList();
+    }
+
+    /** Deletes the node's rules by content, since a concurrent change by Docker would shift their numbers. */
+    private void delete(String program, List<String> rules) throws IOException, InterruptedException {
+        for (String rule : rules) {
+            if (rule.contains(COMMENT)) {
+                run(program, rule.replaceFirst("-A", "-D"));
+            }
+        }
+    }
+
+    private void run(String program, String words) throws IOException, InterruptedException {
+        machine.run((program + " --wait 10 " + words).split(" "));
+    }
+
+    void remove() throws IOException, InterruptedException {
+        for (String program : programs()) {
+            delete(program, rules(chain(program)));
+        }
+    }
+}

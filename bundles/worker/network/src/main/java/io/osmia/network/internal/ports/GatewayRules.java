@@ -1,0 +1,148 @@
+package io.osmia.network.internal.ports;
+
+import io.osmia.network.internal.facts.KnownNetwork;
+import io.osmia.network.internal.facts.PortPublication;
+import io.osmia.network.internal.facts.PortPublication.Port;
+import io.osmia.network.internal.facts.ResolverRoute;
+import io.osmia.network.internal.kernel.Flows.Flow;
+import io.osmia.network.internal.kernel.KernelNames;
+import io.osmia.network.internal.kernel.RuleTable;
+import io.osmia.network.internal.kernel.RuleTable.Element;
+import io.osmia.network.internal.kernel.RuleTable.Part;
+import io.osmia.network.internal.overlay.Gateway;
+import io.osmia.network.internal.overlay.OverlaySwitches;
+import io.osmia.wire.osmia.OverlayNetwork;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/** The rules in the {@link Gateway}: published ports lead to tasks on any node, and tasks reach the world through the machine. */
+public final class GatewayRules {
+
+    /**
+     * Sets and base chains of the gateway's table. Tasks cannot send VXLAN, since nodes would deliver it into any
+     * network. Untracked packets are DNS queries for a spare name server.
+     */
+    private static final String FRAME = """
+              map ports { type inet_proto . inet_service : verdict; }
+              map targets { type inet_proto . inet_service : inet_service; }
+              set sourced { type inet_proto . inet_service; }
+              set outgoing { type ifname; }
+              chain c_pre { type nat hook prerouting priority -100;
+                iifname != "%1$s" return
+                ip daddr != %2$s return
+                meta l4proto . th dport @sourced ct mark set 1
+                meta l4proto . th dport vmap @ports
+              }
+              chain c_post { type nat hook postrouting priority 100;
+                oifname "%1$s" snat to %2$s
+                ct status dnat ct mark != 1 masquerade
+              }
+              chain c_forward { type filter hook forward priority 0; policy drop;
+                ct state established,related,untracked accept
+                ct state invalid drop
+                ct status dnat oifname != "%1$s" accept
+                udp dport %3$d drop
+                iifname @outgoing oifname "%1$s" accept
+              }
+              chain c_in { type filter hook input priority 0; policy drop;
+                ct state established,related accept
+                ct state invalid drop
+                iifname != "%1$s" meta l4proto { tcp, udp } th dport 53 accept
+                icmp type echo-request accept
+                meta l4proto tcp reject with tcp reset
+                reject
+              }
+            """.formatted(Gateway.UPLINK, Gateway.ADDRESS, OverlaySwitches.PORT);
+
+    /**
+     * Redirects a DNS query when no local socket listens. The kernel checks that for each packet, so it also works
+     * after a crash of the node.
+     */
+    private static final String SPARES_FRAME = """
+              map spares { type ipv4_addr : ipv4_addr; }
+              chain c_question {
+                socket transparent 0 return
+                ip daddr set ip saddr map @spares meta mark set %d notrack
+              }
+              chain c_pre { type filter hook prerouting priority -300;
+                meta l4proto { tcp, udp } th dport 53 iifname != "%s" fib daddr type local jump c_question
+              }
+            """.formatted(Gateway.STAYS, Gateway.UPLINK);
+
+    private GatewayRules() {}
+
+    static RuleTable table(List<KnownNetwork> networks, List<PortPublication> publications) {
+        Map<String, Part> parts = new HashMap<>();
+        for (KnownNetwork network : networks) {
+            OverlayNetwork info = network.info().orElseThrow();
+            if (!info.getInternal()) {
+                String name = KernelNames.gatewayInterface(info.getVni());
+                parts.put(name, Part.of(List.of(new Element("outgoing", '"' + name + '"'))));
+            }
+        }
+        for (PortPublication publication : publications) {
+            if (!publication.backends().isEmpty()) {
+                parts.put(publication.name(), part(publication));
+            }
+        }
+        return new RuleTable("osm_gateway", FRAME, parts);
+    }
+
+    private static Part part(PortPublication publication) {
+        List<Element> elements = new ArrayList<>();
+        for (Port port : publication.ports()) {
+            elements.add(new Element("ports", port.key(), "goto " + publication.name()));
+            elements.add(new Element("targets", port.key(), Integer.toString(port.target())));
+            if (port.preserveSource()) {
+                elements.add(new Element("sourced", port.key()));
+            }
+        }
+        String target = RuleTable.roundRobin(publication.backends()) + " : meta l4proto . th dport map @targets";
+        return new Part(elements, publication.ports().stream()
+                .map(Port::protocol)
+                .distinct()
+                .map(protocol -> "meta l4proto " + protocol + " dnat to " + target)
+                .toList());
+    }
+
+    /** The publications with a UDP port; their flows have to be removed when the backends change. */
+    static List<PortPublication> withUdp(List<PortPublication> publications) {
+        return publications.stream()
+                .filter(one -> one.ports().stream().anyMatch(port -> port.protocol().equals("udp")))
+                .toList();
+    }
+
+    /** Flows of UDP to a published port that do not lead to one of its tasks. */
+    static Predicate<Flow> stale(List<PortPublication> publications) {
+        record Targets(List<String> addresses, int port) {}
+        Map<String, Targets> targets = new HashMap<>();
+        publications.forEach(one -> one.ports()
+                .forEach(port -> targets.put(port.key(), new Targets(one.backends(), port.target()))));
+        return flow -> {
+            if (!flow.udp() || !flow.destination().equals(Gateway.ADDRESS)) {
+                return false;
+            }
+            Targets wanted = targets.get(Port.key(flow.protocol(), flow.port()));
+            return wanted == null || wanted.port() != flow.targetPort() || !wanted.addresses().contains(flow.target());
+        };
+    }
+
+    /**
+     * The table that passes DNS queries to another node while this one does not listen. Queries keep their source, so
+     * the other node knows the task and answers it directly. It is a separate table, since some kernels lack the socket
+     * match.
+     */
+    public static RuleTable spares(Collection<ResolverRoute> routes) {
+        Map<String, Part> parts = new HashMap<>();
+        for (ResolverRoute route : routes) {
+            if (!route.spare().isEmpty()) {
+                parts.put(route.asker(), Part.of(List.of(new Element("spares", route.asker(), route.spare()))));
+            }
+        }
+        return new RuleTable("osm_spares", SPARES_FRAME, parts);
+    }
+}

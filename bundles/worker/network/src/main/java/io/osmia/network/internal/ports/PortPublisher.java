@@ -1,0 +1,137 @@
+package io.osmia.network.internal.ports;
+
+import io.osmia.network.internal.facts.KnownNetwork;
+import io.osmia.network.internal.facts.PortPublication;
+import io.osmia.network.internal.kernel.Flows;
+import io.osmia.network.internal.kernel.InstalledTable;
+import io.osmia.network.internal.kernel.ListeningPort;
+import io.osmia.network.internal.kernel.Machine;
+import io.osmia.network.internal.kernel.MachineFacts;
+import io.osmia.network.internal.kernel.Namespaces;
+import io.osmia.network.internal.overlay.Gateway;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Maintains the rules for published ports and for the outgoing traffic of tasks, in the gateway and on the machine. Not
+ * thread-safe.
+ */
+public final class PortPublisher {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PortPublisher.class);
+
+    private final Machine machine;
+    private final Flows flows;
+    private final InstalledTable inGateway;
+    private final InstalledTable onMachine;
+    private final IpForwarding forwarding;
+    private final ForwardChains chains;
+
+    /** The UDP publications for which the gateway's stale flows were last removed; null before the first time. */
+    private @Nullable List<PortPublication> tracked;
+
+    /** The ports that the machine's rules were written for; null when these rules have to be checked again. */
+    private @Nullable List<PortPublication.Port> opened;
+
+    private List<ListeningPort> conflicts = List.of();
+    private boolean machineFlowsDue;
+    private boolean chainsDue = true;
+    private boolean upgraded;
+
+    /** @param folder the node's folder for networks */
+    public PortPublisher(Machine machine, Flows flows, Path folder) {
+        this.machine = machine;
+        this.flows = flows;
+        this.inGateway = new InstalledTable(machine.in(Gateway.NAMESPACE));
+        this.onMachine = new InstalledTable(machine);
+        this.forwarding = new IpForwarding(Path.of("/proc/sys/net/ipv4/conf"), folder);
+        this.chains = new ForwardChains(machine, ForwardChains.LEGACY_TABLES);
+    }
+
+    /**
+     * Writes the rules, those of the gateway first, so that the machine forwards no port that the gateway does not
+     * know.
+     */
+    public void keep(List<KnownNetwork> networks, List<PortPublication> publications)
+            throws IOException, InterruptedException {
+        inGateway.keep(GatewayRules.table(networks, publications));
+        List<PortPublication.Port> ports = publications.stream().flatMap(one -> one.ports().stream()).toList();
+        // A port that another program has released is taken over with the next task, not only with the next audit.
+        if (!ports.equals(opened) || !conflicts.isEmpty()) {
+            open(publications);
+            opened = ports;
+        }
+    }
+
+    private void open(List<PortPublication> publications) throws IOException, InterruptedException {
+        MachineRules rules = rules(publications);
+        for (ListeningPort listener : rules.conflicts()) {
+            if (!conflicts.contains(listener)) {
+                LOG.warn("networks: this node does not forward port {}/{} to the service that publishes it: another"
+                        + " program of the machine listens there; publish another port, or end the program",
+                        listener.port(), listener.protocol());
+            }
+        }
+        conflicts = rules.conflicts();
+        Map<String, List<String>> unrouted = forwarding.unrouted(MachineFacts.interfaces());
+        machineFlowsDue |= onMachine.keep(rules.table(unrouted));
+        Set<String> forwarded = new TreeSet<>(unrouted.keySet());
+        forwarded.add(Gateway.MACHINE_LINK); // enabled each time, since a change of net.ipv4.ip_forward resets it
+        forwarding.enable(forwarded);
+        if (!upgraded) {
+            // Removes the tables of earlier versions, which had the networks in the machine's own namespace.
+            machine.succeeds("nft", "delete", "table", "ip", "osm_mesh");
+            machine.succeeds("nft", "delete", "table", "inet", "osm_guard");
+            upgraded = true;
+        }
+    }
+
+    private static MachineRules rules(List<PortPublication> publications) throws IOException {
+        return new MachineRules(publications, publications.isEmpty() ? Set.of() : ListeningPort.in(MachineFacts.NET));
+    }
+
+    /** Adds the rules that let the gateway's packets pass the machine's FORWARD chain. */
+    public void passFirewall() throws IOException, InterruptedException {
+        if (chainsDue) {
+            chains.keep();
+            chainsDue = false;
+        }
+    }
+
+    /** Removes the flows that the last {@link #keep} has made stale. */
+    public void moveFlows(List<PortPublication> publications) throws IOException, InterruptedException {
+        List<PortPublication> udp = GatewayRules.withUdp(publications);
+        if (!udp.equals(tracked)) {
+            flows.remove(Gateway.NAMESPACE, GatewayRules.stale(udp));
+            tracked = udp;
+        }
+        if (machineFlowsDue) {
+            flows.remove(Namespaces.MACHINE, rules(publications).stale(MachineFacts.addresses()));
+            machineFlowsDue = false;
+        }
+    }
+
+    /** Lets the next calls notice changes of the machine: its firewall, interfaces and programs. */
+    public void auditMachine() throws InterruptedException {
+        onMachine.audit();
+        opened = null;
+        chainsDue = true;
+    }
+
+    public void auditGateway() throws InterruptedException {
+        inGateway.audit();
+    }
+
+    public void remove() throws IOException, InterruptedException {
+        forwarding.restore();
+        machine.succeeds("nft", "delete", "table", "ip", MachineRules.TABLE);
+        chains.remove();
+    }
+}

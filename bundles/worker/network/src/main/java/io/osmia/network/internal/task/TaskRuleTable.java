@@ -1,0 +1,131 @@
+package io.osmia.network.internal.task;
+
+import io.osmia.network.internal.facts.KnownNetwork;
+import io.osmia.network.internal.facts.PortPublication.Port;
+import io.osmia.network.internal.facts.ResolverRoute;
+import io.osmia.network.internal.kernel.Flows.Flow;
+import io.osmia.network.internal.kernel.KernelNames;
+import io.osmia.network.internal.kernel.RuleTable;
+import io.osmia.network.internal.kernel.RuleTable.Element;
+import io.osmia.network.internal.kernel.RuleTable.Part;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * The rules in the namespace of a task. They translate the virtual address of a service to one of its tasks, which
+ * therefore sees the caller's own address; redirect DNS queries to the node; and limit the ingress network to published
+ * ports.
+ */
+final class TaskRuleTable {
+
+    static final String NAME = "osm_vip";
+
+    /**
+     * Sets and base chains of the table. TCP is rejected with a reset, which a client notices at once; other refusals
+     * take a second. The priority of c_out precedes Docker's own rule for 127.0.0.11 in an attached container.
+     */
+    private static final String FRAME = """
+              map vips { type ipv4_addr : verdict; }
+              set idle { type ipv4_addr; }
+              map resolver { type ipv4_addr : ipv4_addr; }
+              map spare { type ipv4_addr : ipv4_addr; }
+              chain c_out { type nat hook output priority -110;
+                ip daddr vmap @vips
+                meta l4proto { tcp, udp } th dport 53 dnat to ip daddr map @resolver
+              }
+              chain c_post { type nat hook postrouting priority 90; ip saddr 127.0.0.0/8 oif != lo masquerade; }
+              chain c_idle { type filter hook output priority 0;
+                ip daddr @idle meta l4proto tcp reject with tcp reset
+                ip daddr @idle reject
+              }
+              chain c_pre { type filter hook prerouting priority -300;
+                ip daddr 127.0.0.0/8 iif != lo drop
+                th sport 53 meta l4proto { tcp, udp } ip saddr set ip saddr map @spare
+              }
+            """;
+
+    /**
+     * Additional chains for a task in the ingress network, which is its {@code eth0}. Tasks that share no other network
+     * must not reach each other through it.
+     */
+    private static final String INGRESS_FRAME = """
+              set published { type inet_proto . inet_service; }
+              chain c_ingress_in { type filter hook prerouting priority -150;
+                iifname != "eth0" accept
+                ct state established,related accept
+                meta l4proto . th dport @published accept
+                drop
+              }
+              chain c_ingress_out { type filter hook output priority 0;
+                ct state != new accept
+                oifname "eth0" ip daddr %s ip daddr != %s drop
+              }
+            """;
+
+    private TaskRuleTable() {}
+
+    /**
+     * The virtual addresses of some networks; all tasks in these networks share them.
+     *
+     * @param backends by virtual address
+     */
+    record VirtualAddresses(Map<String, List<String>> backends, Map<String, Part> parts) {
+
+        static VirtualAddresses of(List<KnownNetwork> networks) {
+            Map<String, List<String>> all = new HashMap<>();
+            networks.forEach(network -> all.putAll(network.virtualAddresses()));
+            Map<String, Part> parts = new HashMap<>();
+            all.forEach((address, backends) -> {
+                String chain = "s_" + KernelNames.hex(address);
+                parts.put(chain, backends.isEmpty()
+                        ? Part.of(List.of(new Element("idle", address)))
+                        : new Part(List.of(new Element("vips", address, "goto " + chain)),
+                                List.of("dnat to " + RuleTable.roundRobin(backends))));
+            });
+            return new VirtualAddresses(all, parts);
+        }
+    }
+
+    /** @param hostPorts the task's ports in mode host */
+    static RuleTable of(String task, List<KnownNetwork> networks, VirtualAddresses virtual, ResolverRoute route,
+            List<Port> hostPorts) {
+        Map<String, Part> parts = new HashMap<>(virtual.parts());
+        parts.put("resolver", Part.of(List.of(new Element("resolver", ResolverRoute.RESOLVER, route.server()))));
+        if (!route.spare().isEmpty()) {
+            // A response of the spare name server has to appear to come from the server that was asked.
+            parts.put("spare", Part.of(List.of(new Element("spare", route.spare(), route.server()))));
+        }
+        Optional<KnownNetwork> ingress = networks.stream().filter(KnownNetwork::ingress).findFirst();
+        if (ingress.isEmpty()) {
+            return new RuleTable(NAME, FRAME, parts);
+        }
+        List<Port> ports = new ArrayList<>(ingress.get().ports(task));
+        if (networks.size() == 1) {
+            ports.addAll(hostPorts);
+        }
+        parts.put("published", Part.of(
+                ports.stream().map(port -> new Element("published", Port.key(port.protocol(), port.target())))
+                        .toList()));
+        return new RuleTable(NAME, FRAME + INGRESS_FRAME.formatted(
+                ingress.get().info().orElseThrow().getSubnet(), ingress.get().own().orElseThrow().getAddress()), parts);
+    }
+
+    /** Whether a change of the virtual addresses can make flows stale: an address is new, or has lost a backend. */
+    static boolean outdatesFlows(Map<String, List<String>> former, Map<String, List<String>> now) {
+        return !former.keySet().equals(now.keySet()) || former.entrySet().stream().anyMatch(entry -> {
+            List<String> backends = now.getOrDefault(entry.getKey(), List.of());
+            return !backends.equals(entry.getValue()) && !backends.containsAll(entry.getValue());
+        });
+    }
+
+    /** Flows of UDP to a present or former virtual address that do not lead to one of its backends. */
+    static Predicate<Flow> stale(Map<String, List<String>> former, Map<String, List<String>> now) {
+        return flow -> flow.udp()
+                && (former.containsKey(flow.destination()) || now.containsKey(flow.destination()))
+                && !now.getOrDefault(flow.destination(), List.of()).contains(flow.target());
+    }
+}

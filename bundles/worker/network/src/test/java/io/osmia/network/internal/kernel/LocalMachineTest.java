@@ -1,0 +1,32 @@
+package io.osmia.network.internal.kernel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(60)
+class LocalMachineTest {
+
+    /** A text that is larger than a pipe's buffer. */
+    private static final String LONG = "x".repeat(1 << 20);
+
+    @Test
+    void aProgramThatNeitherReadsNorEndsIsGivenUp() {
+        assertThatThrownBy(() -> new LocalMachine(Duration.ofMillis(200)).run(LONG, List.of("tail", "-f", "/dev/null")))
+                .hasMessageContaining("has not ended");
+    }
+
+    @Test
+    void aProgramMayWriteWhileItReads() throws Exception {
+        assertThat(new LocalMachine().run(LONG, List.of("cat"))).hasSameSizeAs(LONG);
+    }
+
+    @Test
+    void aFailureHasTheOutputOfTheProgram() {
+        assertThatThrownBy(() -> new LocalMachine().run("sh", "-c", "echo no >&2; exit 1"))
+                .hasMessageEndingWith(": no");
+    }
+}

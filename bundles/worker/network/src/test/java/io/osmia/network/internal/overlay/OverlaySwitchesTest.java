@@ -1,0 +1,89 @@
+package io.osmia.network.internal.overlay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import io.osmia.network.internal.facts.Facts;
+import io.osmia.network.internal.facts.NetworkState;
+import io.osmia.network.internal.kernel.Machine;
+import io.osmia.wire.osmia.NetworkNews;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class OverlaySwitchesTest {
+
+    private final List<String> commands = new ArrayList<>();
+    private final Map<String, String> shown = new TreeMap<>();
+    private final Machine machine = (input, command) -> {
+        String words = String.join(" ", command).replace("nsenter --net=/run/netns/", "");
+        if (words.contains(" show ")) {
+            return shown.getOrDefault(words, "");
+        }
+        commands.add((words + "\n" + input).strip());
+        return "";
+    };
+
+    private final NetworkState state = Facts.state(
+            Facts.BACK,
+            Facts.peer("back", "me", "10.0.0.2", "127.0.0.1"),
+            Facts.peer("back", "other", "10.0.0.3", "192.168.0.2"));
+
+    private void keep(OverlaySwitches overlay) throws IOException, InterruptedException {
+        commands.clear();
+        overlay.keep(state.get("back").orElseThrow());
+    }
+
+    @Test
+    void aSwitchIsMadeOnceAndThenChanged() throws Exception {
+        OverlaySwitches overlay = new OverlaySwitches(machine);
+        keep(overlay);
+        assertThat(commands).contains("ip netns add osm-n-4096").last().isEqualTo("""
+                osm-n-4096 ip -batch -
+                neigh replace 10.0.0.3 lladdr 02:42:0a:00:00:03 dev vx0 nud permanent""");
+        keep(overlay);
+        assertThat(commands).isEmpty();
+        state.learn(NetworkNews.newBuilder().addGone("back/node/other").build());
+        keep(overlay);
+        assertThat(commands).hasSize(2).allMatch(command -> command.contains("-force") && command.contains(" del "));
+    }
+
+    private void aSwitchExists() {
+        shown.put("osm-n-4096 ip link show dev br0 up", "2: br0: <UP>");
+        shown.put("osm-n-4096 ip -d link show dev vx0 up", "vxlan id 4096 local 127.0.0.1 srcport 0 0");
+        shown.put("osm-n-4096 bridge fdb show dev vx0", """
+                02:42:0a:00:00:03 master br0 static
+                02:42:0a:00:00:03 dst 192.168.0.2 link-netnsid 0 self permanent
+                02:42:0a:00:00:09 dst 192.168.0.9 link-netnsid 0 self permanent
+                """);
+        shown.put("osm-n-4096 ip neigh show dev vx0",
+                "10.0.0.3 lladdr 02:42:0a:00:00:03\n10.0.0.9 lladdr 02:42:0a:00:00:09\n");
+    }
+
+    @Test
+    void aNewProcessTakesOverWhatItFinds() throws Exception {
+        aSwitchExists();
+        shown.put("osm-gw ip addr show dev osm4096 up", "inet 10.0.0.2/24");
+        keep(new OverlaySwitches(machine));
+        assertThat(commands).hasSize(2)
+                .allMatch(command -> command.contains("02:42:0a:00:00:09") || command.contains("10.0.0.9"));
+    }
+
+    @Test
+    void theSwitchOfAnEarlierVersionKeepsItsTasksAndGetsAPortInTheGateway() throws Exception {
+        aSwitchExists();
+        keep(new OverlaySwitches(machine));
+        assertThat(commands).contains("osm-n-4096 ip link del hp0")
+                .anyMatch(command -> command.contains("netns osm-gw"))
+                .noneMatch(command -> command.contains("netns del") || command.contains("del vx0"));
+    }
+
+    @Test
+    void aStoredNetworkWithAReservedSubnetIsNotMade() {
+        state.learn(Facts.news(Facts.network("back", 4096, "127.0.0.0/24")));
+        assertThatThrownBy(() -> keep(new OverlaySwitches(machine))).hasMessageContaining("reserved range 127.0.0.0/8");
+        assertThat(commands).isEmpty();
+    }
+}

@@ -1,0 +1,61 @@
+package io.osmia.network.internal.ports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ForwardChainsTest {
+
+    private static final String IN = "FORWARD -i osm0 -m comment --comment osmia -j ACCEPT";
+    private static final String OUT = IN.replace("-i", "-o");
+    private static final String USER = "FORWARD -j DOCKER-USER";
+
+    @TempDir
+    private Path dir;
+
+    /** The iptables commands that change a machine which has these rules in each backend. */
+    private List<String> changes(String... rules) throws Exception {
+        List<String> changes = new ArrayList<>();
+        new ForwardChains((input, command) -> {
+            if (command.contains("--version")) {
+                return "iptables v1.8.9 (nf_tables)";
+            }
+            if (command.contains("-S")) {
+                return "-P FORWARD DROP\n"
+                        + String.join("", Arrays.stream(rules).map(rule -> "-A " + rule + "\n").toList());
+            }
+            changes.add(String.join(" ", command).replace(" --wait 10", ""));
+            return "";
+        }, dir.resolve("tables")).keep();
+        return changes;
+    }
+
+    private static String inserted(String rule, int position) {
+        return "iptables -I " + rule.replace("FORWARD", "FORWARD " + position);
+    }
+
+    @Test
+    void theRulesStandBehindDockerUserAndBeforeAFinalRefusal() throws Exception {
+        assertThat(changes(USER, "FORWARD -j REJECT --reject-with icmp-host-prohibited"))
+                .containsExactly(inserted(IN, 2), inserted(OUT, 3));
+        assertThat(changes(USER, IN, OUT, "FORWARD -j LATER")).isEmpty();
+    }
+
+    @Test
+    void theRulesOfAnEarlierVersionAreReplaced() throws Exception {
+        String former = IN.replace("osm0", "osm+");
+        assertThat(changes(former, USER)).containsExactly("iptables -D " + former, inserted(IN, 2), inserted(OUT, 3));
+    }
+
+    @Test
+    void theLegacyBackendGetsThemWhenItIsInUse() throws Exception {
+        Files.writeString(dir.resolve("tables"), "nat\nfilter\n");
+        assertThat(changes()).extracting(change -> change.split(" ", 2)[0])
+                .containsExactly("iptables", "iptables", "iptables-legacy", "iptables-legacy");
+    }
+}

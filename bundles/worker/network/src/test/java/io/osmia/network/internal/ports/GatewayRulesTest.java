@@ -1,0 +1,83 @@
+package io.osmia.network.internal.ports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.network.internal.facts.Facts;
+import io.osmia.network.internal.facts.KnownNetwork;
+import io.osmia.network.internal.facts.NetworkState;
+import io.osmia.network.internal.facts.PortPublication;
+import io.osmia.network.internal.facts.PortPublication.Port;
+import io.osmia.network.internal.kernel.Flows.Flow;
+import io.osmia.network.internal.kernel.RuleTable;
+import io.osmia.network.internal.overlay.Gateway;
+import io.osmia.network.internal.task.ReturnPath;
+import java.util.List;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+
+class GatewayRulesTest {
+
+    private final NetworkState state = Facts.state(
+            Facts.INGRESS,
+            Facts.peer("ingress", "me", "10.1.0.9", "192.168.0.1"),
+            Facts.peer("ingress", "other", "10.1.2.3", "192.168.0.2"),
+            Facts.network("secret", 5000, "10.2.0.0/24"),
+            Facts.peer("secret", "me", "10.2.0.9", "192.168.0.1"),
+            Facts.publishing("web", Facts.tcp(8080, 80).setPreserveSource(true), Facts.udp(5353, 53)),
+            Facts.publishing("idle", Facts.tcp(9090, 90)),
+            Facts.task("ingress", "a", "web", "me", "10.1.0.7", true),
+            Facts.task("ingress", "b", "web", "other", "10.1.0.8", true),
+            Facts.task("ingress", "c", "web", "other", "10.1.0.6", false));
+
+    private List<PortPublication> publications(PortPublication... ofTasks) {
+        return PortPublication.all(state.joined(), List.of(ofTasks));
+    }
+
+    private String parts(List<PortPublication> publications) {
+        RuleTable table = GatewayRules.table(state.joined(), publications);
+        return table.changeFrom(table.withoutParts());
+    }
+
+    @Test
+    void portsLeadToTheTasksThatServeAndOnlyOpenNetworksLeadOut() {
+        String target =
+                "dnat to numgen inc mod 2 map { 0 : 10.1.0.7, 1 : 10.1.0.8 } : meta l4proto . th dport map @targets";
+        assertThat(parts(publications()).lines()).containsExactly(
+                "add chain ip osm_gateway s_web",
+                "flush chain ip osm_gateway s_web",
+                "add rule ip osm_gateway s_web meta l4proto tcp " + target,
+                "add rule ip osm_gateway s_web meta l4proto udp " + target,
+                "add element ip osm_gateway outgoing { \"osm4097\" }",
+                "add element ip osm_gateway ports { tcp . 8080 : goto s_web, udp . 5353 : goto s_web }",
+                "add element ip osm_gateway sourced { tcp . 8080 }",
+                "add element ip osm_gateway targets { tcp . 8080 : 80, udp . 5353 : 53 }");
+    }
+
+    @Test
+    void portsThatNoKernelCanHaveAndPortsOfOthersAreLeftOut() {
+        state.learn(Facts
+                .news(Facts.publishing("odd", Facts.tcp(1, 1).setProtocolValue(7), Facts.tcp(2, 0), Facts.tcp(3, 3))));
+        PortPublication late = new PortPublication("t_x", List.of(new Port("tcp", 8080, 1, true)), List.of("10.2.0.4"));
+        assertThat(publications(late)).flatMap(PortPublication::ports).map(Port::key)
+                .containsExactly("tcp . 9090", "tcp . 3", "tcp . 8080", "udp . 5353");
+    }
+
+    @Test
+    void aFlowIsStaleUnlessItLeadsToATaskThatServes() {
+        Predicate<Flow> stale = GatewayRules.stale(GatewayRules.withUdp(publications()));
+        assertThat(stale)
+                .accepts(new Flow("udp", Gateway.ADDRESS, 5353, "10.1.0.6", 53),
+                        new Flow("udp", Gateway.ADDRESS, 5353, "10.1.0.7", 54),
+                        new Flow("udp", Gateway.ADDRESS, 1111, "10.1.0.7", 53))
+                .rejects(new Flow("udp", Gateway.ADDRESS, 5353, "10.1.0.7", 53),
+                        new Flow("tcp", Gateway.ADDRESS, 8080, "10.1.0.6", 80),
+                        new Flow("udp", "192.168.0.7", 5353, "192.168.0.7", 5353));
+    }
+
+    @Test
+    void aTaskThatSeesTheClientAnswersThroughTheNodeOfThePacket() {
+        KnownNetwork ingress = state.get("ingress").orElseThrow();
+        assertThat(ingress.tasksWithSource()).containsExactly("a");
+        assertThat(ReturnPath.rules(ingress.nodes()))
+                .contains("{ 02:42:0a:01:00:09 : 0x10009, 02:42:0a:01:02:03 : 0x10203 }");
+    }
+}
