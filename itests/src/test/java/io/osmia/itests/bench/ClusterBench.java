@@ -10,7 +10,7 @@ import java.util.List;
  */
 public final class ClusterBench {
 
-    private static final List<String> PARTS = List.of("writes", "failover", "agents", "dead-worker");
+    private static final List<String> PARTS = List.of("failover", "joins", "dead-worker");
 
     private ClusterBench() {}
 
@@ -20,12 +20,9 @@ public final class ClusterBench {
         for (String part : arguments.length == 0 ? PARTS : List.of(arguments)) {
             Path dir = Files.createTempDirectory(base, "");
             switch (part) {
-                case "writes" -> {
-                    BareRatis.run(dir.resolve("bare"));
-                    WriteBench.run(dir);
-                }
+
                 case "failover" -> FailoverBench.run(dir);
-                case "agents" -> AgentsBench.run(dir);
+                case "joins" -> JoinBench.run(dir);
                 case "dead-worker" -> DeadWorkerBench.run(dir);
                 default -> throw new IllegalArgumentException("no part " + part + "; there are " + PARTS);
             }
