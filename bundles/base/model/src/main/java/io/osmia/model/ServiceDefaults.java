@@ -27,6 +27,9 @@ public final class ServiceDefaults {
         task(spec.getTaskBuilder());
         update(spec.hasUpdate(), spec.getUpdateBuilder());
         update(spec.hasRollback(), spec.getRollbackBuilder());
+        if (!service.getSpec().hasRollback()) {
+            spec.getRollbackBuilder().setOrderValue(spec.getUpdate().getOrderValue()); // rule 3.6.4
+        }
         return filled.build();
     }
 

@@ -1,12 +1,21 @@
 package io.osmia.orchestrator;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.osmia.model.TaskFacts;
 import io.osmia.settings.Autoscale;
 import io.osmia.settings.EndpointSpecs;
+import io.osmia.settings.MinRunning;
 import io.osmia.settings.PortAddresses;
+import io.osmia.settings.ServiceSettings;
+import io.osmia.store.By;
+import io.osmia.store.ServiceRecords;
+import io.osmia.store.Table;
+import io.osmia.store.View;
 import io.osmia.wire.osmia.StagedUpdate;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
+import io.osmia.wire.swarmkit.TaskSpec;
+import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
 import io.osmia.wire.swarmkit.Version;
 
@@ -18,17 +27,14 @@ public final class Revision {
 
     private Revision() {}
 
-    /** As the other method, for a service without a canary or blue-green update. */
-    public static Service of(Service stored, ServiceSpec given, Version read) {
-        return of(stored, given, read, StagedUpdate.getDefaultInstance());
-    }
-
     /**
-     * The service with a new spec. A spec that has not been promoted is not kept (rule 3.16.7).
+     * The service with a new spec. A spec that was not promoted (rule 3.16.7), or that its dependencies have kept from
+    * all tasks (rule 3.12.6), is not kept.
      *
      * @param read the service version that the client has read, which becomes the spec version
      */
-    public static Service of(Service stored, ServiceSpec given, Version read, StagedUpdate staged) {
+    public static Service of(View view, Service stored, ServiceSpec given, Version read) {
+        StagedUpdate staged = ServiceRecords.STAGED_UPDATE.get(view, stored.getId());
         ServiceSpec spec = Autoscale.bounded(given);
         Service.Builder changed = stored.toBuilder().setSpec(spec).setSpecVersion(read);
         UpdateState state = stored.getUpdateStatus().getState();
@@ -44,13 +50,27 @@ public final class Revision {
                     ? changed.clearUpdateStatus().build()
                     : changed.build();
         }
-        if (!(paused || Staging.isUnpromoted(staged)) || !stored.hasPreviousSpec()) {
+        if (!(paused || isHeldBack(view, stored) || Staging.isUnpromoted(staged)) || !stored.hasPreviousSpec()) {
             changed.setPreviousSpec(stored.getSpec()).clearPreviousSpecVersion();
             if (stored.hasSpecVersion()) {
                 changed.setPreviousSpecVersion(stored.getSpecVersion());
             }
         }
         return changed.clearUpdateStatus().build();
+    }
+
+    /** Whether the service has dependencies, and its tasks have begun with the previous spec but none with the current one. */
+    private static boolean isHeldBack(View view, Service service) {
+        return !ServiceSettings.DEPENDS_ON.of(service.getSpec()).isEmpty()
+                && service.getUpdateStatus().getState() == UpdateState.UPDATING
+                && !hasBegun(view, service, service.getSpec()) && hasBegun(view, service, service.getPreviousSpec());
+    }
+
+    private static boolean hasBegun(View view, Service service, ServiceSpec spec) {
+        TaskSpec wanted = DirtyCheck.withoutPullOptions(spec.getTask());
+        return view.find(Table.TASKS, By.service(service.getId())).stream()
+                .anyMatch(task -> TaskFacts.isWanted(task) && task.getDesiredState() != TaskState.NEW
+                        && DirtyCheck.withoutPullOptions(task.getSpec()).equals(wanted));
     }
 
     /** Whether both specs describe the same tasks; the number of replicas may differ. */
@@ -85,6 +105,10 @@ public final class Revision {
         if (!EndpointSpecs.sameForTasks(former, stored)) {
             carried.setEndpoint(former.getEndpoint())
                     .setAnnotations(PortAddresses.copied(former.getAnnotations(), carried.getAnnotations()));
+        }
+        long fewest = MinRunning.fewestReplicas(carried.build());
+        if (carried.hasReplicated() && carried.getReplicated().getReplicas() < fewest) {
+            carried.getReplicatedBuilder().setReplicas(fewest); // the kept spec may have a higher minimum than the current one
         }
         return Autoscale.bounded((former.hasTask() ? carried.setTask(former.getTask()) : carried).build());
     }

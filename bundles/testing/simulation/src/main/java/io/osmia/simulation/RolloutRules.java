@@ -5,6 +5,7 @@ import static io.osmia.store.ServiceRecords.STAGED_UPDATE;
 import io.osmia.model.Rebalance;
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskRole;
+import io.osmia.orchestrator.JobIteration;
 import io.osmia.orchestrator.Staging;
 import io.osmia.settings.Dependencies;
 import io.osmia.settings.MinRunning;
@@ -61,11 +62,24 @@ final class RolloutRules {
         boolean first = former == null
                 ? slot(view, task).count() == 1 && !Dependencies.isHeld(task)
                 : Dependencies.isHeld(former) && task.getDesiredState() == TaskState.READY;
-        for (String name : first ? ServiceSettings.DEPENDS_ON.of(service.getSpec()) : List.<String>of()) {
-            require(view.find(Table.TASKS, By.service(name)).stream()
+        ServiceSpec own = service.getSpec().toBuilder().setAnnotations(task.getServiceAnnotations()).build();
+        for (String name : first ? ServiceSettings.DEPENDS_ON.of(former == null ? own : service.getSpec())
+                : List.<String>of()) {
+            // Rule 3.12.5 for a job, rule 3.12.1 for a service without replicas.
+            boolean excused = view.get(Table.SERVICES, name) instanceof Service dependency
+                    && (JobIteration.isJob(dependency.getSpec()) ? runsAlready(view, task)
+                            : dependency.getSpec().hasReplicated()
+                                    && dependency.getSpec().getReplicated().getReplicas() == 0);
+            require(excused || view.find(Table.TASKS, By.service(name)).stream()
                     .anyMatch(other -> serves(view, other) || other.getStatus().getState() == TaskState.COMPLETE),
                     "the first task of a slot waits for the dependencies", Rules.slot(task));
         }
+    }
+
+    private static boolean runsAlready(View view, Task task) {
+        return view.find(Table.TASKS, By.service(task.getServiceId())).stream()
+                .anyMatch(other -> serves(view, other)
+                        && other.getSpec().getContainer().equals(task.getSpec().getContainer()));
     }
 
     private static void singleTask(View view, Service service, @Nullable Task former, Task task) {

@@ -188,8 +188,7 @@ public final class ServiceCalls {
         Refusal.raise(UnsupportedFields.in(SupportedFields.SERVICE, request.getSpec(), stored.getSpec()));
         ServiceNetworks.prepare(tx, request.getSpec(), stored.getSpec(), store.ids());
         Refusal.raise(StagingRules.volumes(tx, request.getSpec()));
-        Service changed = Revision.of(
-                stored, request.getSpec(), request.getServiceVersion(), STAGED_UPDATE.get(tx, stored.getId()));
+        Service changed = Revision.of(tx, stored, request.getSpec(), request.getServiceVersion());
         Staging.updated(tx, stored, changed);
         if (Staging.isUnpromoted(STAGED_UPDATE.get(tx, stored.getId()))) {
             Refusal.raise(StagingRules.change(stored.getSpec(), changed.getSpec()));

@@ -3,14 +3,19 @@ package io.osmia.orchestrator.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.orchestrator.Revision;
 import io.osmia.settings.ServiceSettings;
+import io.osmia.store.ForkedStore;
+import io.osmia.store.View;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.UpdateConfig;
 import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
 import io.osmia.wire.swarmkit.Version;
+import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
 class RevisionTest {
+
+    private static final View NO_TASKS = new ForkedStore(() -> Instant.EPOCH).view();
 
     private static final ServiceSpec GOOD = spec("good", 3)
             .setUpdate(UpdateConfig.newBuilder().setParallelism(7))
@@ -39,7 +44,7 @@ class RevisionTest {
 
     @Test
     void theFormerSpecIsKept() {
-        Service next = Revision.of(bad(UpdateState.COMPLETED), spec("bad", 4).build(), version(3));
+        Service next = Revision.of(NO_TASKS, bad(UpdateState.COMPLETED), spec("bad", 4).build(), version(3));
         assertThat(next.getPreviousSpec()).isEqualTo(BAD);
         assertThat(next.getPreviousSpecVersion()).isEqualTo(version(2));
         assertThat(next.getSpecVersion()).isEqualTo(version(3));
@@ -50,7 +55,7 @@ class RevisionTest {
     void whatChangesDuringAnUpdateChangesInTheFormerSpecToo() {
         ServiceSpec.Builder more = spec("bad", 5);
         more.getAnnotationsBuilder().putLabels("k", "v");
-        Service next = Revision.of(bad(UpdateState.UPDATING), more.build(), version(3));
+        Service next = Revision.of(NO_TASKS, bad(UpdateState.UPDATING), more.build(), version(3));
         assertThat(next.getPreviousSpec())
                 .isEqualTo(GOOD.toBuilder()
                         .setReplicated(more.getReplicated())
@@ -59,7 +64,7 @@ class RevisionTest {
         assertThat(next.getPreviousSpecVersion()).isEqualTo(version(1));
         assertThat(next.getUpdateStatus().getState()).isEqualTo(UpdateState.UPDATING);
 
-        Service less = Revision.of(next, spec("bad", 5).build(), version(4));
+        Service less = Revision.of(NO_TASKS, next, spec("bad", 5).build(), version(4));
         assertThat(less.getPreviousSpec())
                 .isEqualTo(GOOD.toBuilder().setReplicated(more.getReplicated()).build());
     }
@@ -68,7 +73,7 @@ class RevisionTest {
     void otherUpdateSettingsResumeAPausedUpdate() {
         ServiceSpec.Builder patient = BAD.toBuilder();
         patient.getUpdateBuilder().setMaxFailureRatio(1);
-        Service next = Revision.of(bad(UpdateState.PAUSED), patient.build(), version(3));
+        Service next = Revision.of(NO_TASKS, bad(UpdateState.PAUSED), patient.build(), version(3));
         assertThat(next.hasUpdateStatus()).isFalse();
         assertThat(next.getPreviousSpec().getTask()).isEqualTo(GOOD.getTask());
     }
@@ -82,8 +87,9 @@ class RevisionTest {
         ServiceSpec.Builder labelled = BAD.toBuilder();
         labelled.getAnnotationsBuilder().putLabels("k", "v");
 
-        assertThat(Revision.of(stored.build(), labelled.build(), version(3)).getPreviousSpec().getAnnotations()
-                .getLabelsMap())
+        assertThat(
+                Revision.of(NO_TASKS, stored.build(), labelled.build(), version(3)).getPreviousSpec().getAnnotations()
+                        .getLabelsMap())
                 .containsOnlyKeys("k", ServiceSettings.PORT_ADDRESSES.key());
     }
 }

@@ -190,7 +190,7 @@ final class Scene {
             tx.update(
                     Table.SERVICES,
                     JobIteration.next(
-                            Revision.of(service, spec.build(), service.getMeta().getVersion()), tx.now()));
+                            Revision.of(tx, service, spec.build(), service.getMeta().getVersion()), tx.now()));
         });
     }
 

@@ -73,7 +73,9 @@ final class ReaperRules {
         List<TaskSet> sets = TaskSet.all(view, service);
         return sets.stream()
                 .filter(_ -> sets.size() > 1)
-                .flatMap(set -> SlotTasks.tasks(set.view(), slot).stream().max(TaskStates.BY_CREATION).stream())
+                .map(set -> SlotTasks.tasks(set.view(), slot))
+                .filter(tasks -> tasks.stream().noneMatch(TaskStates::runnable))
+                .flatMap(tasks -> tasks.stream().max(TaskStates.BY_CREATION).stream())
                 .toList();
     }
 

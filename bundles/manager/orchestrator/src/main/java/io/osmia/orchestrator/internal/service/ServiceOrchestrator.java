@@ -191,6 +191,7 @@ public abstract class ServiceOrchestrator implements Reconciler {
         staged.touched(task.getServiceId());
         if (TaskStates.observed(task) >= TaskState.RUNNING_VALUE) {
             order.touched(task.getServiceAnnotations().getName());
+            order.ownTaskTouched(task.getServiceId());
         }
         Service service = after.get(Table.SERVICES, task.getServiceId());
         if (service == null || !owns(service.getSpec())) {

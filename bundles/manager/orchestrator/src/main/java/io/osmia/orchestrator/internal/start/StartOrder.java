@@ -8,13 +8,17 @@ import io.osmia.settings.ServiceSettings;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.wire.swarmkit.RestartPolicy;
 import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskSpec;
 import io.osmia.wire.swarmkit.TaskState;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -35,10 +39,15 @@ public final class StartOrder {
 
     /** Why the service has to wait; empty if it need not. A waiting service is reviewed when that may have changed. */
     public Optional<String> reason(View view, Service service) {
+        return reason(view, service, () -> false);
+    }
+
+    /** @param runsAlready whether this version of the service runs; more replicas of it then wait for no job (rule 3.12.5) */
+    Optional<String> reason(View view, Service service, BooleanSupplier runsAlready) {
         for (String name : ServiceSettings.DEPENDS_ON.of(service.getSpec())) {
             List<Service> found = view.find(Table.SERVICES, By.name(name));
             Optional<String> lack = found.isEmpty() ? Optional.of("does not exist") : lack(view, found.getFirst());
-            if (lack.isPresent()) {
+            if (lack.isPresent() && !(found.stream().anyMatch(Jobs::is) && runsAlready.getAsBoolean())) {
                 waiting.put(service.getId(), name);
                 return Optional.of("waiting for service " + name + ", which " + lack.get());
             }
@@ -50,9 +59,17 @@ public final class StartOrder {
         if (Jobs.is(dependency)) {
             return completed(view, dependency) ? Optional.empty() : Optional.of("has not completed");
         }
-        boolean runs = view.find(Table.TASKS, By.service(dependency.getId())).stream()
-                .anyMatch(task -> TaskStates.serves(view, task));
-        return runs ? Optional.empty() : Optional.of("has no running task");
+        ServiceSpec spec = dependency.getSpec();
+        boolean ready = (spec.hasReplicated() && spec.getReplicated().getReplicas() == 0)
+                || view.find(Table.TASKS, By.service(dependency.getId())).stream()
+                        .anyMatch(task -> TaskStates.serves(view, task) || hasDoneItsWork(spec.getTask(), task));
+        return ready ? Optional.empty() : Optional.of("has no running task");
+    }
+
+    /** Whether the task has the spec, has ended well, and is not restarted. */
+    private static boolean hasDoneItsWork(TaskSpec spec, Task task) {
+        return task.getStatus().getState() == TaskState.COMPLETE && task.getSpec().equals(spec)
+                && spec.hasRestart() && spec.getRestart().getCondition() != RestartPolicy.RestartCondition.ANY;
     }
 
     /** A global job has completed when it has on one node, and on each other available node that got a task. */
@@ -93,6 +110,13 @@ public final class StartOrder {
                 review.accept(id);
             }
         });
+    }
+
+    /** A task that has begun to run may release the held tasks of its own service (rule 3.12.5). */
+    public void ownTaskTouched(String serviceId) {
+        if (waiting.containsKey(serviceId)) {
+            review.accept(serviceId);
+        }
     }
 
     /** The tasks of a node that has returned count as running again. */

@@ -10,11 +10,14 @@ import io.osmia.orchestrator.internal.task.SlotTasks;
 import io.osmia.orchestrator.internal.task.TaskEdits;
 import io.osmia.orchestrator.internal.task.TaskFactory;
 import io.osmia.orchestrator.internal.task.TaskStates;
+import io.osmia.store.By;
+import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
+import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,11 +29,31 @@ public record TaskStarts(TaskFactory tasks, SlotCheck check, DelayedStarts delay
 
     /** Creates a task for each slot. The tasks are held while a dependency of the service does not run. */
     public List<Task> create(View view, Service service, List<SlotKey> keys, Instant now) {
-        Service version = NewTaskSpecs.forNew(service);
-        Optional<String> reason = keys.isEmpty() ? Optional.empty() : order.reason(view, version);
+        if (keys.isEmpty()) {
+            return List.of();
+        }
+        Service version = version(view, service);
+        Optional<String> reason = reason(view, version);
         return keys.stream()
                 .map(key -> reason.isPresent() ? held(view, version, key, reason.get()) : free(view, version, key, now))
                 .toList();
+    }
+
+    /** While an update waits for a dependency before its first slot, new slots get the version that runs (rule 3.12.5). */
+    private Service version(View view, Service service) {
+        boolean waits = (!service.hasUpdateStatus() || service.getUpdateStatus().getState() == UpdateState.UPDATING)
+                && service.hasPreviousSpec() && order.reason(view, service).isPresent() && !runs(view, service);
+        return waits && runs(view, NewTaskSpecs.former(service)) ? NewTaskSpecs.former(service)
+                : NewTaskSpecs.forNew(service);
+    }
+
+    private Optional<String> reason(View view, Service version) {
+        return order.reason(view, version, () -> runs(view, version));
+    }
+
+    private boolean runs(View view, Service version) {
+        return !Jobs.is(version) && view.find(Table.TASKS, By.service(version.getId())).stream()
+                .anyMatch(task -> TaskStates.serves(view, task) && !check.dirty(view, version, task));
     }
 
     private Task held(View view, Service service, SlotKey key, String reason) {
@@ -56,10 +79,13 @@ public record TaskStarts(TaskFactory tasks, SlotCheck check, DelayedStarts delay
     /** The edits that release the held tasks of a service, or renew their reason. Outdated ones never start. */
     public List<Edit> review(View view, Service service, Instant now) {
         List<Task> held = order.takeHeld(view, service.getId());
-        Service version = NewTaskSpecs.forNew(service);
-        String reason = held.isEmpty() ? "" : order.reason(view, version).orElse("");
+        if (held.isEmpty()) {
+            return List.of();
+        }
+        Service version = version(view, service);
+        String reason = reason(view, version).orElse("");
         // A staged update keeps tasks of two specs, and discards the others itself.
-        boolean staged = !held.isEmpty() && Staging.hasTwoSets(STAGED_UPDATE.get(view, service.getId()));
+        boolean staged = Staging.hasTwoSets(STAGED_UPDATE.get(view, service.getId()));
         List<Edit> edits = new ArrayList<>();
         for (Task task : held) {
             if (Jobs.is(service) ? !Jobs.current(service, task) : !staged && check.dirty(view, version, task)) {

@@ -25,7 +25,8 @@ public final class NewTaskSpecs {
         };
     }
 
-    private static Service former(Service service) {
+    /** The service with its previous spec. */
+    public static Service former(Service service) {
         Service.Builder former = service.toBuilder().setSpec(service.getPreviousSpec()).clearSpecVersion();
         if (service.hasPreviousSpecVersion()) {
             former.setSpecVersion(service.getPreviousSpecVersion());

@@ -6,6 +6,7 @@ import io.osmia.model.ServiceDefaults;
 import io.osmia.settings.MinRunning;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.UpdateConfig;
 import io.osmia.wire.swarmkit.UpdateStatus;
 import java.time.Duration;
@@ -35,7 +36,7 @@ public record UpdateRules(
 
     public static UpdateRules of(Service service) {
         boolean rollback = service.getUpdateStatus().getState() == UpdateStatus.UpdateState.ROLLBACK_STARTED;
-        UpdateConfig config = config(service, rollback);
+        UpdateConfig config = config(service.getSpec(), rollback);
         return new UpdateRules(
                 rollback,
                 config.getParallelism(),
@@ -53,11 +54,12 @@ public record UpdateRules(
                 && !HostPorts.of(service.getSpec().getEndpoint()).isEmpty();
     }
 
-    private static UpdateConfig config(Service service, boolean rollback) {
+    private static UpdateConfig config(ServiceSpec spec, boolean rollback) {
         if (rollback) {
-            return service.getSpec().hasRollback() ? service.getSpec().getRollback() : DEFAULT;
+            return spec.hasRollback() ? spec.getRollback()
+                    : DEFAULT.toBuilder().setOrderValue(spec.getUpdate().getOrderValue()).build();
         }
-        return service.getSpec().hasUpdate() ? service.getSpec().getUpdate() : DEFAULT;
+        return spec.hasUpdate() ? spec.getUpdate() : DEFAULT;
     }
 
     /**
