@@ -62,18 +62,26 @@ final class RolloutRules {
         boolean first = former == null
                 ? slot(view, task).count() == 1 && !Dependencies.isHeld(task)
                 : Dependencies.isHeld(former) && task.getDesiredState() == TaskState.READY;
-        ServiceSpec own = service.getSpec().toBuilder().setAnnotations(task.getServiceAnnotations()).build();
-        for (String name : first ? ServiceSettings.DEPENDS_ON.of(former == null ? own : service.getSpec())
-                : List.<String>of()) {
-            // Rule 3.12.5 for a job, rule 3.12.1 for a service without replicas.
-            boolean excused = view.get(Table.SERVICES, name) instanceof Service dependency
-                    && (JobIteration.isJob(dependency.getSpec()) ? runsAlready(view, task)
-                            : dependency.getSpec().hasReplicated()
-                                    && dependency.getSpec().getReplicated().getReplicas() == 0);
-            require(excused || view.find(Table.TASKS, By.service(name)).stream()
-                    .anyMatch(other -> serves(view, other) || other.getStatus().getState() == TaskState.COMPLETE),
+        // A task may have the previous spec, or wait while its service loses a dependency.
+        List<String> own = ServiceSettings.DEPENDS_ON
+                .of(service.getSpec().toBuilder().setAnnotations(task.getServiceAnnotations()).build());
+        for (String name : first ? ServiceSettings.DEPENDS_ON.of(service.getSpec()) : List.<String>of()) {
+            require(!own.contains(name)
+                    || (view.get(Table.SERVICES, name) instanceof Service dependency && admits(view, dependency, task)),
                     "the first task of a slot waits for the dependencies", Rules.slot(task));
         }
+    }
+
+    /** Rules 3.12.1 and 3.12.5. */
+    private static boolean admits(View view, Service dependency, Task task) {
+        ServiceSpec spec = dependency.getSpec();
+        Stream<Task> tasks = view.find(Table.TASKS, By.service(dependency.getId())).stream();
+        if (JobIteration.isJob(spec)) {
+            return runsAlready(view, task)
+                    || tasks.anyMatch(other -> JobRules.isCurrent(dependency, other) && JobRules.isComplete(other));
+        }
+        return (spec.hasReplicated() && spec.getReplicated().getReplicas() == 0)
+                || tasks.anyMatch(other -> serves(view, other) || JobRules.isComplete(other));
     }
 
     private static boolean runsAlready(View view, Task task) {

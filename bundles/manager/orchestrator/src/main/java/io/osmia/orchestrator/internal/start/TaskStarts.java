@@ -1,6 +1,7 @@
 package io.osmia.orchestrator.internal.start;
 
 import static io.osmia.store.ServiceRecords.STAGED_UPDATE;
+import io.osmia.model.TaskRole;
 import io.osmia.orchestrator.Staging;
 import io.osmia.orchestrator.internal.task.Jobs;
 import io.osmia.orchestrator.internal.task.NewTaskSpecs;
@@ -9,11 +10,13 @@ import io.osmia.orchestrator.internal.task.SlotKey;
 import io.osmia.orchestrator.internal.task.SlotTasks;
 import io.osmia.orchestrator.internal.task.TaskEdits;
 import io.osmia.orchestrator.internal.task.TaskFactory;
+import io.osmia.orchestrator.internal.task.TaskSet;
 import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
+import io.osmia.wire.osmia.StagedUpdate;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
@@ -79,13 +82,21 @@ public record TaskStarts(TaskFactory tasks, SlotCheck check, DelayedStarts delay
     /** The edits that release the held tasks of a service, or renew their reason. Outdated ones never start. */
     public List<Edit> review(View view, Service service, Instant now) {
         List<Task> held = order.takeHeld(view, service.getId());
-        if (held.isEmpty()) {
-            return List.of();
+        // A staged update keeps tasks of two specs, and discards the others itself.
+        StagedUpdate update = STAGED_UPDATE.get(view, service.getId());
+        List<Edit> edits = new ArrayList<>();
+        for (TaskSet set : TaskSet.all(view, service)) {
+            List<Task> own = held.stream().filter(task -> TaskRole.of(update, task) == set.role()).toList();
+            if (!own.isEmpty()) {
+                edits.addAll(review(set.view(), set.service(), own, Staging.hasTwoSets(update), now));
+            }
         }
+        return edits;
+    }
+
+    private List<Edit> review(View view, Service service, List<Task> held, boolean staged, Instant now) {
         Service version = version(view, service);
         String reason = reason(view, version).orElse("");
-        // A staged update keeps tasks of two specs, and discards the others itself.
-        boolean staged = Staging.hasTwoSets(STAGED_UPDATE.get(view, service.getId()));
         List<Edit> edits = new ArrayList<>();
         for (Task task : held) {
             if (Jobs.is(service) ? !Jobs.current(service, task) : !staged && check.dirty(view, version, task)) {

@@ -11,13 +11,9 @@ import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.UpdateStatus;
 import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The changes that an update makes to its service. Each is skipped if the service has got another spec meanwhile. */
 public final class UpdateEdits {
-
-    private static final Logger LOG = LoggerFactory.getLogger(UpdateEdits.class);
 
     private UpdateEdits() {}
 
@@ -70,11 +66,7 @@ public final class UpdateEdits {
         @Override
         public void apply(Tx tx) {
             Service service = tx.get(Table.SERVICES, serviceId);
-            if (service == null || !service.getSpec().equals(spec)) {
-                return;
-            }
-            if (!service.hasPreviousSpec()) {
-                LOG.error("service {}: no previous spec to roll back to", serviceId);
+            if (service == null || !service.getSpec().equals(spec) || !service.hasPreviousSpec()) {
                 return;
             }
             Service.Builder former = service.toBuilder()

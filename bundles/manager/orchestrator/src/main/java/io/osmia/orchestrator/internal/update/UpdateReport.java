@@ -38,13 +38,14 @@ public final class UpdateReport {
                     UpdateCode.REBALANCE_STOPPED, "rebalance stopped" + reason));
         }
         boolean rollBack = rules.action() == UpdateConfig.FailureAction.ROLLBACK;
-        if (rollBack && !rules.rollback()) {
+        if (rollBack && !rules.rollback() && service.hasPreviousSpec()) {
             UpdateStatus status = status(UpdateState.ROLLBACK_STARTED, "update rolled back" + reason)
                     .build();
             return new UpdateEdits.RollBack(service.getId(), service.getSpec(), status);
         }
         UpdateState state = rules.rollback() ? UpdateState.ROLLBACK_PAUSED : UpdateState.PAUSED;
-        return progress(service, status(state, (rollBack ? "rollback paused" : "update paused") + reason));
+        return progress(service,
+                status(state, (rollBack && rules.rollback() ? "rollback paused" : "update paused") + reason));
     }
 
     /** The status with {@code now} as its start or completion time, depending on its state. */
