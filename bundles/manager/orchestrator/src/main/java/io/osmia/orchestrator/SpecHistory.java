@@ -75,7 +75,7 @@ public final class SpecHistory {
     public static List<Edit> leftovers(View view) {
         return REVISIONS.serviceIds(view).stream()
                 .filter(id -> view.get(Table.SERVICES, id) == null)
-                .<Edit>map(Removal::new)
+                .map(SpecHistory::removal)
                 .toList();
     }
 
@@ -135,17 +135,11 @@ public final class SpecHistory {
         return (int) checksum.getValue();
     }
 
-    private record Removal(String serviceId) implements Edit {
-        @Override
-        public void apply(Tx tx) {
+    private static Edit removal(String serviceId) {
+        return Edit.of("removal of the history of service", serviceId, tx -> {
             if (tx.get(Table.SERVICES, serviceId) == null) {
                 remove(tx, serviceId);
             }
-        }
-
-        @Override
-        public String describe() {
-            return "removal of the history of service " + serviceId;
-        }
+        });
     }
 }

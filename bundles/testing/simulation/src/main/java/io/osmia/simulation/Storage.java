@@ -3,7 +3,6 @@ package io.osmia.simulation;
 import io.osmia.store.By;
 import io.osmia.store.Commit;
 import io.osmia.store.Table;
-import io.osmia.store.Tx;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
 import io.osmia.store.loop.Reconciler;
@@ -17,7 +16,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A storage system with its driver. It attaches and detaches volumes as the leader asks, and outlives leaders. */
@@ -73,28 +71,17 @@ final class Storage {
                 Rules.require(
                         machines(id).size() == 1 || volume.getSpec().getAccessMode().getScope() != Scope.SINGLE_NODE,
                         "a volume for one node is attached at one machine", id + " " + machines(id));
-                return new Answer(tx -> VolumeEdits.published(tx, id, node, Map.of()));
+                return Edit.of("answer of the driver of volume", id,
+                        tx -> VolumeEdits.published(tx, id, node, Map.of()));
             }
             case DriverOperation.Unpublish(String node) -> {
                 machines(id).remove(node);
                 Rules.require(
                         cluster.workloads(node).stream().noneMatch(task -> MachineRules.volumes(task).contains(id)),
                         "a volume is not detached under a workload", id + " at " + node);
-                return new Answer(tx -> VolumeEdits.unpublished(tx, id, node));
+                return Edit.of("answer of the driver of volume", id, tx -> VolumeEdits.unpublished(tx, id, node));
             }
             default -> throw new IllegalStateException("simulated volumes are neither made nor deleted: " + need);
-        }
-    }
-
-    private record Answer(Consumer<Tx> write) implements Edit {
-        @Override
-        public void apply(Tx tx) {
-            write.accept(tx);
-        }
-
-        @Override
-        public String describe() {
-            return "answer of the storage driver";
         }
     }
 }

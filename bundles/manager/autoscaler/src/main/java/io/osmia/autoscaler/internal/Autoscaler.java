@@ -6,7 +6,6 @@ import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
 import io.osmia.store.Table;
-import io.osmia.store.Tx;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
 import io.osmia.store.loop.Reconciler;
@@ -54,7 +53,7 @@ public final class Autoscaler implements Reconciler {
         scalers.clear();
         edits.clear();
         view.find(Table.SERVICES, By.ALL).forEach(service -> track(service, now));
-        SCALE_HISTORY.serviceIds(view).stream().filter(id -> !scalers.containsKey(id)).map(DropHistory::new)
+        SCALE_HISTORY.serviceIds(view).stream().filter(id -> !scalers.containsKey(id)).map(Autoscaler::dropHistory)
                 .forEach(edits::add);
     }
 
@@ -64,7 +63,7 @@ public final class Autoscaler implements Reconciler {
             if (change.object() instanceof Service service
                     && (change.kind() == Change.Kind.REMOVE || !track(service, now))
                     && scalers.remove(service.getId()) != null) {
-                edits.add(new DropHistory(service.getId()));
+                edits.add(dropHistory(service.getId()));
             }
         }
     }
@@ -116,15 +115,7 @@ public final class Autoscaler implements Reconciler {
         return Optional.ofNullable(scalers.get(serviceId)).map(ServiceScaler::state);
     }
 
-    private record DropHistory(String serviceId) implements Edit {
-        @Override
-        public void apply(Tx tx) {
-            SCALE_HISTORY.remove(tx, serviceId);
-        }
-
-        @Override
-        public String describe() {
-            return "removal of the scale history of service " + serviceId;
-        }
+    private static Edit dropHistory(String serviceId) {
+        return Edit.of("removal of the scale history of service", serviceId, tx -> SCALE_HISTORY.remove(tx, serviceId));
     }
 }

@@ -63,7 +63,7 @@ class ConstraintEnforcerTest {
     @Test
     void whatHasEndedMeanwhileIsNotRejected() {
         scene.observe("t", TaskState.COMPLETE);
-        scene.write(tx -> new TaskEdits.Reject("t").apply(tx));
+        scene.write(tx -> TaskEdits.reject("t").apply(tx));
         assertThat(observed("t")).isEqualTo(TaskState.COMPLETE);
     }
 

@@ -101,7 +101,7 @@ public final class ConstraintEnforcer implements Reconciler {
                 continue; // a container stays on its node, because its files are there
             }
             if (!suits(view, task, node, former) || !remaining.take(task)) {
-                edits.add(new TaskEdits.Reject(task.getId()));
+                edits.add(TaskEdits.reject(task.getId()));
             }
             if (remaining.exhausted()) {
                 return;

@@ -64,7 +64,7 @@ final class ReaperRules {
                 .limit(atRest ? tasks.size() - 1 : tasks.size())
                 .filter(task -> TaskStates.reapable(task) && !counts(service, task) && !newestOfSets.contains(task))
                 .toList();
-        old.stream().limit(surplus).forEach(t -> edits.add(new TaskEdits.Reap(t.getId())));
+        old.stream().limit(surplus).forEach(t -> edits.add(TaskEdits.reap(t.getId())));
         return tasks.size() - old.size() <= 1;
     }
 

@@ -111,7 +111,7 @@ public final class TaskReaper implements Reconciler {
         }
         deadline = null;
         List<Edit> edits = new ArrayList<>();
-        cleanup.forEach(id -> edits.add(new TaskEdits.Reap(id)));
+        cleanup.forEach(id -> edits.add(TaskEdits.reap(id)));
         cleanup.clear();
         dirty.removeIf(slot -> ReaperRules.prune(view, slot, most, edits));
         return Result.of(edits);

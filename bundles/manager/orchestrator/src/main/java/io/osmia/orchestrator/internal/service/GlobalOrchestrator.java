@@ -46,7 +46,7 @@ public final class GlobalOrchestrator extends ServiceOrchestrator {
         Node node = view.get(Table.NODES, nodeId);
         if (node == null) {
             return tasksOn(view, nodeId)
-                    .<Edit>map(t -> new TaskEdits.Delete(t.getId()))
+                    .map(t -> TaskEdits.delete(t.getId()))
                     .toList();
         }
         if (TaskStates.invalid(node)) {
@@ -95,6 +95,6 @@ public final class GlobalOrchestrator extends ServiceOrchestrator {
     }
 
     private static Edit shutDown(Task task) {
-        return new TaskEdits.Desire(task.getId(), TaskState.SHUTDOWN);
+        return TaskEdits.desire(task.getId(), TaskState.SHUTDOWN);
     }
 }

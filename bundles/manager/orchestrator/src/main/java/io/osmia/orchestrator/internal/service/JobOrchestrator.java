@@ -15,7 +15,6 @@ import io.osmia.store.Change;
 import io.osmia.store.Commit;
 import io.osmia.store.ServiceRecords;
 import io.osmia.store.Table;
-import io.osmia.store.Tx;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
 import io.osmia.store.loop.Result;
@@ -37,7 +36,7 @@ import java.util.stream.Stream;
 public final class JobOrchestrator extends ServiceOrchestrator {
 
     /** Collected by {@link #diff} during one decision. */
-    private final List<EndRun> endedRuns = new ArrayList<>();
+    private final List<Edit> endedRuns = new ArrayList<>();
 
     public JobOrchestrator(Ids ids, PlacementCheck placement, Duration oldTaskTimeout) {
         super(ids, placement, oldTaskTimeout);
@@ -53,7 +52,7 @@ public final class JobOrchestrator extends ServiceOrchestrator {
         JobDiff diff = JobDiff.of(view, service, restarts.rules(), placement);
         if (Schedule.isPeriodic(service.getSpec())) {
             long iteration = service.getJobStatus().getJobIteration().getIndex();
-            diff.result().ifPresent(result -> endedRuns.add(new EndRun(service.getId(), iteration, result)));
+            diff.result().ifPresent(result -> endedRuns.add(endRun(service.getId(), iteration, result)));
         }
         return diff.diff();
     }
@@ -81,7 +80,7 @@ public final class JobOrchestrator extends ServiceOrchestrator {
     public Result decide(View view, Instant now) {
         endedRuns.clear();
         Result result = super.decide(view, now);
-        return new Result(Stream.<Edit>concat(result.edits().stream(), endedRuns.stream()).toList(), result.more());
+        return new Result(Stream.concat(result.edits().stream(), endedRuns.stream()).toList(), result.more());
     }
 
     /** Reconciles the job again, since the ended task may have held up a new one. */
@@ -103,7 +102,7 @@ public final class JobOrchestrator extends ServiceOrchestrator {
         for (Task task : there) {
             Service service = view.get(Table.SERVICES, task.getServiceId());
             if (node == null && service != null && service.getSpec().hasGlobalJob()) {
-                edits.add(new TaskEdits.Delete(task.getId()));
+                edits.add(TaskEdits.delete(task.getId()));
             } else if (!Rejections.isOver(task)) {
                 mark(task);
                 mark(task.getServiceId());
@@ -142,19 +141,11 @@ public final class JobOrchestrator extends ServiceOrchestrator {
                 || GlobalDiff.mayHave(view.get(Table.NODES, task.getNodeId()), service, placement);
         return stays && PeriodicJob.isRunning(view, service)
                 ? restarts.restart(view, service, task, now)
-                : List.of(new TaskEdits.Desire(task.getId(), TaskState.SHUTDOWN));
+                : List.of(TaskEdits.desire(task.getId(), TaskState.SHUTDOWN));
     }
 
-    private record EndRun(String serviceId, long iteration, JobRun.Result result) implements Edit {
-
-        @Override
-        public void apply(Tx tx) {
-            PeriodicJob.of(tx, serviceId).ifPresent(job -> job.end(iteration, result));
-        }
-
-        @Override
-        public String describe() {
-            return "end of run " + iteration + " of job " + serviceId;
-        }
+    private static Edit endRun(String serviceId, long iteration, JobRun.Result result) {
+        return Edit.of("end of a run of job", serviceId,
+                tx -> PeriodicJob.of(tx, serviceId).ifPresent(job -> job.end(iteration, result)));
     }
 }

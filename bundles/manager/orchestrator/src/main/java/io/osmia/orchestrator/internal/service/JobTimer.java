@@ -9,7 +9,6 @@ import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
 import io.osmia.store.Table;
-import io.osmia.store.Tx;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
 import io.osmia.store.loop.Reconciler;
@@ -18,7 +17,6 @@ import io.osmia.wire.swarmkit.Resource;
 import io.osmia.wire.swarmkit.Service;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
@@ -80,34 +78,19 @@ public final class JobTimer implements Reconciler {
         }
         changed.clear();
         Instant wall = wallClock.now();
-        List<Advance> due = new ArrayList<>();
-        for (String id = wallTimes.takeDue(wall); id != null; id = wallTimes.takeDue(wall)) {
-            due.add(new Advance(id));
-        }
+        List<String> due = wallTimes.takeAllDue(wall);
         // An edit causes no commit if it is refused or finds the clock set back; it is then tried again.
-        due.forEach(edit -> wallTimes.set(edit.serviceId(), wall.plus(LOOK)));
+        due.forEach(id -> wallTimes.set(id, wall.plus(LOOK)));
         Instant first = wallTimes.first();
         deadline = first == null
                 ? null
                 : now.plus(first.isAfter(wall.plus(LOOK)) ? LOOK : Duration.between(wall, first));
-        return Result.of(due);
+        return Result
+                .of(due.stream().map(id -> Edit.of("runs of job", id, tx -> PeriodicJob.advance(tx, id))).toList());
     }
 
     @Override
     public @Nullable Instant deadline() {
         return changed.isEmpty() ? deadline : Instant.EPOCH;
-    }
-
-    private record Advance(String serviceId) implements Edit {
-
-        @Override
-        public void apply(Tx tx) {
-            PeriodicJob.advance(tx, serviceId);
-        }
-
-        @Override
-        public String describe() {
-            return "runs of job " + serviceId;
-        }
     }
 }

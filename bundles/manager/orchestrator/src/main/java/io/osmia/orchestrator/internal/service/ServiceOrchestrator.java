@@ -282,7 +282,7 @@ public abstract class ServiceOrchestrator implements Reconciler {
             Service service = view.get(Table.SERVICES, task.getServiceId());
             if (service == null) {
                 // The task may still run, so it keeps its reservations, ports and volumes until its node reports the end.
-                edits.add(new TaskEdits.Desire(task.getId(), TaskState.REMOVE));
+                edits.add(TaskEdits.desire(task.getId(), TaskState.REMOVE));
             } else if (services.contains(task.getServiceId()) && TaskStates.runnable(task)) {
                 adopt(view, service, task, now);
             }
@@ -397,13 +397,13 @@ public abstract class ServiceOrchestrator implements Reconciler {
     final List<Edit> edits(View view, @Nullable Service service, TaskDiff diff, Instant now) {
         List<Edit> edits = new ArrayList<>();
         if (service != null) {
-            starts.create(view, service, diff.create(), now).forEach(task -> edits.add(new TaskEdits.Create(task)));
+            starts.create(view, service, diff.create(), now).forEach(task -> edits.add(TaskEdits.create(task)));
         }
         diff.shutDown().stream()
                 .filter(id -> !lost.keeps(view, view.get(Table.TASKS, id), now))
-                .forEach(id -> edits.add(new TaskEdits.Desire(id, TaskState.SHUTDOWN)));
-        diff.remove().forEach(id -> edits.add(new TaskEdits.Desire(id, TaskState.REMOVE)));
-        diff.reap().forEach(id -> edits.add(new TaskEdits.Reap(id)));
+                .forEach(id -> edits.add(TaskEdits.desire(id, TaskState.SHUTDOWN)));
+        diff.remove().forEach(id -> edits.add(TaskEdits.desire(id, TaskState.REMOVE)));
+        diff.reap().forEach(id -> edits.add(TaskEdits.reap(id)));
         return edits;
     }
 

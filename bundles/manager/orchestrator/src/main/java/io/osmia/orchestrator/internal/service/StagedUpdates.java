@@ -74,9 +74,7 @@ final class StagedUpdates {
     }
 
     void markDue(Instant now) {
-        for (String id = deadlines.takeDue(now); id != null; id = deadlines.takeDue(now)) {
-            orchestrator.mark(id);
-        }
+        deadlines.takeAllDue(now).forEach(orchestrator::mark);
     }
 
     /** The next edits for the service; empty if it has no staged update. */
@@ -89,7 +87,7 @@ final class StagedUpdates {
         active.add(service.getId());
         List<Edit> edits = discard(view, service, update);
         if (!Staging.hasTwoSets(update)) {
-            edits.add(new Step("end", service, update, (tx, _) -> STAGED_UPDATE.remove(tx, service.getId())));
+            edits.add(step("end", service, update, (tx, _) -> STAGED_UPDATE.remove(tx, service.getId())));
         }
         if (edits.isEmpty()) {
             return Optional.of(advance(TaskSet.all(view, service), service, update, now));
@@ -108,7 +106,7 @@ final class StagedUpdates {
             slot.stream()
                     .filter(task -> TaskRole.of(update, task) == TaskRole.DISCARDED)
                     .filter(task -> task.getDesiredStateValue() < end.getNumber())
-                    .forEach(task -> edits.add(new TaskEdits.Desire(task.getId(), end)));
+                    .forEach(task -> edits.add(TaskEdits.desire(task.getId(), end)));
         }
         return edits;
     }
@@ -165,7 +163,7 @@ final class StagedUpdates {
             List<Task> running = slot.tasks().stream().filter(task -> TaskStates.serves(set.view(), task))
                     .sorted(TaskStates.BY_CREATION).toList();
             if (running.size() > 1) {
-                edits.add(new TaskEdits.Retire(List.of(running.getFirst().getId()), running.getLast()));
+                edits.add(TaskEdits.retire(List.of(running.getFirst().getId()), running.getLast()));
             }
         }
         return edits;
@@ -192,7 +190,7 @@ final class StagedUpdates {
         }
         if (ready != update.hasSince()) {
             orchestrator.mark(service.getId());
-            return Optional.of(new Step("readiness", service, update, (tx, _) -> STAGED_UPDATE.put(tx, service.getId(),
+            return Optional.of(step("readiness", service, update, (tx, _) -> STAGED_UPDATE.put(tx, service.getId(),
                     (ready ? update.toBuilder().setSince(tx.now()) : update.toBuilder().clearSince()).build())));
         }
         if (paused) {
@@ -202,12 +200,12 @@ final class StagedUpdates {
                 .filter(_ -> ready)
                 .map(Times.of(update.getSince())::plus);
         if (due.isPresent() && isDue(service, due.get(), now)) {
-            return Optional.of(new Step("promotion", service, update, Staging::promote));
+            return Optional.of(step("promotion", service, update, Staging::promote));
         }
         String message = message(update, ready, due);
         return message.equals(status.getMessage())
                 ? Optional.empty()
-                : Optional.of(new UpdateEdits.Explain(service.getId(),
+                : Optional.of(UpdateEdits.explain(service.getId(),
                         ready ? UpdateCode.PROMOTABLE : UpdateCode.STAGING, message));
     }
 
@@ -223,7 +221,7 @@ final class StagedUpdates {
     private Optional<Edit> standBy(Service service, StagedUpdate update, TaskSet live, TaskDiff diff, Instant now) {
         if (isDue(service, Times.of(update.getSince()).plus(ServiceSettings.KEEP_OLD.of(service.getSpec())), now)) {
             orchestrator.mark(service.getId());
-            return Optional.of(new Step("end of standby", service, update, (tx, _) -> Staging.endStandby(tx, update)));
+            return Optional.of(step("end of standby", service, update, (tx, _) -> Staging.endStandby(tx, update)));
         }
         return UpdateRules.of(service).action() == UpdateConfig.FailureAction.ROLLBACK
                 ? failure(service, live, diff, update.getSince())
@@ -267,21 +265,13 @@ final class StagedUpdates {
     }
 
     /** A change of the update's record. It is skipped if the record or the spec has changed since the decision. */
-    private record Step(String name, Service service, StagedUpdate update, BiConsumer<Tx, Service> change)
-            implements Edit {
-
-        @Override
-        public void apply(Tx tx) {
+    private static Edit step(String name, Service service, StagedUpdate update, BiConsumer<Tx, Service> change) {
+        return Edit.of(name + " of the staged update of service", service.getId(), tx -> {
             if (tx.get(Table.SERVICES, service.getId()) instanceof Service stored
                     && stored.getSpec().equals(service.getSpec())
                     && STAGED_UPDATE.get(tx, service.getId()).equals(update)) {
                 change.accept(tx, stored);
             }
-        }
-
-        @Override
-        public String describe() {
-            return name + " of the staged update of service " + service.getId();
-        }
+        });
     }
 }

@@ -106,7 +106,7 @@ public final class DelayedStarts {
                 cancel(id);
             } else if (isDue(view, task, start, now)) {
                 cancel(id);
-                edits.add(new TaskEdits.Desire(id, Jobs.goal(task)));
+                edits.add(TaskEdits.desire(id, Jobs.goal(task)));
             }
         }
         return edits;

@@ -14,12 +14,11 @@ import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Decides how long the tasks on DOWN nodes stay in their slots (rule 3.13). */
@@ -79,11 +78,7 @@ public final class LostNodes {
 
     /** Removes and returns the tasks whose time has ended. */
     public List<Task> takeExpired(View view, Instant now) {
-        List<Task> expired = new ArrayList<>();
-        for (String id = deadlines.takeDue(now); id != null; id = deadlines.takeDue(now)) {
-            Optional.ofNullable(view.get(Table.TASKS, id)).ifPresent(expired::add);
-        }
-        return expired;
+        return deadlines.takeAllDue(now).stream().flatMap(id -> Stream.ofNullable(view.get(Table.TASKS, id))).toList();
     }
 
     public @Nullable Instant deadline() {

@@ -57,7 +57,7 @@ public final class RestartSupervisor {
             return List.of();
         }
         if (!rules.wants(service, old) || isReplaced(view, old)) {
-            return List.of(new TaskEdits.Desire(old.getId(), TaskState.SHUTDOWN));
+            return List.of(TaskEdits.desire(old.getId(), TaskState.SHUTDOWN));
         }
         SlotKey key = SlotKey.of(service, old);
         Task replacement = tasks.make(view, versions.inPlaceOf(view, service, old), key, TaskState.READY);
@@ -65,7 +65,7 @@ public final class RestartSupervisor {
             history.add(key, replacement, TaskStates.reported(old));
         }
         starts.add(replacement, before(view, key, old), delay(view, old), now);
-        return List.of(new TaskEdits.Replace(List.of(old.getId()), replacement));
+        return List.of(TaskEdits.replace(List.of(old.getId()), replacement));
     }
 
     /**

@@ -100,9 +100,9 @@ public record TaskStarts(TaskFactory tasks, SlotCheck check, DelayedStarts delay
         List<Edit> edits = new ArrayList<>();
         for (Task task : held) {
             if (Jobs.is(service) ? !Jobs.current(service, task) : !staged && check.dirty(view, version, task)) {
-                edits.add(new TaskEdits.Delete(task.getId()));
+                edits.add(TaskEdits.delete(task.getId()));
             } else if (!reason.equals(task.getStatus().getErr()) || reason.isEmpty()) {
-                edits.add(new TaskEdits.Hold(task.getId(), reason));
+                edits.add(TaskEdits.hold(task.getId(), reason));
                 if (reason.isEmpty()) {
                     List<Task> olds = SlotTasks.tasks(view, SlotKey.of(service, task)).stream()
                             .filter(old -> TaskStates.stopping(view, old))

@@ -1,6 +1,8 @@
 package io.osmia.orchestrator.internal.task;
 
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -44,6 +46,15 @@ public final class DeadlineQueue {
         String id = order.first().id();
         remove(id);
         return id;
+    }
+
+    /** Removes and returns all ids with an expired deadline, the earliest first. */
+    public List<String> takeAllDue(Instant now) {
+        List<String> due = new ArrayList<>();
+        for (String id = takeDue(now); id != null; id = takeDue(now)) {
+            due.add(id);
+        }
+        return due;
     }
 
     /** The earliest time; null when empty. */

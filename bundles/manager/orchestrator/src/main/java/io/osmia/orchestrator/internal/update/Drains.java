@@ -112,7 +112,7 @@ public final class Drains {
                     waiting.add(old);
                 }
             } else if (TaskStates.serves(view, next) || (hasNoNode(next) && spare-- > 0)) {
-                edits.add(new TaskEdits.Retire(List.of(old.getId()), next));
+                edits.add(TaskEdits.retire(List.of(old.getId()), next));
             } else {
                 moving++;
                 renew(view, service, next).ifPresent(edits::add);
@@ -121,7 +121,7 @@ public final class Drains {
         long parallelism = UpdateRules.of(service).parallelism();
         waiting.stream()
                 .limit(Math.clamp(parallelism <= 0 ? TaskDiff.AT_ONCE : parallelism - moving, 0, TaskDiff.AT_ONCE))
-                .forEach(old -> edits.add(new TaskEdits.Create(replacement(view, service, old))));
+                .forEach(old -> edits.add(TaskEdits.create(replacement(view, service, old))));
         return edits;
     }
 
@@ -141,7 +141,7 @@ public final class Drains {
     private Optional<Edit> renew(View view, Service service, Task next) {
         return TaskStates.observed(next) < TaskState.RUNNING_VALUE
                 && check.dirty(view, versions.inPlaceOf(view, service, next), next)
-                        ? Optional.of(new TaskEdits.Replace(List.of(next.getId()), replacement(view, service, next)))
+                        ? Optional.of(TaskEdits.replace(List.of(next.getId()), replacement(view, service, next)))
                         : Optional.empty();
     }
 

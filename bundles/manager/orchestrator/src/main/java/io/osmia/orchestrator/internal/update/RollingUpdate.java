@@ -248,7 +248,7 @@ final class RollingUpdate {
         }
         List<Task> older = tasks.stream().filter(t -> BY_SPEC.compare(t, newest) < 0).toList();
         if (!older.isEmpty()) {
-            edits.add(new TaskEdits.Retire(ids(older), newest));
+            edits.add(TaskEdits.retire(ids(older), newest));
         }
         return older.size() + 1 >= tasks.size();
     }
@@ -294,7 +294,7 @@ final class RollingUpdate {
         if (task != null && runs(task) && TaskStates.runnable(task)) {
             List<Task> others = others(wanted(view, key), task);
             if (!others.isEmpty()) {
-                edits.add(new TaskEdits.Retire(ids(others), task));
+                edits.add(TaskEdits.retire(ids(others), task));
             }
         }
         return new SlotProgress(work.task(), now);
@@ -322,7 +322,7 @@ final class RollingUpdate {
         if (tasks.stream().anyMatch(t -> runs(t) && check.dirty(view, service, t))) {
             tasks.stream()
                     .filter(t -> !runs(t) && !check.dirty(view, service, t))
-                    .forEach(t -> edits.add(new TaskEdits.Desire(t.getId(), TaskState.SHUTDOWN)));
+                    .forEach(t -> edits.add(TaskEdits.desire(t.getId(), TaskState.SHUTDOWN)));
         }
     }
 
@@ -362,7 +362,7 @@ final class RollingUpdate {
     private SlotProgress keep(View view, Slot slot, Task clean, Instant now, List<Edit> edits) {
         boolean waits = !TaskStates.desires(clean, TaskState.RUNNING);
         if (!rules.startFirst()) {
-            edits.add(new TaskEdits.Retire(ids(others(slot.tasks(), clean)), clean));
+            edits.add(TaskEdits.retire(ids(others(slot.tasks(), clean)), clean));
             if (waits) {
                 restarts.starts().add(clean, others(SlotTasks.alive(view, slot.key()), clean), Duration.ZERO, now);
             }
@@ -377,10 +377,10 @@ final class RollingUpdate {
         if (rules.startFirst()) {
             // A task of an intermediate version that does not run yet is stopped; it would be a third task in the slot.
             List<Task> unstarted = slot.tasks().stream().filter(t -> !runs(t)).toList();
-            edits.add(unstarted.isEmpty() ? new TaskEdits.Create(task) : new TaskEdits.Replace(ids(unstarted), task));
+            edits.add(unstarted.isEmpty() ? TaskEdits.create(task) : TaskEdits.replace(ids(unstarted), task));
             restarts.starts().add(task, List.of(), Duration.ZERO, now);
         } else {
-            edits.add(new TaskEdits.Replace(ids(slot.tasks()), task));
+            edits.add(TaskEdits.replace(ids(slot.tasks()), task));
             restarts.starts().add(task, SlotTasks.alive(view, slot.key()), Duration.ZERO, now);
         }
         return new SlotProgress(task.getId(), null);

@@ -3,7 +3,6 @@ package io.osmia.orchestrator.internal.update;
 import io.osmia.orchestrator.SpecHistory;
 import io.osmia.orchestrator.Staging;
 import io.osmia.store.Table;
-import io.osmia.store.Tx;
 import io.osmia.store.loop.Edit;
 import io.osmia.wire.UpdateCodes;
 import io.osmia.wire.osmia.UpdateCode;
@@ -18,9 +17,8 @@ public final class UpdateEdits {
     private UpdateEdits() {}
 
     /** Writes the update status. Only UPDATING is written to a service without a status. */
-    record Progress(String serviceId, ServiceSpec spec, UpdateStatus status) implements Edit {
-        @Override
-        public void apply(Tx tx) {
+    static Edit progress(String serviceId, ServiceSpec spec, UpdateStatus status) {
+        return Edit.of("update status of service", serviceId, tx -> {
             Service service = tx.get(Table.SERVICES, serviceId);
             if (service == null || !service.getSpec().equals(spec)) {
                 return;
@@ -33,18 +31,12 @@ public final class UpdateEdits {
                         .build();
                 tx.update(Table.SERVICES, service.toBuilder().setUpdateStatus(merged).build());
             }
-        }
-
-        @Override
-        public String describe() {
-            return "update status " + status.getState() + " of service " + serviceId;
-        }
+        });
     }
 
     /** Sets the message of an update that is under way. */
-    public record Explain(String serviceId, UpdateCode code, String message) implements Edit {
-        @Override
-        public void apply(Tx tx) {
+    public static Edit explain(String serviceId, UpdateCode code, String message) {
+        return Edit.of("update message of service", serviceId, tx -> {
             Service service = tx.get(Table.SERVICES, serviceId);
             if (service != null
                     && service.getUpdateStatus().getState() == UpdateState.UPDATING
@@ -53,18 +45,12 @@ public final class UpdateEdits {
                 UpdateCodes.set(explained.getUpdateStatusBuilder(), code, message);
                 tx.update(Table.SERVICES, explained.build());
             }
-        }
-
-        @Override
-        public String describe() {
-            return "update message of service " + serviceId;
-        }
+        });
     }
 
     /** Puts the previous spec back (rule 3.6.6). */
-    record RollBack(String serviceId, ServiceSpec spec, UpdateStatus status) implements Edit {
-        @Override
-        public void apply(Tx tx) {
+    static Edit rollBack(String serviceId, ServiceSpec spec, UpdateStatus status) {
+        return Edit.of("rollback of service", serviceId, tx -> {
             Service service = tx.get(Table.SERVICES, serviceId);
             if (service == null || !service.getSpec().equals(spec) || !service.hasPreviousSpec()) {
                 return;
@@ -81,11 +67,6 @@ public final class UpdateEdits {
             tx.update(Table.SERVICES, former.build());
             Staging.rolledBack(tx, serviceId);
             SpecHistory.add(tx, service, former.getSpec(), "automatic rollback");
-        }
-
-        @Override
-        public String describe() {
-            return "rollback of service " + serviceId;
-        }
+        });
     }
 }

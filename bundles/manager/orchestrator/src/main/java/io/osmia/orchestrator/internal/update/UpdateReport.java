@@ -41,7 +41,7 @@ public final class UpdateReport {
         if (rollBack && !rules.rollback() && service.hasPreviousSpec()) {
             UpdateStatus status = status(UpdateState.ROLLBACK_STARTED, "update rolled back" + reason)
                     .build();
-            return new UpdateEdits.RollBack(service.getId(), service.getSpec(), status);
+            return UpdateEdits.rollBack(service.getId(), service.getSpec(), status);
         }
         UpdateState state = rules.rollback() ? UpdateState.ROLLBACK_PAUSED : UpdateState.PAUSED;
         return progress(service,
@@ -62,6 +62,6 @@ public final class UpdateReport {
     }
 
     private static Edit progress(Service service, UpdateStatus.Builder status) {
-        return new UpdateEdits.Progress(service.getId(), service.getSpec(), status.build());
+        return UpdateEdits.progress(service.getId(), service.getSpec(), status.build());
     }
 }

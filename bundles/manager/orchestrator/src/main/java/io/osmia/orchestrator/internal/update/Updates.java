@@ -97,7 +97,7 @@ public final class Updates {
                         .toList();
                 check.clean(view, service, slot)
                         .filter(task -> TaskStates.serves(view, task) && !former.isEmpty())
-                        .ifPresent(task -> edits.add(new TaskEdits.Retire(former, task)));
+                        .ifPresent(task -> edits.add(TaskEdits.retire(former, task)));
             }
         }
         return edits;
