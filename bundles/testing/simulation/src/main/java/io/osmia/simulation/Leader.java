@@ -19,7 +19,6 @@ import io.osmia.orchestrator.internal.service.GlobalOrchestrator;
 import io.osmia.orchestrator.internal.service.JobOrchestrator;
 import io.osmia.orchestrator.internal.service.JobTimer;
 import io.osmia.orchestrator.internal.service.ReplicatedOrchestrator;
-import io.osmia.orchestrator.internal.start.RestartSupervisor;
 import io.osmia.roles.Membership;
 import io.osmia.roles.Registration;
 import io.osmia.scheduler.internal.Scheduler;
@@ -56,9 +55,9 @@ final class Leader implements AutoCloseable {
         Placement placement = cluster.placement();
         add("allocator", store, new Allocator());
         add("replicated", store, new ReplicatedOrchestrator(
-                cluster.ids(), placement::check, RestartSupervisor.OLD_TASK_TIMEOUT));
+                cluster.ids(), placement::check));
         add("global", store, new GlobalOrchestrator(
-                cluster.ids(), placement::check, RestartSupervisor.OLD_TASK_TIMEOUT));
+                cluster.ids(), placement::check));
         add("enforcer", store, new ConstraintEnforcer(placement::check));
         add("reaper", store, new TaskReaper());
         add("scheduler", store, new Scheduler(placement::plugins, Attempts.DIRECT, cluster::now));
@@ -109,7 +108,7 @@ final class Leader implements AutoCloseable {
 
     void runJobs() {
         add("jobs", mortal, new JobOrchestrator(
-                cluster.ids(), cluster.placement()::check, RestartSupervisor.OLD_TASK_TIMEOUT));
+                cluster.ids(), cluster.placement()::check));
     }
 
     void runSchedules() {

@@ -3,7 +3,7 @@ package io.osmia.simulation;
 import io.osmia.model.ContainerTasks;
 import io.osmia.model.TaskRole;
 import io.osmia.orchestrator.JobIteration;
-import io.osmia.orchestrator.internal.start.RestartSupervisor;
+import io.osmia.orchestrator.internal.start.DelayedStarts;
 import io.osmia.scheduler.PlacementRules.Match;
 import io.osmia.store.By;
 import io.osmia.store.Change;
@@ -266,7 +266,7 @@ final class Rules {
         if (task.getDesiredState().getNumber() > TaskState.READY_VALUE
                 && successors.remove(task.getId()) instanceof Successor successor
                 && wanted(task)) {
-            boolean late = !cluster.now().isBefore(successor.since().plus(RestartSupervisor.OLD_TASK_TIMEOUT));
+            boolean late = !cluster.now().isBefore(successor.since().plus(DelayedStarts.OLD_TASK_TIMEOUT));
             for (Task former : successor.former()) {
                 boolean excused = isOnDownNode(former, view) ? !task.getNodeId().isEmpty() : late;
                 require(excused || !runs(former), "a task waits until the one before it has stopped",

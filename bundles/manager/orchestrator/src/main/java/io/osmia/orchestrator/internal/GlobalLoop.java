@@ -1,7 +1,6 @@
 package io.osmia.orchestrator.internal;
 
 import io.osmia.orchestrator.internal.service.GlobalOrchestrator;
-import io.osmia.orchestrator.internal.start.RestartSupervisor;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Ids;
 import io.osmia.roles.Leadership;
@@ -28,8 +27,7 @@ public final class GlobalLoop {
             @Reference Clock clock,
             @Reference Ids ids,
             @Reference PlacementRules rules) {
-        GlobalOrchestrator orchestrator = new GlobalOrchestrator(
-                ids, rules::check, RestartSupervisor.OLD_TASK_TIMEOUT);
+        GlobalOrchestrator orchestrator = new GlobalOrchestrator(ids, rules::check);
         loop = new StoreLoop("global-orchestrator", store, clock,
                 new Reconciliation(store, leadership.term(), orchestrator));
         listening = rules.onChange(() -> loop.post(orchestrator::placementChanged));

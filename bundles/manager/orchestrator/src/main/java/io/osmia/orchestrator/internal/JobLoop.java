@@ -2,7 +2,6 @@ package io.osmia.orchestrator.internal;
 
 import io.osmia.orchestrator.internal.service.JobOrchestrator;
 import io.osmia.orchestrator.internal.service.JobTimer;
-import io.osmia.orchestrator.internal.start.RestartSupervisor;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Ids;
 import io.osmia.roles.Leadership;
@@ -30,8 +29,7 @@ public final class JobLoop {
             @Reference Clock clock,
             @Reference Ids ids,
             @Reference PlacementRules rules) {
-        JobOrchestrator orchestrator = new JobOrchestrator(
-                ids, rules::check, RestartSupervisor.OLD_TASK_TIMEOUT);
+        JobOrchestrator orchestrator = new JobOrchestrator(ids, rules::check);
         loop = new StoreLoop("job-orchestrator", store, clock,
                 new Reconciliation(store, leadership.term(), orchestrator));
         listening = rules.onChange(() -> loop.post(orchestrator::placementChanged));

@@ -1,7 +1,6 @@
 package io.osmia.orchestrator.internal;
 
 import io.osmia.orchestrator.internal.service.ReplicatedOrchestrator;
-import io.osmia.orchestrator.internal.start.RestartSupervisor;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Ids;
 import io.osmia.roles.Leadership;
@@ -27,8 +26,7 @@ public final class ReplicatedLoop {
             @Reference Clock clock,
             @Reference Ids ids,
             @Reference PlacementRules rules) {
-        ReplicatedOrchestrator orchestrator = new ReplicatedOrchestrator(
-                ids, rules::check, RestartSupervisor.OLD_TASK_TIMEOUT);
+        ReplicatedOrchestrator orchestrator = new ReplicatedOrchestrator(ids, rules::check);
         loop = new StoreLoop("replicated-orchestrator", store, clock,
                 new Reconciliation(store, leadership.term(), orchestrator)).start();
     }

@@ -245,8 +245,7 @@ class GlobalOrchestratorTest {
         GlobalOrchestrator orchestrator = new GlobalOrchestrator(
                 scene.sim.ids(),
                 (placement, node) -> Scene.match(
-                        known[0] ? placement.toBuilder().clearConstraints().build() : placement, node),
-                Scene.OLD_TASK_TIMEOUT);
+                        known[0] ? placement.toBuilder().clearConstraints().build() : placement, node));
         scene.sim.add("global", orchestrator);
         String agent = scene.globalService("agent", constraints("unknown"));
         assertThat(scene.live(agent)).isEmpty();

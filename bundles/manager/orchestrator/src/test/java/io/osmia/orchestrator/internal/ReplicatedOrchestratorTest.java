@@ -284,7 +284,7 @@ class ReplicatedOrchestratorTest {
     private Reactor orchestrator() {
         return new Reconciliation(
                 scene.sim.store(), 1,
-                new ReplicatedOrchestrator(scene.sim.ids(), Scene::match, Scene.OLD_TASK_TIMEOUT));
+                new ReplicatedOrchestrator(scene.sim.ids(), Scene::match));
     }
 
     private void tick(Reactor orchestrator, int times) {

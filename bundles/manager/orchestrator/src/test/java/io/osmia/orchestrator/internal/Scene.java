@@ -47,19 +47,19 @@ final class Scene {
     final Simulation sim = new Simulation(START);
 
     Scene replicated() {
-        sim.add("replicated", new ReplicatedOrchestrator(sim.ids(), Scene::match, OLD_TASK_TIMEOUT));
+        sim.add("replicated", new ReplicatedOrchestrator(sim.ids(), Scene::match));
         sim.settle();
         return this;
     }
 
     Scene global() {
-        sim.add("global", new GlobalOrchestrator(sim.ids(), Scene::match, OLD_TASK_TIMEOUT));
+        sim.add("global", new GlobalOrchestrator(sim.ids(), Scene::match));
         sim.settle();
         return this;
     }
 
     Scene jobs() {
-        sim.add("jobs", new JobOrchestrator(sim.ids(), Scene::match, OLD_TASK_TIMEOUT));
+        sim.add("jobs", new JobOrchestrator(sim.ids(), Scene::match));
         sim.settle();
         return this;
     }

@@ -27,8 +27,8 @@ final class Switch implements Reactor {
 
     private List<Reactor> fresh() {
         return Stream.of(
-                new ReplicatedOrchestrator(scene.sim.ids(), Scene::match, Scene.OLD_TASK_TIMEOUT),
-                new GlobalOrchestrator(scene.sim.ids(), Scene::match, Scene.OLD_TASK_TIMEOUT),
+                new ReplicatedOrchestrator(scene.sim.ids(), Scene::match),
+                new GlobalOrchestrator(scene.sim.ids(), Scene::match),
                 new ConstraintEnforcer(Scene::match),
                 new TaskReaper())
                 .<Reactor>map(each -> new Reconciliation(scene.sim.store(), 1, each))

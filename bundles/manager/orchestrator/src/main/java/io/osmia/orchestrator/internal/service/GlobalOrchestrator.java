@@ -16,7 +16,6 @@ import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,8 +26,8 @@ import java.util.stream.Stream;
 /** Keeps one task of each global service on each eligible node (rule 3.2). */
 public final class GlobalOrchestrator extends ServiceOrchestrator {
 
-    public GlobalOrchestrator(Ids ids, PlacementCheck placement, Duration oldTaskTimeout) {
-        super(ids, placement, oldTaskTimeout);
+    public GlobalOrchestrator(Ids ids, PlacementCheck placement) {
+        super(ids, placement);
     }
 
     @Override

@@ -25,7 +25,6 @@ import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,8 +37,8 @@ public final class JobOrchestrator extends ServiceOrchestrator {
     /** Collected by {@link #diff} during one decision. */
     private final List<Edit> endedRuns = new ArrayList<>();
 
-    public JobOrchestrator(Ids ids, PlacementCheck placement, Duration oldTaskTimeout) {
-        super(ids, placement, oldTaskTimeout);
+    public JobOrchestrator(Ids ids, PlacementCheck placement) {
+        super(ids, placement);
     }
 
     @Override

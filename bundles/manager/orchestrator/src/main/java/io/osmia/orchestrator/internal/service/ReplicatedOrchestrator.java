@@ -12,7 +12,6 @@ import io.osmia.store.loop.Edit;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
@@ -21,8 +20,8 @@ public final class ReplicatedOrchestrator extends ServiceOrchestrator {
 
     private final long most = StoreLimits.ofThisProcess().tasks();
 
-    public ReplicatedOrchestrator(Ids ids, PlacementCheck placement, Duration oldTaskTimeout) {
-        super(ids, placement, oldTaskTimeout);
+    public ReplicatedOrchestrator(Ids ids, PlacementCheck placement) {
+        super(ids, placement);
     }
 
     @Override

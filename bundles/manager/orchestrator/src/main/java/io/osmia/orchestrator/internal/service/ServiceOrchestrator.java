@@ -37,7 +37,6 @@ import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,12 +87,12 @@ public abstract class ServiceOrchestrator implements Reconciler {
     private final DiffsInProgress diffs = new DiffsInProgress();
     private Part next = Part.TAKE_OVER;
 
-    ServiceOrchestrator(Ids ids, PlacementCheck placement, Duration oldTaskTimeout) {
+    ServiceOrchestrator(Ids ids, PlacementCheck placement) {
         this.placement = placement;
         this.tasks = new TaskFactory(ids);
         this.check =
                 new SlotCheck(new DirtyCheck((p, n) -> placement.check(p, n) != PlacementRules.Match.NO));
-        this.restarts = new RestartSupervisor(tasks, new NewTaskSpecs(check), oldTaskTimeout, lost);
+        this.restarts = new RestartSupervisor(tasks, new NewTaskSpecs(check), lost);
         this.starts = new TaskStarts(tasks, check, restarts.starts(), order);
         this.drains = new Drains(check, tasks, restarts.rules());
         this.updates = new Updates(check, tasks, restarts, new UpdateHolds(order, lost, drains), services::add);

@@ -48,15 +48,16 @@ public final class DelayedStarts {
         }
     }
 
-    private final Duration oldTaskTimeout;
+    /** How long a replacement waits for a task that does not stop (rule 3.4.4). */
+    public static final Duration OLD_TASK_TIMEOUT = Duration.ofSeconds(60);
+
     private final LostNodes lost;
     private final SortedMap<String, Start> waiting = new TreeMap<>();
     private final SortedMap<String, SortedSet<String>> byOld = new TreeMap<>();
     private final DeadlineQueue deadlines = new DeadlineQueue();
 
-    DelayedStarts(Duration oldTaskTimeout, LostNodes lost) {
+    DelayedStarts(LostNodes lost) {
         this.lost = lost;
-        this.oldTaskTimeout = oldTaskTimeout;
     }
 
     /**
@@ -67,7 +68,8 @@ public final class DelayedStarts {
         String id = task.getId();
         cancel(id);
         List<String> olds = before.stream().map(Task::getId).toList();
-        Duration maxWait = before.isEmpty() ? Duration.ZERO : StopGracePeriod.over(with(before, task), oldTaskTimeout);
+        Duration maxWait =
+                before.isEmpty() ? Duration.ZERO : StopGracePeriod.over(with(before, task), OLD_TASK_TIMEOUT);
         waiting.put(id, new Start(olds, now.plus(delay), maxWait, now.plus(maxWait)));
         olds.forEach(old -> byOld.computeIfAbsent(old, k -> new TreeSet<>()).add(id));
         deadlines.set(id, now);

@@ -21,19 +21,16 @@ import java.util.List;
 /** Replaces tasks that ended or lost their node, as their restart policy says (rule 3.4). */
 public final class RestartSupervisor {
 
-    /** How long a replacement waits for a task that does not stop (rule 3.4.4). */
-    public static final Duration OLD_TASK_TIMEOUT = Duration.ofSeconds(60);
-
     private final TaskFactory tasks;
     private final NewTaskSpecs versions;
     private final RestartHistory history = new RestartHistory();
     private final RestartRules rules = new RestartRules(history);
     private final DelayedStarts starts;
 
-    public RestartSupervisor(TaskFactory tasks, NewTaskSpecs versions, Duration oldTaskTimeout, LostNodes lost) {
+    public RestartSupervisor(TaskFactory tasks, NewTaskSpecs versions, LostNodes lost) {
         this.tasks = tasks;
         this.versions = versions;
-        this.starts = new DelayedStarts(oldTaskTimeout, lost);
+        this.starts = new DelayedStarts(lost);
     }
 
     public RestartRules rules() {
