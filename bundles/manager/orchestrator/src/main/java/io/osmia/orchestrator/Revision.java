@@ -4,7 +4,6 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.Autoscale;
 import io.osmia.settings.EndpointSpecs;
-import io.osmia.settings.MinRunning;
 import io.osmia.settings.PortAddresses;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.store.By;
@@ -106,10 +105,8 @@ public final class Revision {
             carried.setEndpoint(former.getEndpoint())
                     .setAnnotations(PortAddresses.copied(former.getAnnotations(), carried.getAnnotations()));
         }
-        long fewest = MinRunning.fewestReplicas(carried.build());
-        if (carried.hasReplicated() && carried.getReplicated().getReplicas() < fewest) {
-            carried.getReplicatedBuilder().setReplicas(fewest); // the kept spec may have a higher minimum than the current one
-        }
-        return Autoscale.bounded((former.hasTask() ? carried.setTask(former.getTask()) : carried).build());
+        ServiceSpec kept = Autoscale.bounded((former.hasTask() ? carried.setTask(former.getTask()) : carried).build());
+        // The change may not suit the former settings, such as fewer replicas than their minimum.
+        return ServiceSettings.TABLE.problem(kept).isEmpty() ? kept : former;
     }
 }

@@ -36,7 +36,11 @@ final class MachineRules {
                     "a slot runs once on a machine", what);
         }
         if (isWanted(cluster, task)) {
-            Rules.require(isBelowLimit(task, others.stream().filter(other -> isWanted(cluster, other)).toList()),
+            // A task of a spec without the limit may have been placed after this one.
+            List<Task> limited = others.stream()
+                    .filter(other -> isWanted(cluster, other) && other.getSpec().getPlacement().getMaxReplicas() > 0)
+                    .toList();
+            Rules.require(isBelowLimit(task, limited),
                     "a machine has no more replicas than allowed", what);
         }
         List<Task> everywhere = cluster.agents().stream().flatMap(agent -> agent.workloads().stream()).toList();

@@ -2,6 +2,7 @@ package io.osmia.simulation;
 
 import static io.osmia.simulation.Rules.require;
 import io.osmia.model.Rejections;
+import io.osmia.model.TaskRole;
 import io.osmia.orchestrator.JobIteration;
 import io.osmia.orchestrator.SpecHistory;
 import io.osmia.scheduler.PlacementRules.Match;
@@ -94,7 +95,7 @@ final class Outcome {
             if (hasConverged(cluster, service, wanted)) {
                 return;
             }
-            if (!hasReason(service, tasks, cluster.clock().now())) {
+            if (!hasReason(cluster.view(), service, tasks, cluster.clock().now())) {
                 unexplained = cluster.now();
                 require(unexplained.isBefore(end), "a service converges or says why not",
                         service.getUpdateStatus().getState() + " " + wanted.stream().map(Outcome::state).toList());
@@ -115,15 +116,19 @@ final class Outcome {
     }
 
     /** The status of the update is a reason, and so is the error of a task that waits, has just failed, or is the last of its slot. */
-    private static boolean hasReason(Service service, List<Task> tasks, Instant now) {
+    private static boolean hasReason(View view, Service service, List<Task> tasks, Instant now) {
         UpdateStatus status = service.getUpdateStatus();
         return status.getState() == UpdateState.PAUSED || status.getState() == UpdateState.ROLLBACK_PAUSED
                 || status.getMessage().startsWith("waiting")
-                || tasks.stream().filter(task -> !task.getStatus().getErr().isEmpty()).anyMatch(task -> Rules
-                        .wanted(task)
-                        || Times.of(task.getStatus().getTimestamp()).plus(RECENT).isAfter(now)
-                        || tasks.stream().noneMatch(
-                                other -> Rules.sameSlot(other, task) && other.getId().compareTo(task.getId()) > 0));
+                || tasks.stream().filter(task -> !task.getStatus().getErr().isEmpty())
+                        .filter(task -> StagingRules.role(view, task) != TaskRole.DISCARDED)
+                        .anyMatch(task -> Rules
+                                .wanted(task)
+                                || Times.of(task.getStatus().getTimestamp()).plus(RECENT).isAfter(now)
+                                || tasks.stream().noneMatch(
+                                        other -> Rules.sameSlot(other, task)
+                                                && StagingRules.role(view, other) == StagingRules.role(view, task)
+                                                && other.getId().compareTo(task.getId()) > 0));
     }
 
     /** Waits until each service has its desired tasks, no other workloads run, and no loop writes any more. */

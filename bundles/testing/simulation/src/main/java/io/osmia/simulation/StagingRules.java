@@ -46,7 +46,7 @@ final class StagingRules {
             if (change.object() instanceof Task task
                     && view.get(Table.SERVICES, task.getServiceId()) instanceof Service service) {
                 if (change.kind() == Change.Kind.CREATE) {
-                    created(view, service, task);
+                    created(commit, service, task);
                 } else if (change.former() instanceof Task former && TaskFacts.isRunning(former)
                         && !Rules.wanted(task) && !Rules.ended(task)) {
                     stopped(view, service, task);
@@ -58,7 +58,8 @@ final class StagingRules {
         before = view;
     }
 
-    private static void created(View view, Service service, Task task) {
+    private static void created(Commit commit, Service service, Task task) {
+        View view = commit.after();
         StagedUpdate update = STAGED_UPDATE.get(view, service.getId());
         if (!Staging.isUnpromoted(update)) {
             return;
@@ -66,7 +67,10 @@ final class StagingRules {
         boolean isNew = task.getSpec().equals(service.getSpec().getTask());
         require(!isNew || role(view, task) != TaskRole.LIVE, "no new spec goes live before the promotion",
                 Rules.slot(task));
-        require(role(view, task) != TaskRole.CANARY
+        // A replacement adds no canary, and may precede the removal of surplus ones.
+        boolean replaces = slots(commit.before(), service,
+                other -> role(view, other) == TaskRole.CANARY && Rules.sameSlot(other, task)) > 0;
+        require(role(view, task) != TaskRole.CANARY || replaces
                 || slots(view, service,
                         other -> role(view, other) == TaskRole.CANARY
                                 && !Rules.isOnDownNode(other, view)) <= StagingLabels.canaries(service.getSpec()),

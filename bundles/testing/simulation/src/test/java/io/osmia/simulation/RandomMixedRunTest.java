@@ -11,9 +11,12 @@ class RandomMixedRunTest {
         Seeds.check(50, RandomMixedRun::new);
     }
 
-    /** Autoscaling below the minimum (220, 324), a failure without a trace (1937), a rollback without a target (4559). */
+    /**
+     * In this order: autoscaling below the minimum (two seeds), a failure without a trace, a rollback without a target, an update
+     * that stopped both tasks of a slot (two seeds), and labels that did not suit the kept spec.
+     */
     @ParameterizedTest
-    @ValueSource(longs = {220, 324, 1_937, 4_559})
+    @ValueSource(longs = {220, 324, 1_937, 4_559, 1_001_366, 1_001_793, 1_002_719})
     void whatOnceFailedDoesNotFailAgain(long seed) {
         new RandomMixedRun(seed).check();
     }

@@ -214,12 +214,16 @@ final class RollingUpdate {
         List<Edit> edits = new ArrayList<>();
         List<SlotKey> inWork = List.copyOf(busy.keySet());
         inWork.forEach(key -> busy.computeIfPresent(key, (k, work) -> advanceSlot(view, k, work, now, edits)));
+        int before = edits.size();
         doubled.removeIf(key -> !waiting.contains(key) || isSingle(view, key, edits));
         if (failures.tooMany(rules)) {
             over = true;
             SlotTasks.of(view, service).values().forEach(tasks -> leaveToOld(view, tasks, edits));
             edits.add(UpdateReport.failed(service, rules, failures.last()));
             return edits;
+        }
+        if (edits.size() > before) {
+            return edits; // the view still has the retired tasks, so take() could keep one of them and stop the other
         }
         boolean held = belowParallelism() && !waiting.isEmpty() && holds.waits(view, service, edits);
         while (!held && belowParallelism() && !waiting.isEmpty()) {
