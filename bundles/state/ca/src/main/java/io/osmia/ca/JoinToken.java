@@ -53,11 +53,6 @@ public record JoinToken(int version, boolean fips, String rootDigest, String sec
         return of(rootPem, secret);
     }
 
-    /** The same token in the form of FIPS clusters (rule 7.4.2). */
-    public JoinToken mandatoryFips() {
-        return new JoinToken(2, true, rootDigest, secret);
-    }
-
     /**
      * Parses a token (rule 7.4.3), ignoring white space from copy and paste. Characters outside of base 36 lead to a
      * digest that matches no root.

@@ -29,7 +29,7 @@ class JoinTokenTest {
 
         assertThat(token).hasToString("SWMTKN-1-" + DIGEST + "-" + SECRET);
         assertThat(token.toString()).hasSize(85);
-        assertThat(token.mandatoryFips()).hasToString("SWMTKN-2-1-" + DIGEST + "-" + SECRET);
+        assertThat(fips(token)).hasToString("SWMTKN-2-1-" + DIGEST + "-" + SECRET);
     }
 
     @Test
@@ -48,7 +48,7 @@ class JoinTokenTest {
 
         assertThat(JoinToken.parse(token.toString())).isEqualTo(token);
         assertThat(token.rootDigest()).isEqualTo(HEX);
-        assertThat(JoinToken.parse(token.mandatoryFips().toString())).isEqualTo(token.mandatoryFips());
+        assertThat(JoinToken.parse(fips(token).toString())).isEqualTo(fips(token));
     }
 
     @ParameterizedTest
@@ -86,5 +86,9 @@ class JoinTokenTest {
     void anythingElseIsNoToken(String text) {
         assertThatThrownBy(() -> JoinToken.parse(text)).isInstanceOf(CaException.class)
                 .hasMessage("invalid join token");
+    }
+
+    private static JoinToken fips(JoinToken token) {
+        return new JoinToken(2, true, token.rootDigest(), token.secret());
     }
 }

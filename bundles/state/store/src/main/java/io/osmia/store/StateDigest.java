@@ -36,15 +36,6 @@ public record StateDigest(long high, long low) {
         return sum;
     }
 
-    /** Converts the result of {@link #bytes} back. */
-    public static StateDigest of(byte[] bytes) {
-        if (bytes.length != BYTES) {
-            throw new IllegalArgumentException("a digest of a state has " + BYTES + " bytes, not " + bytes.length);
-        }
-        ByteBuffer in = ByteBuffer.wrap(bytes);
-        return new StateDigest(in.getLong(), in.getLong());
-    }
-
     /** The digest after these changes. */
     public StateDigest after(List<Change<?>> changes) {
         MessageDigest sha = sha256();

@@ -9,6 +9,7 @@ import io.osmia.store.StoreException.Reason;
 import io.osmia.store.StoreLimits;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
+import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.Meta;
 import io.osmia.wire.swarmkit.Version;
 import java.time.Instant;
@@ -39,10 +40,7 @@ public final class Draft implements Tx, AutoCloseable {
         this.base = base.version();
         this.tables = base.tables();
         this.version = Version.newBuilder().setIndex(this.base + 1).build();
-        this.now = Timestamp.newBuilder()
-                .setSeconds(now.getEpochSecond())
-                .setNanos(now.getNano())
-                .build();
+        this.now = Times.of(now);
         this.admission = new Admission(limits);
         this.onlyRemovals = onlyRemovals;
     }

@@ -1,6 +1,5 @@
 package io.osmia.store.internal;
 
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,16 +82,8 @@ public final class Tree<K, V> {
         return new Cursor<>(root, from);
     }
 
-    public K keyAt(int index) {
-        return this.<K>at(index, leaf -> leaf.keys);
-    }
-
-    public V valueAt(int index) {
-        return this.<V>at(index, leaf -> leaf.values);
-    }
-
     @SuppressWarnings("unchecked") // only put() adds entries to leaves
-    private <T> T at(int index, Function<Leaf, Object[]> column) {
+    public K keyAt(int index) {
         int left = index;
         Node node = root;
         while (node instanceof Inner inner) {
@@ -103,7 +94,7 @@ public final class Tree<K, V> {
             }
             node = inner.children[child];
         }
-        return (T) column.apply((Leaf) node)[left];
+        return (K) ((Leaf) node).keys[left];
     }
 
     /** A node of the tree; {@link Split} is only returned by an insertion that made a node too large. */
