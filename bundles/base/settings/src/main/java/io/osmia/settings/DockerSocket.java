@@ -76,16 +76,6 @@ public enum DockerSocket {
                 .setAnnotations(spec.getAnnotations().toBuilder().putLabels(DOCKER_SOCKET_MARK.key(), "swarm")).build();
     }
 
-    /**
-     * The spec to submit for an update. A service that mounts the socket without the mark stays so: otherwise
-     * {@code docker service scale} would replace its tasks and give them the rights of a manager.
-     */
-    public static ServiceSpec mark(ServiceSpec spec, ServiceSpec stored) {
-        return isMounted(stored.getTask()) && !stored.getAnnotations().containsLabels(DOCKER_SOCKET_MARK.key())
-                ? unmark(spec)
-                : mark(spec);
-    }
-
     /** The spec as its author wrote it. */
     public static ServiceSpec unmark(ServiceSpec spec) {
         return spec.getAnnotations().containsLabels(DOCKER_SOCKET_MARK.key())

@@ -36,8 +36,8 @@ class DockerSocketTest {
     void anUpdateKeepsTheSocketOfTheStoredService() {
         ServiceSpec marked = DockerSocket.mark(PROXY);
 
-        assertThat(DockerSocket.mark(PROXY, marked)).isEqualTo(marked);
-        assertThat(DockerSocket.mark(PROXY, PROXY)).isEqualTo(PROXY);
-        assertThat(DockerSocket.mark(PROXY, mounting("/data"))).isEqualTo(marked);
+        assertThat(DockerUpdate.of(PROXY, true, marked)).isEqualTo(marked);
+        assertThat(DockerUpdate.of(PROXY, true, PROXY)).isEqualTo(PROXY);
+        assertThat(DockerUpdate.of(PROXY, true, mounting("/data"))).isEqualTo(marked);
     }
 }

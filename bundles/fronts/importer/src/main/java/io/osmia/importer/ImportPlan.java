@@ -2,9 +2,10 @@ package io.osmia.importer;
 
 import com.google.protobuf.Message;
 import io.grpc.Channel;
+import io.osmia.client.OsmiaClient;
+import io.osmia.client.trial.ControlRequests;
 import io.osmia.client.trial.Trial;
 import io.osmia.importer.internal.Coexistence;
-import io.osmia.importer.internal.Destination;
 import io.osmia.importer.internal.ImportDiff;
 import io.osmia.importer.internal.ImportStep;
 import io.osmia.importer.internal.NodeLabels;
@@ -22,13 +23,13 @@ import java.util.Set;
  */
 public final class ImportPlan {
 
-    private final Destination cluster;
+    private final OsmiaClient cluster;
     private final List<Finding> findings = new ArrayList<>();
     private final List<ImportStep> changes = new ArrayList<>();
     private final Map<String, String> ids;
     private int applied;
 
-    private ImportPlan(Destination cluster, NodeLabels nodes, ImportDiff objects, List<Finding> warnings) {
+    private ImportPlan(OsmiaClient cluster, NodeLabels nodes, ImportDiff objects, List<Finding> warnings) {
         this.cluster = cluster;
         this.ids = new HashMap<>(objects.existingIds());
         findings.addAll(nodes.findings());
@@ -47,8 +48,8 @@ public final class ImportPlan {
      * @param stopped whether services are created without tasks
      */
     public static ImportPlan of(Swarm swarm, Set<String> stacks, Channel channel, boolean stopped) {
-        Destination cluster = new Destination(channel);
-        StoreSnapshot existing = cluster.objects();
+        OsmiaClient cluster = OsmiaClient.over(channel);
+        StoreSnapshot existing = objects(cluster);
         StoreSnapshot moved = stacks.isEmpty() ? swarm.objects() : StackSelection.of(swarm.objects(), stacks);
         try (Trial trial = new Trial(channel)) {
             return new ImportPlan(cluster,
@@ -56,6 +57,19 @@ public final class ImportPlan {
                     new ImportDiff(moved, existing, trial, stopped),
                     new Coexistence(swarm.objects(), moved, existing).findings());
         }
+    }
+
+    /** The objects that an import compares with. Secrets come without their data. */
+    private static StoreSnapshot objects(OsmiaClient cluster) {
+        return StoreSnapshot.newBuilder()
+                .addAllClusters(cluster.clusters().list())
+                .addAllNodes(cluster.nodes().list())
+                .addAllNetworks(cluster.networks().list())
+                .addAllSecrets(cluster.secrets().list())
+                .addAllConfigs(cluster.configs().list())
+                .addAllVolumes(cluster.volumes().list())
+                .addAllServices(cluster.services().list())
+                .build();
     }
 
     /** One finding for each object, in the order of the changes, and then the warnings. */
@@ -78,7 +92,7 @@ public final class ImportPlan {
         while (applied < changes.size()) {
             ImportStep change = changes.get(applied);
             Message request = change.request().apply(ids);
-            ids.put(change.swarmId(), cluster.write(request));
+            ids.put(change.swarmId(), ControlRequests.write(cluster, request));
             applied++;
         }
     }

@@ -140,7 +140,7 @@ final class ServiceRoutes {
                 .collect(Collectors.toSet());
         ServiceSpec given = withNetworkIds(request, ServiceSpecs.read(body), attached);
         ServiceSpec merged = ServiceSpecs.merge(service.getSpec(), given, request.version());
-        ServiceSpec.Builder spec = ServiceSpecs.withScaledReplicas(merged, body, service.getSpec()).toBuilder();
+        ServiceSpec.Builder spec = ServiceSpecs.forUpdate(merged, body, service.getSpec()).toBuilder();
         if (!spec.getTask().equals(service.getSpec().getTask())) {
             // Python's client sends back the inserted defaults when it scales. They are no reason to replace tasks.
             ServiceSpec filled = withDefaults(request, service).getSpec();

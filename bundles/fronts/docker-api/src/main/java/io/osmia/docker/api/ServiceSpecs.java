@@ -6,8 +6,7 @@ import io.osmia.docker.api.json.DockerJson;
 import io.osmia.docker.api.json.Json;
 import io.osmia.docker.api.json.SpecMerge;
 import io.osmia.listener.http.HttpException;
-import io.osmia.settings.Autoscale;
-import io.osmia.settings.DockerSocket;
+import io.osmia.settings.DockerUpdate;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.wire.swarmkit.ReplicatedJob;
 import io.osmia.wire.swarmkit.RestartPolicy;
@@ -65,14 +64,12 @@ final class ServiceSpecs {
             throw new HttpException(400, "service " + stored.getAnnotations().getName() + " runs on the executor "
                     + stored.getTask().getGeneric().getKind() + "; change its program with 'osmia service update'");
         }
-        return DockerSocket.mark(SpecMerge.of(stored, seen, given), stored);
+        return SpecMerge.of(stored, seen, given);
     }
 
-    /** Rule 3.11.2: a service with autoscaling keeps its replicas if the request names none. */
-    static ServiceSpec withScaledReplicas(ServiceSpec spec, JsonObject json, ServiceSpec stored) {
-        return Json.at(json, "Mode", "Replicated", "Replicas").isJsonNull()
-                ? Autoscale.withReplicas(spec, stored.getReplicated().getReplicas())
-                : spec;
+    /** The merged spec as it is submitted for this request. */
+    static ServiceSpec forUpdate(ServiceSpec merged, JsonObject json, ServiceSpec stored) {
+        return DockerUpdate.of(merged, !Json.at(json, "Mode", "Replicated", "Replicas").isJsonNull(), stored);
     }
 
     /** The last part of the image's name and a random suffix, such as {@code redis_k3x9q}. */

@@ -7,6 +7,7 @@ import io.osmia.docker.api.json.InvalidJsonException;
 import io.osmia.docker.api.json.Json;
 import io.osmia.listener.http.HttpException;
 import io.osmia.settings.DockerSocket;
+import io.osmia.settings.DockerUpdate;
 import io.osmia.wire.swarmkit.RestartPolicy;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.TaskSpec;
@@ -41,10 +42,10 @@ class ServiceSpecsTest {
         JsonObject unnamed = Json.parse("{\"Mode\":{\"Replicated\":{}}}");
         JsonObject named = Json.parse("{\"Mode\":{\"Replicated\":{\"Replicas\":1}}}");
 
-        assertThat(ServiceSpecs.withScaledReplicas(scaling, unnamed, stored).getReplicated().getReplicas())
+        assertThat(ServiceSpecs.forUpdate(scaling, unnamed, stored).getReplicated().getReplicas())
                 .isEqualTo(7);
-        assertThat(ServiceSpecs.withScaledReplicas(scaling, named, stored).getReplicated().getReplicas()).isEqualTo(1);
-        assertThat(ServiceSpecs.withScaledReplicas(read("", ""), unnamed, stored).getReplicated().getReplicas())
+        assertThat(ServiceSpecs.forUpdate(scaling, named, stored).getReplicated().getReplicas()).isEqualTo(1);
+        assertThat(ServiceSpecs.forUpdate(read("", ""), unnamed, stored).getReplicated().getReplicas())
                 .isEqualTo(1);
     }
 
@@ -86,7 +87,8 @@ class ServiceSpecsTest {
         assertThat(DockerView.of(stored)).isEqualTo(mounting.build());
 
         mounting.getAnnotationsBuilder().clearLabels();
-        assertThat(DockerSocket.of(ServiceSpecs.merge(stored, mounting.build(), 44))).isEqualTo(DockerSocket.SWARM);
+        assertThat(DockerSocket.of(DockerUpdate.of(ServiceSpecs.merge(stored, mounting.build(), 44), true, stored)))
+                .isEqualTo(DockerSocket.SWARM);
     }
 
     @Test

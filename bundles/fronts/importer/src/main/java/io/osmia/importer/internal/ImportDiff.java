@@ -1,13 +1,13 @@
 package io.osmia.importer.internal;
 
-import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.grpc.Status;
+import io.osmia.client.trial.ControlRequests;
 import io.osmia.client.trial.Trial;
 import io.osmia.importer.Finding;
 import io.osmia.importer.Finding.Outcome;
 import io.osmia.model.PredefinedNetworks;
-import io.osmia.wire.osmia.TrialRequest;
+import io.osmia.model.SpecReferences;
 import io.osmia.wire.osmia.TrialResponse;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.Config;
@@ -190,7 +190,7 @@ public final class ImportDiff {
         if (spec.getTask().getGeneric().getKind().equals("plugin")) {
             return "it installs an engine plugin; run 'docker plugin install' on the nodes";
         }
-        List<String> missing = ImportedSpecs.references(spec).stream()
+        List<String> missing = SpecReferences.ids(spec).stream()
                 .filter(id -> !trialIds.containsKey(id))
                 .distinct()
                 .map(id -> Stream.ofNullable(sources.get(id)).map(used -> used.kind() + " " + used.name())
@@ -200,7 +200,7 @@ public final class ImportDiff {
     }
 
     private static ServiceSpec resolved(ServiceSpec spec, Map<String, String> ids) {
-        return ImportedSpecs.withIds(spec, id -> ids.getOrDefault(id, id));
+        return SpecReferences.withIds(spec, id -> ids.getOrDefault(id, id));
     }
 
     private Source source(String kind, Annotations annotations, String id) {
@@ -260,13 +260,8 @@ public final class ImportDiff {
         return existingIds;
     }
 
-    /** @param request one of the requests in {@link TrialRequest} */
     private TrialResponse tried(Message request) {
-        FieldDescriptor field = TrialRequest.getDescriptor().getFields().stream()
-                .filter(change -> change.getMessageType().equals(request.getDescriptorForType()))
-                .findFirst()
-                .orElseThrow();
-        return trial.run(TrialRequest.newBuilder().setField(field, request).build()).orElseThrow(
+        return trial.run(ControlRequests.wrap(request)).orElseThrow(
                 () -> Status.FAILED_PRECONDITION.withDescription(
                         "the manager or its leader is too old to check an import; upgrade the managers first")
                         .asRuntimeException());

@@ -1,7 +1,7 @@
 package io.osmia.importer.internal;
 
+import io.osmia.model.SpecReferences;
 import io.osmia.settings.DockerSocket;
-import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.Service;
@@ -9,7 +9,6 @@ import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.TaskSpec;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -57,37 +56,9 @@ final class ImportedSpecs {
                 .orElse(constraint);
     }
 
-    /** Replaces the id of each network, secret and config that the spec refers to. */
-    static ServiceSpec withIds(ServiceSpec original, UnaryOperator<String> id) {
-        ServiceSpec.Builder spec = original.toBuilder();
-        TaskSpec.Builder task = spec.getTaskBuilder();
-        task.getNetworksBuilderList().forEach(network -> network.setTarget(id.apply(network.getTarget())));
-        task.getResourceReferencesBuilderList().forEach(used -> used.setResourceId(id.apply(used.getResourceId())));
-        if (task.hasContainer()) {
-            ContainerSpec.Builder container = task.getContainerBuilder();
-            container.getSecretsBuilderList().forEach(secret -> secret.setSecretId(id.apply(secret.getSecretId())));
-            container.getConfigsBuilderList().forEach(config -> config.setConfigId(id.apply(config.getConfigId())));
-            String credentials = container.getPrivileges().getCredentialSpec().getConfig();
-            if (!credentials.isEmpty()) {
-                container.getPrivilegesBuilder().getCredentialSpecBuilder().setConfig(id.apply(credentials));
-            }
-        }
-        return spec.build();
-    }
-
-    /** The ids of the networks, secrets and configs that the spec refers to. */
-    static List<String> references(ServiceSpec spec) {
-        List<String> ids = new ArrayList<>();
-        ServiceSpec unused = withIds(spec, id -> {
-            ids.add(id);
-            return id;
-        });
-        return ids;
-    }
-
-    /** The same for a service of the swarm, which may have its networks in their old place. */
+    /** The ids that a service of the swarm refers to. It may have its networks in their old place. */
     static List<String> references(Service service) {
-        return references(portable(service.getSpec(), List.of()));
+        return SpecReferences.ids(portable(service.getSpec(), List.of()));
     }
 
     /** Whether nodes forward the port although a program listens there: they see no SCTP, and take high UDP ports for clients. */

@@ -3,6 +3,7 @@ package io.osmia.control.calls;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.osmia.control.Refusal;
+import io.osmia.model.SpecReferences;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
@@ -85,7 +86,7 @@ final class Payloads<T extends Message> {
             T stored = StoreAccess.toRemove(tx, table, id, noId);
             List<Service> users = Stream.concat(
                     tx.find(Table.SERVICES, kind.users().apply(id)).stream(),
-                    PromotionCalls.withOldSet(tx, spec -> ServicePayloads.uses(spec, id))).distinct().toList();
+                    PromotionCalls.withOldSet(tx, spec -> SpecReferences.ids(spec).contains(id))).distinct().toList();
             Refusal.raise(Usage.objection(table.kind(), annotations(stored), users));
             tx.delete(table, id);
             return stored;

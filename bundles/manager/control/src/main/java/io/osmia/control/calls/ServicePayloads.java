@@ -20,14 +20,6 @@ final class ServicePayloads {
 
     private ServicePayloads() {}
 
-    /** Whether the spec refers to the secret or config with this id. */
-    static boolean uses(ServiceSpec spec, String id) {
-        ContainerSpec container = spec.getTask().getContainer();
-        return container.getSecretsList().stream().anyMatch(secret -> secret.getSecretId().equals(id))
-                || container.getConfigsList().stream().anyMatch(config -> config.getConfigId().equals(id))
-                || spec.getTask().getResourceReferencesList().stream().anyMatch(any -> any.getResourceId().equals(id));
-    }
-
     static Optional<Refusal> missing(View view, ServiceSpec spec) {
         ContainerSpec container = spec.getTask().getContainer();
         return missing(

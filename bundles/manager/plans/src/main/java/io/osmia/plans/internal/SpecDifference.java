@@ -2,7 +2,9 @@ package io.osmia.plans.internal;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Duration;
 import com.google.protobuf.Message;
+import io.osmia.model.FieldDifference;
 import io.osmia.model.GoDuration;
 import io.osmia.wire.osmia.FieldChange;
 import io.osmia.wire.swarmkit.Annotations;
@@ -16,7 +18,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Compares two specs field by field. */
+/** Describes the differences between two specs for a user. */
 final class SpecDifference {
 
     /** Lists of words that only have a meaning as a whole. */
@@ -29,29 +31,22 @@ final class SpecDifference {
 
     static List<FieldChange> between(Message before, Message after) {
         SpecDifference difference = new SpecDifference();
-        difference.compare("", before, after);
+        FieldDifference.between(before, after, each -> each.before().getField(each.field()) instanceof Duration)
+                .forEach(difference::describe);
         return difference.changes;
     }
 
-    private void compare(String prefix, Message before, Message after) {
-        for (FieldDescriptor field : before.getDescriptorForType().getFields()) {
-            String path = prefix + field.getName();
-            Object old = before.getField(field);
-            Object next = after.getField(field);
-            if (field.isMapField()) {
-                compareMaps(path, entries(old), entries(next));
-            } else if (field.isRepeated()) {
-                compareLists(path, field, (List<?>) old, (List<?>) next);
-            } else if (old.equals(next)) {
-                // An empty message may have a meaning, such as the mode "global". Empty annotations have none.
-                if (before.hasField(field) != after.hasField(field) && !(old instanceof Annotations)) {
-                    add(path, value(before, field), value(after, field));
-                }
-            } else if (old instanceof Message message && !(old instanceof com.google.protobuf.Duration)) {
-                compare(path + ".", message, (Message) next);
-            } else {
-                add(path, value(before, field), value(after, field));
-            }
+    private void describe(FieldDifference difference) {
+        FieldDescriptor field = difference.field();
+        Object old = difference.before().getField(field);
+        Object next = difference.after().getField(field);
+        if (field.isMapField()) {
+            compareMaps(difference.path(), entries(old), entries(next));
+        } else if (field.isRepeated()) {
+            compareLists(difference.path(), field, (List<?>) old, (List<?>) next);
+        } else if (!(old instanceof Annotations)) {
+            // An empty message may have a meaning, such as the mode "global". Empty annotations have none.
+            add(difference.path(), value(difference.before(), field), value(difference.after(), field));
         }
     }
 
@@ -63,9 +58,6 @@ final class SpecDifference {
 
     /** Shows the removed and the added elements, or both lists if only the order or the repetitions differ. */
     private void compareLists(String path, FieldDescriptor field, List<?> before, List<?> after) {
-        if (before.equals(after)) {
-            return;
-        }
         Set<Object> old = new HashSet<>(before);
         Set<Object> next = new HashSet<>(after);
         if (COMMAND_LINES.contains(field.getName()) || old.equals(next)) {
@@ -98,7 +90,7 @@ final class SpecDifference {
             case String _ when field.getName().equals(CREDENTIALS) -> "(hidden)";
             case String text -> text.isEmpty() ? "\"\"" : text;
             case ByteString _ -> "(data)";
-            case com.google.protobuf.Duration time -> GoDuration.format(time);
+            case Duration time -> GoDuration.format(time);
             case List<?> list ->
                 list.stream().map(each -> text(field, each)).collect(Collectors.joining(", ", "[", "]"));
             case Message message -> message.getAllFields().entrySet().stream()

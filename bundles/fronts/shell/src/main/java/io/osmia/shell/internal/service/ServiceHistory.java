@@ -1,7 +1,7 @@
 package io.osmia.shell.internal.service;
 
-import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import io.osmia.model.FieldDifference;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.OutputOptions;
 import io.osmia.shell.internal.command.SessionCommand;
@@ -10,7 +10,6 @@ import io.osmia.shell.internal.text.TextTable;
 import io.osmia.wire.osmia.ListRevisionsRequest;
 import io.osmia.wire.osmia.ServiceRevision;
 import io.osmia.wire.swarmkit.Service;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import picocli.CommandLine.Command;
@@ -60,17 +59,10 @@ final class ServiceHistory extends SessionCommand {
 
     /** The names of the fields that differ. The number of replicas is not part of a revision. */
     private static List<String> changed(Message before, Message after) {
-        List<String> names = new ArrayList<>();
-        for (FieldDescriptor field : after.getDescriptorForType().getFields()) {
-            if (before.getField(field).equals(after.getField(field)) || field.getName().equals("replicated")) {
-                continue;
-            }
-            if (Set.of("annotations", "task", "container").contains(field.getName())) {
-                names.addAll(changed((Message) before.getField(field), (Message) after.getField(field)));
-            } else {
-                names.add(field.getName().replace('_', ' '));
-            }
-        }
-        return names;
+        Set<String> opened = Set.of("annotations", "task", "task.container");
+        return FieldDifference.between(before, after, each -> !opened.contains(each.path()))
+                .filter(each -> each.inValue() && !each.path().equals("replicated"))
+                .map(each -> each.field().getName().replace('_', ' '))
+                .toList();
     }
 }

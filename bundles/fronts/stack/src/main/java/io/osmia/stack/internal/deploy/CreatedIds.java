@@ -1,8 +1,8 @@
 package io.osmia.stack.internal.deploy;
 
+import io.osmia.model.SpecReferences;
 import io.osmia.stack.StackChange;
 import io.osmia.wire.osmia.TrialRequest;
-import io.osmia.wire.swarmkit.TaskSpec;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -27,15 +27,12 @@ final class CreatedIds {
 
     private static TrialRequest withIds(StackChange change, UnaryOperator<String> real) {
         TrialRequest.Builder request = change.request().toBuilder();
-        if (request.hasCreateService() || request.hasUpdateService()) {
-            TaskSpec.Builder task = (request.hasCreateService()
-                    ? request.getCreateServiceBuilder().getSpecBuilder()
-                    : request.getUpdateServiceBuilder().getSpecBuilder()).getTaskBuilder();
-            task.getNetworksBuilderList().forEach(network -> network.setTarget(real.apply(network.getTarget())));
-            task.getContainerBuilder().getSecretsBuilderList()
-                    .forEach(secret -> secret.setSecretId(real.apply(secret.getSecretId())));
-            task.getContainerBuilder().getConfigsBuilderList()
-                    .forEach(config -> config.setConfigId(real.apply(config.getConfigId())));
+        if (request.hasCreateService()) {
+            request.getCreateServiceBuilder()
+                    .setSpec(SpecReferences.withIds(request.getCreateService().getSpec(), real));
+        } else if (request.hasUpdateService()) {
+            request.getUpdateServiceBuilder()
+                    .setSpec(SpecReferences.withIds(request.getUpdateService().getSpec(), real));
         }
         return request.build();
     }

@@ -3,8 +3,9 @@ package io.osmia.stack.internal.deploy;
 import io.osmia.client.OsmiaClient;
 import io.osmia.client.trial.Trial;
 import io.osmia.model.PredefinedNetworks;
-import io.osmia.settings.Autoscale;
+import io.osmia.model.SpecReferences;
 import io.osmia.settings.DockerSocket;
+import io.osmia.settings.DockerUpdate;
 import io.osmia.settings.Schedule;
 import io.osmia.stack.DeployOptions;
 import io.osmia.stack.StackChange;
@@ -33,7 +34,6 @@ import io.osmia.wire.swarmkit.UpdateServiceRequest;
 import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -146,14 +146,11 @@ public final class StackDiff {
             Declared<ServiceSpec> declared = specs.services().get(i);
             ServiceSpec.Builder spec = wanted.get(i);
             Service present = stored.remove(declared.name());
-            if (present != null && !declared.source().get("deploy").has("replicas")) {
-                // Rule 3.11.2: a service with autoscaling keeps its replicas.
-                spec = Autoscale.withReplicas(spec.build(), present.getSpec().getReplicated().getReplicas())
-                        .toBuilder();
-            }
+            boolean namesReplicas = declared.source().get("deploy").has("replicas");
             boolean releases = present != null
                     && !spec.getEndpoint().getPortsList().containsAll(present.getSpec().getEndpoint().getPortsList());
-            Optional<TrialRequest> request = present == null ? Optional.of(create(spec)) : update(spec, present);
+            Optional<TrialRequest> request =
+                    present == null ? Optional.of(create(spec)) : update(spec, namesReplicas, present);
             ServiceSpec former = present == null ? ServiceSpec.getDefaultInstance() : present.getSpec();
             request.map(write -> new StackChange(declared.name(), declared.source().position(), write, former))
                     .ifPresent((releases ? releasing : others)::add);
@@ -212,7 +209,7 @@ public final class StackDiff {
     }
 
     /** Empty if the service stays as it is, and so keeps its previous spec for a rollback. A job without a schedule runs again at each deployment. */
-    private static Optional<TrialRequest> update(ServiceSpec.Builder wanted, Service stored) {
+    private static Optional<TrialRequest> update(ServiceSpec.Builder wanted, boolean namesReplicas, Service stored) {
         ServiceSpec present = stored.getSpec();
         wanted.getTaskBuilder().setForceUpdate(present.getTask().getForceUpdate());
         if (NormalForm.differences(wanted.getTask(), present.getTask()).stream()
@@ -222,7 +219,7 @@ public final class StackDiff {
         if (NormalForm.differences(wanted.getEndpoint(), present.getEndpoint()).isEmpty()) {
             wanted.setEndpoint(present.getEndpoint());
         }
-        ServiceSpec spec = DockerSocket.mark(wanted.build(), present);
+        ServiceSpec spec = DockerUpdate.of(wanted.build(), namesReplicas, present);
         boolean stays =
                 NormalForm.differences(spec, present).isEmpty() && !PAUSED.contains(stored.getUpdateStatus().getState())
                         && (Schedule.isPeriodic(spec) || !(spec.hasReplicatedJob() || spec.hasGlobalJob()));
@@ -249,14 +246,10 @@ public final class StackDiff {
         if (secrets.otherVersions().isEmpty() && configs.otherVersions().isEmpty()) {
             return;
         }
-        Set<String> used = new HashSet<>();
-        client.services().list().stream().flatMap(service -> Stream.of(service.getSpec(), service.getPreviousSpec()))
-                .forEach(spec -> {
-                    spec.getTask().getContainer().getSecretsList().forEach(secret -> used.add(secret.getSecretId()));
-                    spec.getTask().getContainer().getConfigsList().forEach(config -> used.add(config.getConfigId()));
-                    spec.getTask().getResourceReferencesList()
-                            .forEach(reference -> used.add(reference.getResourceId()));
-                });
+        Set<String> used = client.services().list().stream()
+                .flatMap(service -> Stream.of(service.getSpec(), service.getPreviousSpec()))
+                .flatMap(spec -> SpecReferences.ids(spec).stream())
+                .collect(Collectors.toSet());
         secrets.otherVersions().stream().filter(old -> !used.contains(old.getId())).map(PayloadKind.SECRET::removal)
                 .forEach(changes::add);
         configs.otherVersions().stream().filter(old -> !used.contains(old.getId())).map(PayloadKind.CONFIG::removal)

@@ -1,17 +1,13 @@
 package io.osmia.stack.internal.deploy;
 
-import com.google.protobuf.Message;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.osmia.client.OsmiaClient;
+import io.osmia.client.trial.ControlRequests;
 import io.osmia.stack.StackChange;
 import io.osmia.wire.RefusalCode;
 import io.osmia.wire.RefusalReason;
 import io.osmia.wire.osmia.TrialRequest;
-import io.osmia.wire.swarmkit.ControlGrpc;
-import io.osmia.wire.swarmkit.CreateConfigResponse;
-import io.osmia.wire.swarmkit.CreateNetworkResponse;
-import io.osmia.wire.swarmkit.CreateSecretResponse;
 import io.osmia.wire.swarmkit.GetServiceRequest;
 import io.osmia.wire.swarmkit.Service;
 import java.time.Duration;
@@ -36,7 +32,7 @@ public final class Writer {
         TrialRequest request = ids.request(change);
         for (int tries = 1;; tries++) {
             try {
-                ids.put(change, call(request));
+                ids.put(change, ControlRequests.write(client, ControlRequests.unwrap(request)));
                 changed.add(change.name());
                 return;
             } catch (StatusRuntimeException e) {
@@ -71,31 +67,5 @@ public final class Writer {
         TrialRequest.Builder again = request.toBuilder();
         again.getUpdateServiceBuilder().setServiceVersion(present.getMeta().getVersion());
         return again.build();
-    }
-
-    /** Returns the id of a created object that services can refer to. */
-    private String call(TrialRequest request) {
-        ControlGrpc.ControlBlockingStub control = client.control();
-        Message response = switch (request.getChangeCase()) {
-            case CREATE_NETWORK -> control.createNetwork(request.getCreateNetwork());
-            case CREATE_SECRET -> control.createSecret(request.getCreateSecret());
-            case CREATE_CONFIG -> control.createConfig(request.getCreateConfig());
-            case CREATE_SERVICE -> control.createService(request.getCreateService());
-            case UPDATE_SECRET -> control.updateSecret(request.getUpdateSecret());
-            case UPDATE_CONFIG -> control.updateConfig(request.getUpdateConfig());
-            case UPDATE_SERVICE -> control.updateService(request.getUpdateService());
-            case REMOVE_NETWORK -> control.removeNetwork(request.getRemoveNetwork());
-            case REMOVE_SECRET -> control.removeSecret(request.getRemoveSecret());
-            case REMOVE_CONFIG -> control.removeConfig(request.getRemoveConfig());
-            case REMOVE_SERVICE -> control.removeService(request.getRemoveService());
-            default ->
-                throw new IllegalArgumentException("a deployment cannot have the change " + request.getChangeCase());
-        };
-        return switch (response) {
-            case CreateNetworkResponse created -> created.getNetwork().getId();
-            case CreateSecretResponse created -> created.getSecret().getId();
-            case CreateConfigResponse created -> created.getConfig().getId();
-            default -> "";
-        };
     }
 }

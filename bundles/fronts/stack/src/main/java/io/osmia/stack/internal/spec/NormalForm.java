@@ -1,9 +1,8 @@
 package io.osmia.stack.internal.spec;
 
-import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import io.osmia.model.FieldDifference;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -30,21 +29,8 @@ public final class NormalForm {
 
     /** The paths of the fields in which the normal forms differ. */
     public static List<String> differences(Message one, Message other) {
-        List<String> paths = new ArrayList<>();
-        compare(of(one), of(other), "", paths);
-        return paths;
-    }
-
-    private static void compare(Message one, Message other, String path, List<String> paths) {
-        for (FieldDescriptor field : one.getDescriptorForType().getFields()) {
-            Object value = one.getField(field);
-            if (value instanceof Message nested && one.hasField(field) && other.hasField(field)) {
-                compare(nested, (Message) other.getField(field), path + field.getName() + ".", paths);
-            } else if (!value.equals(other.getField(field))
-                    || (field.hasPresence() && one.hasField(field) != other.hasField(field))) {
-                paths.add(path + field.getName());
-            }
-        }
+        return FieldDifference.between(of(one), of(other), FieldDifference::inPresence).map(FieldDifference::path)
+                .toList();
     }
 
     private static Message of(Message message) {
