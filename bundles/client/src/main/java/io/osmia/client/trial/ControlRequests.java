@@ -40,4 +40,8 @@ public final class ControlRequests {
                 .map(object -> (String) object.getField(object.getDescriptorForType().findFieldByName("id")))
                 .orElse("");
     }
+
+    public static String write(OsmiaClient client, TrialRequest.Builder change) {
+        return write(client, unwrap(change.build()));
+    }
 }

@@ -1,4 +1,4 @@
-/** Trials of changes on the leader, for Osmia's own fronts. Not part of the public API. */
+/** Changes as values, and their trials on the leader, for Osmia's own fronts. Not part of the public API. */
 @Export
 @NullMarked
 @Version("0.1.0")

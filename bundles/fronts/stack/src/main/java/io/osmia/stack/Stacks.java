@@ -1,7 +1,8 @@
 package io.osmia.stack;
 
 import io.osmia.client.OsmiaClient;
-import io.osmia.stack.internal.deploy.PayloadKind;
+import io.osmia.client.trial.PayloadKind;
+import io.osmia.stack.internal.deploy.Payloads;
 import io.osmia.stack.internal.deploy.StackDiff;
 import io.osmia.stack.internal.spec.Exporter;
 import io.osmia.stack.internal.spec.Namespace;
@@ -10,6 +11,7 @@ import io.osmia.wire.osmia.TrialRequest;
 import io.osmia.wire.swarmkit.Config;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.ListConfigsRequest;
+import io.osmia.wire.swarmkit.ListSecretsRequest;
 import io.osmia.wire.swarmkit.ListServicesRequest;
 import io.osmia.wire.swarmkit.ListTasksRequest;
 import io.osmia.wire.swarmkit.Network;
@@ -68,7 +70,8 @@ public final class Stacks {
         Namespace namespace = new Namespace(stack);
         List<StackChange> changes = new ArrayList<>(services(stack).stream().map(StackDiff::removal).toList());
         for (PayloadKind kind : PayloadKind.values()) {
-            kind.list(client, "", namespace.filter()).stream().map(kind::removal)
+            kind.list(client, ListSecretsRequest.Filters.newBuilder().putAllLabels(namespace.filter())).stream()
+                    .map(stored -> Payloads.removal(kind, PayloadKind.asSecret(stored)))
                     .sorted(Comparator.comparing(StackChange::name)).forEach(changes::add);
         }
         client.networks().list().stream()

@@ -1,6 +1,7 @@
 package io.osmia.docker.api;
 
 import io.grpc.StatusRuntimeException;
+import io.osmia.client.trial.PayloadKind;
 import io.osmia.docker.api.containers.HostRoutes;
 import io.osmia.docker.api.json.InvalidJsonException;
 import io.osmia.listener.http.HttpException;
@@ -55,8 +56,8 @@ public final class DockerApi implements HttpFront {
         NetworkRoutes.addTo(routes);
         new MemberRoutes(() -> Optional.ofNullable(attachments),
                 () -> Optional.ofNullable(credentials).map(Credentials::nodeId)).addTo(routes);
-        SecretRoutes.addTo(routes);
-        ConfigRoutes.addTo(routes);
+        new PayloadRoutes(PayloadKind.SECRET, "secret").addTo(routes);
+        new PayloadRoutes(PayloadKind.CONFIG, "config").addTo(routes);
         VolumeRoutes.addTo(routes);
         EventRoutes.addTo(routes);
         EngineRoutes.addTo(routes);

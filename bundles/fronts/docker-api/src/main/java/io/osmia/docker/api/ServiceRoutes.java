@@ -94,9 +94,9 @@ final class ServiceRoutes {
     }
 
     private static void create(Request request) throws IOException {
-        ServiceSpec.Builder spec = withNetworkIds(request, ServiceSpecs.read(request.body()), Set.of()).toBuilder();
+        ServiceSpec.Builder spec = withNetworkIds(request, ServiceJson.read(request.body()), Set.of()).toBuilder();
         if (spec.getAnnotations().getName().isEmpty()) {
-            spec.getAnnotationsBuilder().setName(ServiceSpecs.inventName(spec.getTask().getContainer().getImage()));
+            spec.getAnnotationsBuilder().setName(ServiceJson.inventName(spec.getTask().getContainer().getImage()));
         }
         setRegistryAuth(spec, request.registryAuth());
         String id = request.control()
@@ -138,13 +138,13 @@ final class ServiceRoutes {
         Set<String> attached = service.getSpec().getTask().getNetworksList().stream()
                 .map(NetworkAttachmentConfig::getTarget)
                 .collect(Collectors.toSet());
-        ServiceSpec given = withNetworkIds(request, ServiceSpecs.read(body), attached);
-        ServiceSpec merged = ServiceSpecs.merge(service.getSpec(), given, request.version());
-        ServiceSpec.Builder spec = ServiceSpecs.forUpdate(merged, body, service.getSpec()).toBuilder();
+        ServiceSpec given = withNetworkIds(request, ServiceJson.read(body), attached);
+        ServiceSpec merged = ServiceJson.merge(service.getSpec(), given, request.version());
+        ServiceSpec.Builder spec = ServiceJson.forUpdate(merged, body, service.getSpec()).toBuilder();
         if (!spec.getTask().equals(service.getSpec().getTask())) {
             // Python's client sends back the inserted defaults when it scales. They are no reason to replace tasks.
             ServiceSpec filled = withDefaults(request, service).getSpec();
-            if (ServiceSpecs.merge(filled, given, request.version()).getTask().equals(filled.getTask())) {
+            if (ServiceJson.merge(filled, given, request.version()).getTask().equals(filled.getTask())) {
                 spec.setTask(service.getSpec().getTask());
             }
         }

@@ -86,7 +86,7 @@ class RoundTripPropertyTest {
             expected.getTaskBuilder().getContainerBuilder().setImage("next");
         }
 
-        assertThat(ServiceSpecs.merge(stored.build(), ServiceSpecs.read(json), version)).isEqualTo(expected.build());
+        assertThat(ServiceJson.merge(stored.build(), ServiceJson.read(json), version)).isEqualTo(expected.build());
     }
 
     /** Also finds a mistake in a line of the table that only responses use. */

@@ -21,11 +21,6 @@ final class ClusterLs extends ListCommand<Cluster> {
     }
 
     @Override
-    protected String id(Cluster cluster) {
-        return cluster.getId();
-    }
-
-    @Override
     protected void print(List<Cluster> clusters) {
         TextTable table = new TextTable("ID", "Name");
         clusters.forEach(cluster -> table.row(

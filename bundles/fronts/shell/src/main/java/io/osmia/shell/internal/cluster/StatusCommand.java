@@ -5,7 +5,7 @@ import io.osmia.model.TaskFacts;
 import io.osmia.shell.internal.command.Entry;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
-import io.osmia.shell.internal.service.ServiceTroubles;
+import io.osmia.shell.internal.service.progress.ServiceTroubles;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.shell.internal.text.Words;
 import io.osmia.text.VisibleText;

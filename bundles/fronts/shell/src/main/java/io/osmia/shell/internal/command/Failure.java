@@ -7,6 +7,7 @@ import io.osmia.shell.ExitCode;
 import io.osmia.text.Nearest;
 import io.osmia.wire.RefusalCode;
 import io.osmia.wire.RefusalReason;
+import java.util.function.Supplier;
 
 /** Ends a command with an exit code. The message is one line: the problem, the object, and what to do. */
 public final class Failure extends RuntimeException {
@@ -26,6 +27,15 @@ public final class Failure extends RuntimeException {
 
     public static Failure usage(String message) {
         return new Failure(ExitCode.USAGE, message);
+    }
+
+    /** Runs a parser of the user's words, whose {@link IllegalArgumentException} is wrong usage. */
+    public static <T> T parsing(Supplier<T> parser) {
+        try {
+            return parser.get();
+        } catch (IllegalArgumentException e) {
+            throw usage(String.valueOf(e.getMessage()));
+        }
     }
 
     public static Failure unreachable(String message) {

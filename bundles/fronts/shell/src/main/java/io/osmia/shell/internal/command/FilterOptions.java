@@ -38,14 +38,10 @@ public final class FilterOptions {
 
     private Map<String, List<Pattern>> wanted() {
         Map<String, List<Pattern>> wanted = new TreeMap<>();
-        try {
-            for (String word : given) {
-                Pair pair = Pairs.parse(word, "filter", "name=web");
-                wanted.computeIfAbsent(pair.key().toLowerCase(Locale.ROOT), key -> new ArrayList<>())
-                        .add(Wildcards.pattern(pair.value()));
-            }
-        } catch (IllegalArgumentException e) {
-            throw Failure.usage(String.valueOf(e.getMessage()));
+        for (String word : given) {
+            Pair pair = Failure.parsing(() -> Pairs.parse(word, "filter", "name=web"));
+            wanted.computeIfAbsent(pair.key().toLowerCase(Locale.ROOT), key -> new ArrayList<>())
+                    .add(Wildcards.pattern(pair.value()));
         }
         return wanted;
     }

@@ -3,6 +3,7 @@ package io.osmia.shell.internal.command;
 import io.osmia.client.text.Pairs;
 import io.osmia.wire.swarmkit.Annotations;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -19,19 +20,19 @@ public final class LabelFlags {
     private @Nullable List<String> removed;
 
     public void mergeInto(Annotations.Builder annotations) {
-        try {
-            if (all != null) {
-                annotations.clearLabels().putAllLabels(Pairs.parse(all, "label"));
-            }
-            if (added != null) {
-                annotations.putAllLabels(Pairs.parse(added, "label"));
-            }
-        } catch (IllegalArgumentException e) {
-            throw Failure.usage(String.valueOf(e.getMessage()));
+        if (all != null) {
+            annotations.clearLabels().putAllLabels(parse(all));
+        }
+        if (added != null) {
+            annotations.putAllLabels(parse(added));
         }
         if (removed != null) {
             removed.forEach(key -> removeFrom(annotations, key));
         }
+    }
+
+    public static Map<String, String> parse(List<String> words) {
+        return Failure.parsing(() -> Pairs.parse(words, "label"));
     }
 
     private static void removeFrom(Annotations.Builder annotations, String key) {

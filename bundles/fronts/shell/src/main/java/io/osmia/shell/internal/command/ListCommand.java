@@ -24,7 +24,10 @@ public abstract class ListCommand<T extends Message> extends SessionCommand {
     /** Fetches the objects, in the order in which they are shown. */
     protected abstract List<T> ask();
 
-    protected abstract String id(T object);
+    /** The word for {@code --quiet}. A message without the field {@code id} needs its own. */
+    protected String id(T object) {
+        return (String) object.getField(object.getDescriptorForType().findFieldByName("id"));
+    }
 
     protected abstract void print(List<T> objects);
 

@@ -28,11 +28,6 @@ final class NetworkLs extends ListCommand<Network> {
     }
 
     @Override
-    protected String id(Network network) {
-        return network.getId();
-    }
-
-    @Override
     protected void print(List<Network> networks) {
         TextTable table = new TextTable("ID", "Name", "Driver", "Subnet");
         for (Network network : networks) {

@@ -4,7 +4,7 @@ import io.osmia.client.NodeName;
 import io.osmia.model.GoDuration;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
-import io.osmia.shell.internal.service.WaitOptions;
+import io.osmia.shell.internal.service.progress.WaitOptions;
 import io.osmia.text.VisibleText;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.ListTasksRequest;

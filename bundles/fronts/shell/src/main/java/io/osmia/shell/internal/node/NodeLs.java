@@ -31,11 +31,6 @@ final class NodeLs extends ListCommand<Node> {
     }
 
     @Override
-    protected String id(Node node) {
-        return node.getId();
-    }
-
-    @Override
     protected void print(List<Node> nodes) {
         String own = OptionalQueries.nodeId(session);
         TextTable table =

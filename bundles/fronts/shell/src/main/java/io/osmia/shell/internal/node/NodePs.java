@@ -2,26 +2,21 @@ package io.osmia.shell.internal.node;
 
 import io.osmia.model.TaskFacts;
 import io.osmia.shell.internal.command.Failure;
-import io.osmia.shell.internal.command.ListCommand;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.OptionalQueries;
-import io.osmia.shell.internal.command.TaskTable;
+import io.osmia.shell.internal.command.TaskListCommand;
 import io.osmia.wire.swarmkit.ListTasksRequest;
 import io.osmia.wire.swarmkit.Task;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "ps", description = "List the tasks of nodes.")
-final class NodePs extends ListCommand<Task> {
+final class NodePs extends TaskListCommand {
 
     @Parameters(paramLabel = "NODE", arity = "0..*", description = "Names, ids or starts of ids. Default: the node that answers.")
     private List<String> nodes = new ArrayList<>();
-
-    @Option(names = {"-a", "--all"}, description = "Also tasks that are not meant to run any more.")
-    private boolean all;
 
     NodePs(NodeConnection session) {
         super(session);
@@ -37,7 +32,7 @@ final class NodePs extends ListCommand<Task> {
             request.getFiltersBuilder().addNodeIds(answeringNode());
         }
         return session.control().listTasks(request.build()).getTasksList().stream()
-                .filter(task -> all || TaskFacts.isWanted(task))
+                .filter(this::isShown)
                 .sorted(TaskFacts.BY_SLOT)
                 .toList();
     }
@@ -48,15 +43,5 @@ final class NodePs extends ListCommand<Task> {
             throw Failure.refused("the node that answers does not tell its id; name a node");
         }
         return id;
-    }
-
-    @Override
-    protected String id(Task task) {
-        return task.getId();
-    }
-
-    @Override
-    protected void print(List<Task> tasks) {
-        new TaskTable(session).print(tasks);
     }
 }

@@ -1,6 +1,6 @@
 package io.osmia.shell.internal.payload;
 
-import com.google.protobuf.Message;
+import io.osmia.client.trial.PayloadKind;
 import io.osmia.shell.internal.command.Entry;
 import io.osmia.shell.internal.command.NodeConnection;
 import java.util.List;
@@ -10,29 +10,30 @@ import java.util.function.BiFunction;
 public final class PayloadCommands {
 
     public static final Entry SECRETS =
-            group("secret", "secrets", "without its payload, which is never shown", new Secrets(), SecretCreate::new);
+            group("secret", "secrets", "without its payload, which is never shown", PayloadKind.SECRET,
+                    SecretCreate::new);
     public static final Entry CONFIGS =
-            group("config", "configs", "and its payload", new Configs(), PayloadCreate::new);
+            group("config", "configs", "and its payload", PayloadKind.CONFIG, PayloadCreate::new);
 
     private PayloadCommands() {}
 
-    private static <T extends Message> Entry group(
+    private static Entry group(
             String one,
             String many,
             String shown,
-            PayloadKind<T> kind,
-            BiFunction<NodeConnection, PayloadKind<?>, PayloadCreate> create) {
+            PayloadKind kind,
+            BiFunction<NodeConnection, PayloadKind, PayloadCreate> create) {
         String type = Character.toUpperCase(one.charAt(0)) + one.substring(1);
         return Entry.group(one, "Keep " + many + " for services.", List.of(
                 Entry.described("create", "Create a " + one + " and print its id.",
                         session -> create.apply(session, kind)).calling("Control/Create" + type),
                 Entry.described("ls", "List " + many + ", the newest first.",
-                        session -> new PayloadLs<>(session, kind)).calling("Control/List" + type + "s"),
+                        session -> new PayloadLs(session, kind)).calling("Control/List" + type + "s"),
                 Entry.described("inspect", "Show all about a " + one + ", " + shown + ".",
-                        session -> new PayloadInspect<>(session, kind)).calling("Control/Get" + type),
+                        session -> new PayloadInspect(session, kind)).calling("Control/Get" + type),
                 Entry.described("update", "Change the labels of a " + one + " and print its id.",
-                        session -> new PayloadUpdate<>(session, kind)).calling("Control/Update" + type),
+                        session -> new PayloadUpdate(session, kind)).calling("Control/Update" + type),
                 Entry.described("rm", "Remove " + many + " that no service uses.",
-                        session -> new PayloadRm<>(session, kind), "remove").calling("Control/Remove" + type)));
+                        session -> new PayloadRm(session, kind), "remove").calling("Control/Remove" + type)));
     }
 }

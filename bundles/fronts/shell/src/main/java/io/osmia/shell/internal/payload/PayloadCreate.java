@@ -1,14 +1,16 @@
 package io.osmia.shell.internal.payload;
 
 import com.google.protobuf.ByteString;
-import io.osmia.client.text.Pairs;
+import io.osmia.client.trial.ControlRequests;
+import io.osmia.client.trial.PayloadKind;
 import io.osmia.shell.internal.command.Failure;
+import io.osmia.shell.internal.command.LabelFlags;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.Prompt;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.text.FileErrors;
-import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.Driver;
+import io.osmia.wire.swarmkit.SecretSpec;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -16,7 +18,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -43,9 +44,9 @@ class PayloadCreate extends SessionCommand {
     @Option(names = "--template-driver", paramLabel = "TYPE", description = "Expand the payload for each task. The type of the template is golang.")
     private String templateDriver = "";
 
-    private final PayloadKind<?> kind;
+    private final PayloadKind kind;
 
-    PayloadCreate(NodeConnection session, PayloadKind<?> kind) {
+    PayloadCreate(NodeConnection session, PayloadKind kind) {
         super(session);
         this.kind = kind;
     }
@@ -56,28 +57,21 @@ class PayloadCreate extends SessionCommand {
             throw Failure.usage("give the file once, as second word or with --file");
         }
         String from = file != null ? file : alsoFile;
-        session.out().println(kind.create(session, annotations(), data(from == null ? "-" : from), templating()));
+        create(spec().setData(data(from == null ? "-" : from)));
     }
 
     final boolean hasFile() {
         return file != null || alsoFile != null;
     }
 
-    final Annotations annotations() {
-        try {
-            return Annotations.newBuilder()
-                    .setName(name)
-                    .putAllLabels(Pairs.parse(labels, "label"))
-                    .build();
-        } catch (IllegalArgumentException e) {
-            throw Failure.usage(String.valueOf(e.getMessage()));
-        }
+    final SecretSpec.Builder spec() {
+        SecretSpec.Builder spec = SecretSpec.newBuilder();
+        spec.getAnnotationsBuilder().setName(name).putAllLabels(LabelFlags.parse(labels));
+        return templateDriver.isEmpty() ? spec : spec.setTemplating(Driver.newBuilder().setName(templateDriver));
     }
 
-    final Optional<Driver> templating() {
-        return templateDriver.isEmpty()
-                ? Optional.empty()
-                : Optional.of(Driver.newBuilder().setName(templateDriver).build());
+    final void create(SecretSpec.Builder spec) {
+        session.out().println(ControlRequests.write(session.client(), kind.create(spec.build())));
     }
 
     private ByteString data(String from) {

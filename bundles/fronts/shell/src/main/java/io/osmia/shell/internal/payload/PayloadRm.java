@@ -1,10 +1,12 @@
 package io.osmia.shell.internal.payload;
 
-import com.google.protobuf.Message;
+import io.osmia.client.trial.ControlRequests;
+import io.osmia.client.trial.PayloadKind;
 import io.osmia.shell.internal.command.ChangeOutput;
 import io.osmia.shell.internal.command.EachOf;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
+import io.osmia.wire.swarmkit.Secret;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -12,17 +14,17 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "rm")
-final class PayloadRm<T extends Message> extends SessionCommand {
+final class PayloadRm extends SessionCommand {
 
     @Parameters(paramLabel = "NAME", arity = "1..*", description = "Names, ids or starts of ids.")
     private List<String> all = new ArrayList<>();
 
-    private final PayloadKind<T> kind;
+    private final PayloadKind kind;
 
     @Mixin
     private final ChangeOutput output = new ChangeOutput();
 
-    PayloadRm(NodeConnection session, PayloadKind<T> kind) {
+    PayloadRm(NodeConnection session, PayloadKind kind) {
         super(session);
         this.kind = kind;
     }
@@ -30,9 +32,9 @@ final class PayloadRm<T extends Message> extends SessionCommand {
     @Override
     protected void run() {
         EachOf.these(all, given -> {
-            T found = kind.find(session, given);
-            kind.remove(session, kind.id(found));
-            output.print(session, kind.id(found), given, kind.annotations(found).getName() + " removed");
+            Secret found = PayloadKind.asSecret(kind.catalog(session.client()).get(given));
+            ControlRequests.write(session.client(), kind.remove(found.getId()));
+            output.print(session, found.getId(), given, found.getSpec().getAnnotations().getName() + " removed");
         });
     }
 }

@@ -1,20 +1,22 @@
 package io.osmia.shell.internal.payload;
 
-import com.google.protobuf.Message;
 import io.osmia.client.OptimisticUpdate;
+import io.osmia.client.trial.ControlRequests;
+import io.osmia.client.trial.PayloadKind;
 import io.osmia.shell.internal.command.ChangeOutput;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.LabelFlags;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.wire.swarmkit.Annotations;
+import io.osmia.wire.swarmkit.Secret;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Changes the labels of a secret or config; nothing else can be changed (rule 1.7.4). */
 @Command(name = "update")
-final class PayloadUpdate<T extends Message> extends SessionCommand {
+final class PayloadUpdate extends SessionCommand {
 
     @Parameters(paramLabel = "NAME", description = "Name, id or the start of an id.")
     private String given = "";
@@ -25,26 +27,26 @@ final class PayloadUpdate<T extends Message> extends SessionCommand {
     @Mixin
     private final ChangeOutput output = new ChangeOutput();
 
-    private final PayloadKind<T> kind;
+    private final PayloadKind kind;
 
-    PayloadUpdate(NodeConnection session, PayloadKind<T> kind) {
+    PayloadUpdate(NodeConnection session, PayloadKind kind) {
         super(session);
         this.kind = kind;
     }
 
     @Override
     protected void run() {
-        T updated = OptimisticUpdate.of(() -> {
-            T found = kind.find(session, given);
-            Annotations.Builder annotations = kind.annotations(found).toBuilder();
+        Secret updated = OptimisticUpdate.of(() -> {
+            Secret found = PayloadKind.asSecret(kind.catalog(session.client()).get(given));
+            Annotations.Builder annotations = found.getSpec().getAnnotations().toBuilder();
             labels.mergeInto(annotations);
-            if (annotations.build().equals(kind.annotations(found))) {
+            if (annotations.build().equals(found.getSpec().getAnnotations())) {
                 throw Failure.refused("no changes detected");
             }
-            kind.update(session, found, annotations.build());
+            ControlRequests.write(session.client(), kind.relabel(found, annotations.build()));
             return found;
         });
-        output.print(session, kind.id(updated), kind.id(updated),
-                kind.annotations(updated).getName() + " has other labels now");
+        output.print(session, updated.getId(), updated.getId(),
+                updated.getSpec().getAnnotations().getName() + " has other labels now");
     }
 }

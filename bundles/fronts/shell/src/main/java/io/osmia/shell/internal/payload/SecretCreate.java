@@ -1,9 +1,9 @@
 package io.osmia.shell.internal.payload;
 
+import io.osmia.client.trial.PayloadKind;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.wire.swarmkit.Driver;
-import io.osmia.wire.swarmkit.SecretSpec;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -14,7 +14,7 @@ final class SecretCreate extends PayloadCreate {
         "--driver"}, paramLabel = "PLUGIN", description = "Plugin on the managers that provides the payload, instead of a file.")
     private String driver = "";
 
-    SecretCreate(NodeConnection session, PayloadKind<?> kind) {
+    SecretCreate(NodeConnection session, PayloadKind kind) {
         super(session, kind);
     }
 
@@ -27,10 +27,6 @@ final class SecretCreate extends PayloadCreate {
         if (hasFile()) {
             throw Failure.usage("the payload comes from a file or a driver, not both");
         }
-        SecretSpec.Builder spec = SecretSpec.newBuilder()
-                .setAnnotations(annotations())
-                .setDriver(Driver.newBuilder().setName(driver));
-        templating().ifPresent(spec::setTemplating);
-        session.out().println(Secrets.create(session, spec.build()));
+        create(spec().setDriver(Driver.newBuilder().setName(driver)));
     }
 }

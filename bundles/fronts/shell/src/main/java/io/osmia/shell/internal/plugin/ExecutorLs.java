@@ -30,11 +30,6 @@ final class ExecutorLs extends ListCommand<Node> {
     }
 
     @Override
-    protected String id(Node node) {
-        return node.getId();
-    }
-
-    @Override
     protected void print(List<Node> nodes) {
         TextTable table = new TextTable("Node", "Status", "Executors");
         nodes.forEach(node -> table.row(

@@ -5,7 +5,6 @@ import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.wire.osmia.PluginChange;
 import io.osmia.wire.osmia.PluginRollout;
 import io.osmia.wire.osmia.RemovePluginRequest;
-import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -59,11 +58,6 @@ final class PluginRemove extends SessionCommand {
         @Override
         public void putInto(PluginRollout.Builder rollout) {
             rollout.setRemove(request).setSymbolicName(symbolicName);
-        }
-
-        @Override
-        public Path jar() {
-            return Path.of("");
         }
 
         @Override

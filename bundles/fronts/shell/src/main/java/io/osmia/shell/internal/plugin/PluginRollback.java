@@ -7,7 +7,6 @@ import io.osmia.wire.osmia.Plugin;
 import io.osmia.wire.osmia.PluginChange;
 import io.osmia.wire.osmia.PluginRollout;
 import io.osmia.wire.osmia.RollbackPluginRequest;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -87,11 +86,6 @@ final class PluginRollback extends SessionCommand {
         @Override
         public void putInto(PluginRollout.Builder rollout) {
             rollout.setRollback(request).setSymbolicName(symbolicName);
-        }
-
-        @Override
-        public Path jar() {
-            return Path.of("");
         }
 
         @Override

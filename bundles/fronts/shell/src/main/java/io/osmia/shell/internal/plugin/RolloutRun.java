@@ -33,7 +33,9 @@ final class RolloutRun {
         void putInto(PluginRollout.Builder rollout);
 
         /** The jar to install; an empty path for other changes. */
-        Path jar();
+        default Path jar() {
+            return Path.of("");
+        }
 
         /** Changes the node directly, for a leader without rollouts. */
         PluginChange make(NodeOrders orders, NodePluginList node);

@@ -1,7 +1,7 @@
 package io.osmia.shell.internal.quickstart;
 
 import io.osmia.shell.internal.command.NodeConnection;
-import io.osmia.shell.internal.service.ServiceWait;
+import io.osmia.shell.internal.service.progress.ServiceWait;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
 import io.osmia.wire.swarmkit.ListServicesRequest;

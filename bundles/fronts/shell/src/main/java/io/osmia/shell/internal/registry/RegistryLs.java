@@ -32,11 +32,6 @@ final class RegistryLs extends ListCommand<Secret> {
     }
 
     @Override
-    protected String id(Secret secret) {
-        return secret.getId();
-    }
-
-    @Override
     protected void print(List<Secret> secrets) {
         TextTable table = new TextTable("ID", "Registry", "Updated");
         for (Secret secret : secrets) {

@@ -3,7 +3,7 @@ package io.osmia.shell.internal.run;
 import io.osmia.client.text.Amount;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
-import io.osmia.shell.internal.service.EntryText;
+import io.osmia.shell.internal.service.flags.EntryText;
 import io.osmia.wire.swarmkit.NetworkAttachmentConfig;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,20 +52,12 @@ final class RunOptions {
     List<String> command = new ArrayList<>();
 
     List<String> environment(NodeConnection session) {
-        try {
-            return EntryText.environment(env, session.surroundings().environment());
-        } catch (IllegalArgumentException e) {
-            throw Failure.usage(String.valueOf(e.getMessage()));
-        }
+        return Failure.parsing(() -> EntryText.environment(env, session.surroundings().environment()));
     }
 
     /** 0 for no limit. */
     long memoryBytes() {
-        try {
-            return Amount.bytes(memory);
-        } catch (IllegalArgumentException e) {
-            throw Failure.usage(String.valueOf(e.getMessage()));
-        }
+        return Failure.parsing(() -> Amount.bytes(memory));
     }
 
     List<NetworkAttachmentConfig> networks(NodeConnection session) {

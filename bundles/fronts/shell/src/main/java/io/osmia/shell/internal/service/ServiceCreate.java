@@ -1,13 +1,16 @@
 package io.osmia.shell.internal.service;
 
 import io.grpc.StatusRuntimeException;
-import io.osmia.client.text.Pairs;
 import io.osmia.shell.internal.command.Failure;
+import io.osmia.shell.internal.command.LabelFlags;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.command.UnsupportedFlags;
 import io.osmia.shell.internal.command.Warning;
 import io.osmia.shell.internal.plan.PlanOptions;
+import io.osmia.shell.internal.service.flags.ImageFlags;
+import io.osmia.shell.internal.service.flags.ServiceFlags;
+import io.osmia.shell.internal.service.progress.WaitOptions;
 import io.osmia.shell.internal.text.Words;
 import io.osmia.wire.osmia.PlanChange;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
@@ -19,7 +22,6 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -106,7 +108,7 @@ final class ServiceCreate extends SessionCommand implements UnsupportedFlags {
             case GLOBAL_JOB -> spec.getGlobalJobBuilder();
         }
         spec.getTaskBuilder().getRestartBuilder().setCondition(RestartPolicy.RestartCondition.ANY);
-        spec.getAnnotationsBuilder().putAllLabels(labels());
+        spec.getAnnotationsBuilder().putAllLabels(LabelFlags.parse(labels));
         flags.mergeInto(spec, session);
         flags.checkLabels(spec.build(), ServiceSpec.getDefaultInstance(), session);
         if (mode == Mode.REPLICATED_JOB && spec.getReplicatedJob().getMaxConcurrent() == 0) {
@@ -143,14 +145,6 @@ final class ServiceCreate extends SessionCommand implements UnsupportedFlags {
                     .getService();
         } catch (StatusRuntimeException e) {
             throw Failure.ofCreate("service", spec.getAnnotations().getName(), e);
-        }
-    }
-
-    private Map<String, String> labels() {
-        try {
-            return Pairs.parse(labels, "label");
-        } catch (IllegalArgumentException e) {
-            throw Failure.usage(String.valueOf(e.getMessage()));
         }
     }
 

@@ -37,11 +37,6 @@ public class ServiceLs extends ListCommand<Service> {
     }
 
     @Override
-    protected String id(Service service) {
-        return service.getId();
-    }
-
-    @Override
     protected void print(List<Service> services) {
         RunningCounts running = services.isEmpty()
                 ? new RunningCounts(Map.of(), Map.of(), new TaskRoles(Map.of()))

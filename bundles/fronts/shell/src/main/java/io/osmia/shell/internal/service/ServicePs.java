@@ -1,10 +1,8 @@
 package io.osmia.shell.internal.service;
 
-import io.osmia.model.TaskFacts;
-import io.osmia.shell.internal.command.ListCommand;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.Slots;
-import io.osmia.shell.internal.command.TaskTable;
+import io.osmia.shell.internal.command.TaskListCommand;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.shell.internal.text.Words;
 import io.osmia.wire.KnownTexts;
@@ -15,17 +13,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "ps", description = "List the tasks of services.")
-final class ServicePs extends ListCommand<Task> {
+final class ServicePs extends TaskListCommand {
 
     @Parameters(paramLabel = "SERVICE", arity = "1..*", description = "Names, ids or starts of ids.")
     private List<String> services = new ArrayList<>();
-
-    @Option(names = {"-a", "--all"}, description = "Also tasks that are not meant to run any more.")
-    private boolean all;
 
     private int ended;
 
@@ -43,19 +37,14 @@ final class ServicePs extends ListCommand<Task> {
         for (String id : ids) {
             found.addAll(ServiceTasks.of(session, id, true));
         }
-        List<Task> shown = all ? found : found.stream().filter(TaskFacts::isWanted).toList();
+        List<Task> shown = found.stream().filter(this::isShown).toList();
         ended = found.size() - shown.size();
         return shown;
     }
 
     @Override
-    protected String id(Task task) {
-        return task.getId();
-    }
-
-    @Override
     protected void print(List<Task> tasks) {
-        new TaskTable(session).print(tasks);
+        super.print(tasks);
         if (tasks.isEmpty() && ended > 0) {
             session.err().println(
                     "osmia: " + (services.size() == 1 ? "its" : "their") + " tasks have ended; --all shows them");

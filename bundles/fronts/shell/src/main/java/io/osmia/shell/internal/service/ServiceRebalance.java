@@ -5,6 +5,7 @@ import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.plan.PlanOptions;
+import io.osmia.shell.internal.service.progress.WaitOptions;
 import io.osmia.wire.UpdateCodes;
 import io.osmia.wire.osmia.PlanChange;
 import io.osmia.wire.osmia.RebalanceRequest;

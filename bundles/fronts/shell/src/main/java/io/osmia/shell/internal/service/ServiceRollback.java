@@ -2,10 +2,8 @@ package io.osmia.shell.internal.service;
 
 import io.osmia.client.OptimisticUpdate;
 import io.osmia.model.ImageReference;
-import io.osmia.shell.internal.command.ChangeOutput;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
-import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.plan.Changes;
 import io.osmia.shell.internal.plan.PlanOptions;
 import io.osmia.wire.swarmkit.ContainerSpec;
@@ -19,22 +17,12 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 @Command(name = "rollback", description = "Undo the last update of a service. A second rollback applies it again.")
-final class ServiceRollback extends SessionCommand {
-
-    @Parameters(paramLabel = "SERVICE", description = "Name, id or the start of an id.")
-    private String service = "";
+final class ServiceRollback extends ServiceChangeCommand {
 
     @Option(names = "--to", paramLabel = "REVISION", description = "Update to this spec of 'osmia service history' instead. The number of replicas stays.")
     private @Nullable Long revision;
-
-    @Mixin
-    private final ChangeOutput output = new ChangeOutput();
-
-    @Mixin
-    private final WaitOptions wait = new WaitOptions();
 
     @Mixin
     private final PlanOptions plan = new PlanOptions();
@@ -47,7 +35,7 @@ final class ServiceRollback extends SessionCommand {
     protected void run() throws Exception {
         wait.check();
         Supplier<UpdateServiceRequest> request = () -> {
-            Service found = session.client().services().get(service);
+            Service found = find();
             return revision == null ? request(found) : request(found, revision);
         };
         if (plan.isAsked(wait.isAsked())) {
@@ -55,20 +43,15 @@ final class ServiceRollback extends SessionCommand {
             return;
         }
         Service rolledBack = OptimisticUpdate.of(() -> session.control().updateService(request.get()).getService());
-        output.print(session, rolledBack.getId(), rolledBack.getId(), "service "
+        reportAndWait(rolledBack, "service "
                 + rolledBack.getSpec().getAnnotations().getName()
                 + (revision == null ? " is as it was before its last update"
-                        : " has the spec of revision " + revision));
-        session.out().flush();
-        wait.await(session, rolledBack, revision == null, session.err());
+                        : " has the spec of revision " + revision),
+                revision == null);
     }
 
     private UpdateServiceRequest request(Service found, long number) {
-        return UpdateServiceRequest.newBuilder()
-                .setServiceId(found.getId())
-                .setServiceVersion(found.getMeta().getVersion())
-                .setSpec(restored(spec(found, number), found.getSpec()))
-                .build();
+        return ServiceUpdate.request(found, restored(spec(found, number), found.getSpec()).toBuilder());
     }
 
     private ServiceSpec spec(Service found, long number) {
@@ -102,10 +85,7 @@ final class ServiceRollback extends SessionCommand {
             throw Failure.refused("service " + found.getSpec().getAnnotations().getName()
                     + " was never updated, so there is nothing to take back");
         }
-        return UpdateServiceRequest.newBuilder()
-                .setServiceId(found.getId())
-                .setServiceVersion(found.getMeta().getVersion())
-                .setSpec(found.getSpec())
+        return ServiceUpdate.request(found, found.getSpec().toBuilder()).toBuilder()
                 .setRollback(UpdateServiceRequest.Rollback.PREVIOUS)
                 .build();
     }

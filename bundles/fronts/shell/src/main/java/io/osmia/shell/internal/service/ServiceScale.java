@@ -11,6 +11,7 @@ import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.plan.Changes;
 import io.osmia.shell.internal.plan.PlanOptions;
+import io.osmia.shell.internal.service.progress.WaitOptions;
 import io.osmia.wire.osmia.PlanChange;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;

@@ -4,6 +4,7 @@ import io.osmia.client.text.Amount;
 import io.osmia.client.text.PortText;
 import io.osmia.model.GenericResources;
 import io.osmia.shell.internal.command.NetworkTexts;
+import io.osmia.shell.internal.service.flags.PlacementFlags;
 import io.osmia.shell.internal.text.Age;
 import io.osmia.shell.internal.text.Summary;
 import io.osmia.wire.swarmkit.ContainerSpec;

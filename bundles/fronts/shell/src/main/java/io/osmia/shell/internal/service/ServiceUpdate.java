@@ -1,14 +1,15 @@
 package io.osmia.shell.internal.service;
 
 import io.osmia.client.OptimisticUpdate;
-import io.osmia.shell.internal.command.ChangeOutput;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.LabelFlags;
 import io.osmia.shell.internal.command.NodeConnection;
-import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.command.UnsupportedFlags;
 import io.osmia.shell.internal.plan.Changes;
 import io.osmia.shell.internal.plan.PlanOptions;
+import io.osmia.shell.internal.service.flags.EntryFlags;
+import io.osmia.shell.internal.service.flags.ImageFlags;
+import io.osmia.shell.internal.service.flags.ServiceFlags;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.UpdateServiceRequest;
@@ -17,13 +18,9 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 @Command(name = "update", description = "Change the settings of a service that flags name, and keep the others.", sortOptions = false)
-final class ServiceUpdate extends SessionCommand implements UnsupportedFlags {
-
-    @Parameters(paramLabel = "SERVICE", description = "Name, id or the start of an id.")
-    private String service = "";
+final class ServiceUpdate extends ServiceChangeCommand implements UnsupportedFlags {
 
     @Option(names = "--force", description = "Replace all tasks even if nothing else changed.")
     private boolean force;
@@ -41,25 +38,7 @@ final class ServiceUpdate extends SessionCommand implements UnsupportedFlags {
     private final EntryFlags entries = new EntryFlags();
 
     @Mixin
-    private final FileEntryFlags files = new FileEntryFlags();
-
-    @Mixin
-    private final EndpointEntryFlags endpoint = new EndpointEntryFlags();
-
-    @Mixin
-    private final DnsEntryFlags dns = new DnsEntryFlags();
-
-    @Mixin
-    private final KernelEntryFlags kernel = new KernelEntryFlags();
-
-    @Mixin
     private final ImageFlags imageFlags = new ImageFlags();
-
-    @Mixin
-    private final WaitOptions wait = new WaitOptions();
-
-    @Mixin
-    private final ChangeOutput output = new ChangeOutput();
 
     @Mixin
     private final PlanOptions plan = new PlanOptions();
@@ -79,27 +58,16 @@ final class ServiceUpdate extends SessionCommand implements UnsupportedFlags {
             UpdateServiceRequest request = request().orElseThrow(() -> Failure.refused("no changes detected"));
             return session.control().updateService(request).getService();
         });
-        output.print(session, updated.getId(), updated.getId(),
-                "service " + updated.getSpec().getAnnotations().getName() + " updated");
-        session.out().flush();
-        wait.await(session, updated, rollback, session.err());
+        reportAndWait(updated, "service " + updated.getSpec().getAnnotations().getName() + " updated", rollback);
     }
 
     /** Empty if the flags change nothing. */
     private Optional<UpdateServiceRequest> request() {
-        Service found = session.client().services().get(service);
+        Service found = find();
         ServiceSpec.Builder spec = found.getSpec().toBuilder();
         labels.mergeInto(spec.getAnnotationsBuilder());
         flags.mergeInto(spec, session);
-        entries.mergeInto(spec, session.surroundings().environment());
-        files.mergeInto(spec, session.client());
-        endpoint.mergeInto(spec, session.client());
-        try {
-            dns.mergeInto(spec);
-            kernel.mergeInto(spec);
-        } catch (IllegalArgumentException e) {
-            throw Failure.usage(String.valueOf(e.getMessage()));
-        }
+        entries.mergeInto(spec, session);
         flags.checkLabels(spec.build(), found.getSpec(), session);
         imageFlags.mergeInto(spec, found.getSpec().getTask().getContainer().getImage(), flags.namesImage(), session);
         if (force) {

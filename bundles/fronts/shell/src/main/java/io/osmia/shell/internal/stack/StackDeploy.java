@@ -10,7 +10,7 @@ import io.osmia.shell.internal.command.Warning;
 import io.osmia.shell.internal.plan.Changes;
 import io.osmia.shell.internal.plan.PlanOptions;
 import io.osmia.shell.internal.registry.StoredCredentials;
-import io.osmia.shell.internal.service.WaitOptions;
+import io.osmia.shell.internal.service.progress.WaitOptions;
 import io.osmia.stack.DeployOptions;
 import io.osmia.stack.Stack;
 import io.osmia.stack.StackChange;

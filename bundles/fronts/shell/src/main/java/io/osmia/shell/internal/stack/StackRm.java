@@ -4,7 +4,7 @@ import io.osmia.shell.internal.command.EachOf;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
-import io.osmia.shell.internal.service.WaitOptions;
+import io.osmia.shell.internal.service.progress.WaitOptions;
 import io.osmia.stack.StackChange;
 import io.osmia.stack.StackChanges;
 import io.osmia.stack.Stacks;

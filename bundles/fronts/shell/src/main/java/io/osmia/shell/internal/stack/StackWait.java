@@ -4,7 +4,7 @@ import io.osmia.client.ConvergenceWait;
 import io.osmia.shell.ExitCode;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
-import io.osmia.shell.internal.service.ServiceWait;
+import io.osmia.shell.internal.service.progress.ServiceWait;
 import io.osmia.shell.internal.text.Words;
 import io.osmia.text.VisibleText;
 import io.osmia.wire.swarmkit.Service;

@@ -24,11 +24,6 @@ final class VolumeLs extends ListCommand<Volume> {
     }
 
     @Override
-    protected String id(Volume volume) {
-        return volume.getId();
-    }
-
-    @Override
     protected void print(List<Volume> volumes) {
         TextTable table = new TextTable("ID", "Name", "Group", "Driver", "Availability", "Status");
         for (Volume volume : volumes) {

@@ -1,15 +1,26 @@
 package io.osmia.stack.internal.deploy;
 
+import com.google.protobuf.ByteString;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.osmia.client.OsmiaClient;
+import io.osmia.client.trial.ControlRequests;
+import io.osmia.client.trial.PayloadKind;
 import io.osmia.client.trial.Trial;
 import io.osmia.stack.StackChange;
 import io.osmia.stack.internal.spec.Namespace;
 import io.osmia.stack.internal.spec.StackSpecs.Declared;
 import io.osmia.stack.internal.yaml.Value;
+import io.osmia.wire.KnownTexts;
+import io.osmia.wire.RefusalCode;
+import io.osmia.wire.RefusalReason;
 import io.osmia.wire.Times;
+import io.osmia.wire.osmia.TrialRequest;
 import io.osmia.wire.swarmkit.Annotations;
+import io.osmia.wire.swarmkit.ListSecretsRequest;
 import io.osmia.wire.swarmkit.Secret;
 import io.osmia.wire.swarmkit.SecretSpec;
+import io.osmia.wire.swarmkit.Version;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -24,7 +35,7 @@ import java.util.stream.Collectors;
  * Chooses the secrets or the configs of a deployment. Their data cannot be changed, so other data gets a new version: {@code NAME.v2},
  * {@code NAME.v3} and so on. The name has no hash of the data, from which a viewer could guess a password.
  */
-final class Payloads {
+public final class Payloads {
 
     /** An object as services refer to it. */
     record Reference(String id, String name) {}
@@ -46,7 +57,8 @@ final class Payloads {
 
     void choose(Declared<SecretSpec> wanted, Trial trial) {
         String base = wanted.name().substring(0, Math.min(LONGEST_BASE, wanted.name().length()));
-        List<Secret> similar = kind.list(client, base, Map.of());
+        List<Secret> similar = kind.list(client, ListSecretsRequest.Filters.newBuilder().addNamePrefixes(base))
+                .stream().map(PayloadKind::asSecret).toList();
         if (wanted.external()) {
             Secret found = similar.stream().filter(stored -> name(stored).equals(wanted.name())).findFirst()
                     .orElseThrow(() -> wanted.source().problem("the external " + Value.word(kind) + " " + wanted.name()
@@ -82,7 +94,37 @@ final class Payloads {
     private boolean isSame(Secret stored, SecretSpec wanted, Trial trial) {
         return stored.getSpec().getDriver().equals(wanted.getDriver())
                 && stored.getSpec().getTemplating().equals(wanted.getTemplating())
-                && (wanted.hasDriver() || kind.hasData(client, trial, stored, wanted.getData()));
+                && (wanted.hasDriver() || hasData(trial, stored, wanted.getData()));
+    }
+
+    /**
+    * Managers never give out the data of a secret, but they refuse other data before they look at the version. No object has
+    * the version zero, so this update writes nothing, even with a manager that has no trials.
+    */
+    private boolean hasData(Trial trial, Secret stored, ByteString data) {
+        if (kind == PayloadKind.CONFIG) {
+            return stored.getSpec().getData().equals(data);
+        }
+        TrialRequest update = kind.update(stored.getId(), Version.getDefaultInstance(),
+                stored.getSpec().toBuilder().setData(data).build()).build();
+        return trial.run(update).map(response -> KnownTexts.refusal(response.getRefusal()))
+                .orElseGet(() -> refusal(update)).code() == RefusalCode.STALE_VERSION;
+    }
+
+    private RefusalReason refusal(TrialRequest update) {
+        try {
+            ControlRequests.write(client, update.toBuilder());
+            throw new IllegalStateException("the manager has accepted an update of version zero");
+        } catch (StatusRuntimeException e) {
+            if (!RefusalCode.STALE_VERSION.is(e) && e.getStatus().getCode() != Status.Code.INVALID_ARGUMENT) {
+                throw e;
+            }
+            return RefusalReason.of(e);
+        }
+    }
+
+    public static StackChange removal(PayloadKind kind, Secret stored) {
+        return new StackChange(name(stored), "", kind.remove(stored.getId()));
     }
 
     private static long nextNumber(String base, List<Secret> similar) {

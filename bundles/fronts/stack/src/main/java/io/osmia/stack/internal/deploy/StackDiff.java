@@ -1,6 +1,7 @@
 package io.osmia.stack.internal.deploy;
 
 import io.osmia.client.OsmiaClient;
+import io.osmia.client.trial.PayloadKind;
 import io.osmia.client.trial.Trial;
 import io.osmia.model.PredefinedNetworks;
 import io.osmia.model.SpecReferences;
@@ -250,9 +251,11 @@ public final class StackDiff {
                 .flatMap(service -> Stream.of(service.getSpec(), service.getPreviousSpec()))
                 .flatMap(spec -> SpecReferences.ids(spec).stream())
                 .collect(Collectors.toSet());
-        secrets.otherVersions().stream().filter(old -> !used.contains(old.getId())).map(PayloadKind.SECRET::removal)
+        secrets.otherVersions().stream().filter(old -> !used.contains(old.getId()))
+                .map(old -> Payloads.removal(PayloadKind.SECRET, old))
                 .forEach(changes::add);
-        configs.otherVersions().stream().filter(old -> !used.contains(old.getId())).map(PayloadKind.CONFIG::removal)
+        configs.otherVersions().stream().filter(old -> !used.contains(old.getId()))
+                .map(old -> Payloads.removal(PayloadKind.CONFIG, old))
                 .forEach(changes::add);
     }
 }

@@ -1,0 +1,26 @@
+package io.osmia.shell.internal.command;
+
+import io.osmia.model.TaskFacts;
+import io.osmia.wire.swarmkit.Task;
+import java.util.List;
+import picocli.CommandLine.Option;
+
+/** Base of the commands that list tasks. */
+public abstract class TaskListCommand extends ListCommand<Task> {
+
+    @Option(names = {"-a", "--all"}, description = "Also tasks that are not meant to run any more.")
+    private boolean all;
+
+    protected TaskListCommand(NodeConnection session) {
+        super(session);
+    }
+
+    protected final boolean isShown(Task task) {
+        return all || TaskFacts.isWanted(task);
+    }
+
+    @Override
+    protected void print(List<Task> tasks) {
+        new TaskTable(session).print(tasks);
+    }
+}

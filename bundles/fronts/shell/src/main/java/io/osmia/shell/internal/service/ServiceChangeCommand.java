@@ -1,0 +1,37 @@
+package io.osmia.shell.internal.service;
+
+import io.osmia.shell.internal.command.ChangeOutput;
+import io.osmia.shell.internal.command.NodeConnection;
+import io.osmia.shell.internal.command.SessionCommand;
+import io.osmia.shell.internal.service.progress.WaitOptions;
+import io.osmia.wire.swarmkit.Service;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Base of the commands that change one service and can wait for its tasks. */
+abstract class ServiceChangeCommand extends SessionCommand {
+
+    @Parameters(paramLabel = "SERVICE", description = "Name, id or the start of an id.")
+    String service = "";
+
+    @Mixin
+    final WaitOptions wait = new WaitOptions();
+
+    @Mixin
+    private final ChangeOutput output = new ChangeOutput();
+
+    ServiceChangeCommand(NodeConnection session) {
+        super(session);
+    }
+
+    final Service find() {
+        return session.client().services().get(service);
+    }
+
+    /** @param rollback whether the service is rolled back on purpose */
+    final void reportAndWait(Service changed, String sentence, boolean rollback) {
+        output.print(session, changed.getId(), changed.getId(), sentence);
+        session.out().flush();
+        wait.await(session, changed, rollback, session.err());
+    }
+}

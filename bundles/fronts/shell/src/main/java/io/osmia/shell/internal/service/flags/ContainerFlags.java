@@ -1,0 +1,198 @@
+package io.osmia.shell.internal.service.flags;
+
+import com.google.protobuf.BoolValue;
+import io.osmia.client.text.Numbers;
+import io.osmia.client.text.ShellWords;
+import io.osmia.model.GoDuration;
+import io.osmia.shell.internal.command.Failure;
+import io.osmia.shell.internal.command.Heading;
+import io.osmia.shell.internal.command.NodeConnection;
+import io.osmia.shell.internal.command.Warning;
+import io.osmia.text.EnvFile;
+import io.osmia.text.FileErrors;
+import io.osmia.text.TextFile;
+import io.osmia.wire.swarmkit.ContainerSpec;
+import io.osmia.wire.swarmkit.ServiceSpec;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The flags for the program of a task. Values are not split at commas. */
+@Heading("Program")
+final class ContainerFlags {
+
+    private static final int MOST_OOM_SCORE = 1000;
+
+    @Option(names = "--image", paramLabel = "IMAGE", description = "Image of the tasks; osmia/host runs a program of the node.")
+    private @Nullable String image;
+
+    @Option(names = "--command", paramLabel = "WORD", description = "The program, one word each time. Repeatable.")
+    private @Nullable List<String> command;
+
+    @Option(names = "--entrypoint", paramLabel = "LINE", description = "The same as one line, which is divided into words as a shell does.")
+    private @Nullable String entrypoint;
+
+    @Option(names = "--args", paramLabel = "WORD", description = "Arguments of the program, one each time. Repeatable.")
+    private @Nullable List<String> args;
+
+    @Option(names = {"-e",
+        "--env"}, paramLabel = "KEY[=VALUE]", description = "Environment; replaces all. Without a value: the value in your environment. Repeatable.")
+    private @Nullable List<String> env;
+
+    @Option(names = "--env-file", paramLabel = "FILE", description = "Environment from a file with KEY=VALUE in each line; --env overrides it. Repeatable.")
+    private @Nullable List<Path> envFiles;
+
+    @Option(names = "--hostname", paramLabel = "NAME", description = "Host name inside the container.")
+    private @Nullable String hostname;
+
+    @Option(names = {"-w", "--dir", "--workdir"}, paramLabel = "PATH", description = "Working directory.")
+    private @Nullable String dir;
+
+    @Option(names = {"-u", "--user"}, paramLabel = "USER", description = "User to run as.")
+    private @Nullable String user;
+
+    @Option(names = "--stop-signal", paramLabel = "SIGNAL", description = "Signal that asks a task to stop.")
+    private @Nullable String stopSignal;
+
+    @Option(names = "--stop-grace-period", paramLabel = "TIME", description = "Time from the stop signal to SIGKILL.")
+    private @Nullable String stopGracePeriod;
+
+    @Option(names = {"-t",
+        "--tty"}, arity = "0..1", paramLabel = "true|false", fallbackValue = "true", description = "Give each task a terminal.")
+    private @Nullable Boolean tty;
+
+    @Option(names = "--open-stdin", arity = "0..1", paramLabel = "true|false", fallbackValue = "true", description = "Keep standard input of the tasks open.")
+    private @Nullable Boolean openStdin;
+
+    @Option(names = "--init", arity = "0..1", paramLabel = "true|false", fallbackValue = "true", description = "Run an init process in each container.")
+    private @Nullable Boolean init;
+
+    @Option(names = "--oom-score-adj", paramLabel = "N", description = "How readily the kernel kills a task when memory runs out.")
+    private @Nullable String oomScoreAdj;
+
+    @Option(names = "--ulimit", paramLabel = "NAME=SOFT[:HARD]", description = "Process limit; replaces all. Repeatable.")
+    private @Nullable List<String> ulimits;
+
+    /** Takes the words behind the flags as Docker does: the image, then the arguments of its entry point. */
+    void take(List<String> words) {
+        if (args != null && words.size() > 1) {
+            throw Failure.usage("give the arguments either with --args or behind the image");
+        }
+        image = words.getFirst();
+        if (words.size() > 1) {
+            args = words.subList(1, words.size());
+        }
+    }
+
+    boolean namesImage() {
+        return image != null && !image.isEmpty();
+    }
+
+    /** @param session its environment supplies the variables that are given without a value */
+    void mergeInto(ServiceSpec.Builder service, NodeConnection session) {
+        if (!isGiven()) {
+            return;
+        }
+        ContainerSpec.Builder spec = service.getTaskBuilder().getContainerBuilder();
+        mergeProgram(spec, session);
+        mergeSurroundings(spec);
+        mergeRest(spec);
+    }
+
+    private boolean isGiven() {
+        Object[] flags = {
+            image, command, entrypoint, args, env, envFiles, hostname, dir, user, stopSignal, stopGracePeriod, tty,
+            openStdin, init,
+            oomScoreAdj, ulimits
+        };
+        for (Object flag : flags) {
+            if (flag != null) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void mergeProgram(ContainerSpec.Builder spec, NodeConnection session) {
+        if (image != null) {
+            spec.setImage(image);
+        }
+        if (command != null) {
+            spec.clearCommand().addAllCommand(command);
+        }
+        if (entrypoint != null) {
+            if (command != null) {
+                throw Failure.usage("give either --command or --entrypoint");
+            }
+            spec.clearCommand().addAllCommand(ShellWords.of("--entrypoint", entrypoint));
+        }
+        if (args != null) {
+            spec.clearArgs().addAllArgs(args);
+        }
+        if (env != null || envFiles != null) {
+            spec.clearEnv().addAllEnv(environment(session));
+        }
+    }
+
+    /** The variables of the files, then those of {@code --env}. With files, the last value of a variable wins. */
+    private List<String> environment(NodeConnection session) {
+        Map<String, String> own = session.surroundings().environment();
+        if (envFiles == null) {
+            return EntryText.environment(EntryFlags.given(env), own);
+        }
+        List<String> variables = List.of();
+        for (Path file : envFiles) {
+            variables = EntryFlags.variables(variables, envFile(file, session), null);
+        }
+        return EntryFlags.variables(variables, EntryText.environment(EntryFlags.given(env), own), null);
+    }
+
+    private static List<String> envFile(Path file, NodeConnection session) {
+        try {
+            return EnvFile.variables(file.toString(), TextFile.lines(file), session.surroundings().environment(),
+                    text -> Warning.print(session, text));
+        } catch (IOException e) {
+            throw Failure.usage(FileErrors.text(file, e));
+        }
+    }
+
+    private void mergeSurroundings(ContainerSpec.Builder spec) {
+        if (hostname != null) {
+            spec.setHostname(hostname);
+        }
+        if (dir != null) {
+            spec.setDir(dir);
+        }
+        if (user != null) {
+            spec.setUser(user);
+        }
+        if (stopSignal != null) {
+            spec.setStopSignal(stopSignal);
+        }
+        if (stopGracePeriod != null) {
+            spec.setStopGracePeriod(GoDuration.parse(stopGracePeriod));
+        }
+    }
+
+    private void mergeRest(ContainerSpec.Builder spec) {
+        if (tty != null) {
+            spec.setTty(tty);
+        }
+        if (openStdin != null) {
+            spec.setOpenStdin(openStdin);
+        }
+        if (init != null) {
+            spec.setInit(BoolValue.of(init));
+        }
+        if (oomScoreAdj != null) {
+            spec.setOomScoreAdj(Numbers.between(-MOST_OOM_SCORE, MOST_OOM_SCORE, "--oom-score-adj", oomScoreAdj));
+        }
+        if (ulimits != null) {
+            spec.clearUlimits();
+            ulimits.forEach(ulimit -> spec.addUlimits(EntryText.ulimit(ulimit)));
+        }
+    }
+}

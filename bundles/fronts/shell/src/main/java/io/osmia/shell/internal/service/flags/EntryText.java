@@ -1,0 +1,71 @@
+package io.osmia.shell.internal.service.flags;
+
+import io.osmia.client.text.Numbers;
+import io.osmia.client.text.Pairs;
+import io.osmia.client.text.Pairs.Pair;
+import io.osmia.wire.swarmkit.ContainerSpec.Ulimit;
+import io.osmia.wire.swarmkit.GenericResource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Parses list entries, for the flags that replace a list and for the flags that change single entries. */
+public final class EntryText {
+
+    private static final String ULIMIT = "--ulimit";
+
+    private EntryText() {}
+
+    /** {@code KEY=VALUE}; {@code KEY} alone takes its value from the user's environment. */
+    public static List<String> environment(List<String> words, Map<String, String> own) {
+        List<String> entries = new ArrayList<>();
+        for (String word : words) {
+            String value = own.get(word);
+            if (value == null) {
+                Pairs.parse(word, "environment variable", "KEY=VALUE; without a value it must be one of your own");
+                entries.add(word);
+            } else {
+                entries.add(word + "=" + value);
+            }
+        }
+        return entries;
+    }
+
+    /** {@code nofile=1024:2048} or {@code nofile=1024}; {@code -1} is no limit. */
+    static Ulimit ulimit(String text) {
+        Pair pair = Pairs.parse(text, "ulimit", "nofile=1024:2048");
+        String limits = pair.value();
+        int colon = limits.indexOf(':');
+        long soft = limit(colon < 0 ? limits : limits.substring(0, colon));
+        long hard = colon < 0 ? soft : limit(limits.substring(colon + 1));
+        if (hard != -1 && (soft > hard || soft == -1)) {
+            throw new IllegalArgumentException(
+                    "malformed ulimit '" + text + "': the first number may not be above the second");
+        }
+        return Ulimit.newBuilder().setName(pair.key()).setSoft(soft).setHard(hard).build();
+    }
+
+    private static long limit(String text) {
+        return Numbers.between(-1, Long.MAX_VALUE, ULIMIT, text);
+    }
+
+    /** {@code gpu=3,fpga=1}. */
+    static List<GenericResource> genericResources(List<String> words) {
+        List<GenericResource> resources = new ArrayList<>();
+        for (String part : words.stream().flatMap(word -> Stream.of(word.split(",", -1))).toList()) {
+            Pair pair = Pairs.parse(part.strip(), "generic resource", "gpu=3");
+            GenericResource.Builder resource = GenericResource.newBuilder();
+            resource.getDiscreteResourceSpecBuilder()
+                    .setKind(pair.key())
+                    .setValue(Numbers.between(0, Long.MAX_VALUE, "--generic-resources", pair.value()));
+            resources.add(resource.build());
+        }
+        return resources;
+    }
+
+    /** An empty word stands for no entry, so that a flag can clear a list. */
+    static List<String> nonEmpty(List<String> words) {
+        return words.stream().filter(word -> !word.isEmpty()).toList();
+    }
+}

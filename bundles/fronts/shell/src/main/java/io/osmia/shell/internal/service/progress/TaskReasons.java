@@ -1,0 +1,36 @@
+package io.osmia.shell.internal.service.progress;
+
+import io.osmia.shell.internal.command.TaskTexts;
+import io.osmia.wire.osmia.WaitingTask;
+
+/** Words why a task does not run. */
+final class TaskReasons {
+
+    private TaskReasons() {}
+
+    /** The task's name, with its state and reason in brackets. */
+    static String named(WaitingTask task) {
+        return task.getName() + " (" + of(task) + ")";
+    }
+
+    /** The state with the task's own error, else with the end of its predecessor, else with its status message. */
+    static String of(WaitingTask task) {
+        String error = TaskTexts.why(task.getErr());
+        if (task.getOutdated()) {
+            return "old specification" + detail(error);
+        }
+        String state = task.getState().name();
+        if (!error.isEmpty()) {
+            return state + detail(error);
+        }
+        return state + switch (task.getPreviousState()) {
+            case FAILED, REJECTED -> ", after one that failed" + detail(TaskTexts.why(task.getPreviousErr()));
+            case COMPLETE -> ", after one that ended by itself";
+            default -> detail(task.getMessage());
+        };
+    }
+
+    private static String detail(String text) {
+        return text.isEmpty() ? "" : ": " + text;
+    }
+}
