@@ -31,7 +31,7 @@ import java.util.stream.IntStream;
 public final class NetworkBench {
 
     private static final List<String> PARTS =
-            List.of("throughput", "connections", "tasks", "update", "rollouts", "services");
+            List.of("throughput", "connections", "tasks", "update", "staged", "services");
 
     private static final int ROUNDS = Integer.getInteger("osmia.bench.rounds", 7);
     private static final int SERVICES = Integer.getInteger("osmia.bench.services", 1000);
@@ -104,7 +104,7 @@ public final class NetworkBench {
                     case "connections" -> bench.connections();
                     case "tasks" -> bench.tasks();
                     case "update" -> bench.update();
-                    case "rollouts" -> bench.rollouts();
+                    case "staged" -> bench.stagedUpdates();
                     case "services" -> bench.services();
                     default -> throw new IllegalArgumentException("no part " + part + "; there are " + PARTS);
                 }
@@ -213,7 +213,7 @@ public final class NetworkBench {
     }
 
     /** Repeats canary, blue-green, their rollbacks, a drain and a rebalance under clients at full speed. */
-    private void rollouts() throws Exception {
+    private void stagedUpdates() throws Exception {
         Load.service(cluster, "staged", 8073);
         String[] servers = IntStream.rangeClosed(1, 3).mapToObj(host -> cluster.hosts().address(host) + ":8073")
                 .toArray(String[]::new);
@@ -222,7 +222,7 @@ public final class NetworkBench {
         List<String> failures = new ArrayList<>();
         for (; rounds == 0 || (answers < REQUESTS && rounds < 100); rounds++) {
             try (Load load = new Load(cluster.hosts(), 3, servers)) {
-                rollout();
+                stagedUpdate();
                 Load.Result result = load.end();
                 answers += result.answers();
                 failures.addAll(result.failures());
@@ -233,7 +233,7 @@ public final class NetworkBench {
                 rounds, answers, failures.size(), failures.stream().distinct().toList());
     }
 
-    private void rollout() throws Exception {
+    private void stagedUpdate() throws Exception {
         for (String command : List.of(
                 "service update staged --force --update-order start-first --update-canary 1 --update-monitor 1s",
                 "service rollback staged",

@@ -73,7 +73,7 @@ final class Rules {
                 look(commit);
                 ScheduleRules.look(commit);
                 ScalingRules.look(commit);
-                RolloutRules.look(commit, this::limits);
+                AvailabilityRules.look(commit, this::limits);
                 ApiRules.look(cluster, commit);
                 staging.look(commit);
             }

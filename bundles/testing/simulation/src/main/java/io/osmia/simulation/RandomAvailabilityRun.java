@@ -4,13 +4,13 @@ import java.time.Duration;
 import java.util.List;
 
 /** Services with dependencies, kept tasks and minimums under random failures; afterwards all of them converge. */
-final class RandomRolloutRun extends SeededRun {
+final class RandomAvailabilityRun extends SeededRun {
 
     private static final List<String> SERVICES = List.of("db", "web", "edge");
 
     private int version;
 
-    RandomRolloutRun(long seed) {
+    RandomAvailabilityRun(long seed) {
         super(seed);
     }
 

@@ -30,9 +30,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Invariants of start order, kept tasks and drains, which hold after every commit (rules 3.12 to 3.14). */
-final class RolloutRules {
+final class AvailabilityRules {
 
-    private RolloutRules() {}
+    private AvailabilityRules() {}
 
     static void look(Commit commit, Function<Service, UpdateLimits> limits) {
         View view = commit.after();

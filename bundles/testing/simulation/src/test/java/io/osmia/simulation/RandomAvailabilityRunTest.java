@@ -2,10 +2,10 @@ package io.osmia.simulation;
 
 import org.junit.jupiter.api.Test;
 
-class RandomRolloutRunTest {
+class RandomAvailabilityRunTest {
 
     @Test
     void theRulesHoldAndAllServicesConverge() {
-        Seeds.check(25, RandomRolloutRun::new);
+        Seeds.check(25, RandomAvailabilityRun::new);
     }
 }
