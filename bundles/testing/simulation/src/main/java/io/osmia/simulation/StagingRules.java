@@ -77,7 +77,7 @@ final class StagingRules {
                 "an update has no more canaries than it asks for", Rules.slot(task));
     }
 
-    /** Only scaling, its node or a successor in its set may end an old task before the promotion. */
+    /** Only scaling, its node, or the constraints or a successor of its set may end an old task before the promotion. */
     private static void stopped(View view, Service service, Task task) {
         StagedUpdate update = STAGED_UPDATE.get(view, service.getId());
         if (Staging.isUnpromoted(update) && role(view, task) == TaskRole.LIVE
@@ -87,8 +87,9 @@ final class StagingRules {
             Predicate<Task> live = other -> role(view, other) == TaskRole.LIVE;
             require(service.getSpec().hasReplicated()
                     ? slots(view, service, live) >= service.getPreviousSpec().getReplicated().getReplicas()
-                    : slots(view, service,
-                            live.and(other -> Rules.sameSlot(other, task) && TaskFacts.isRunning(other))) == 1,
+                    : !task.getSpec().getPlacement().equals(service.getPreviousSpec().getTask().getPlacement())
+                            || slots(view, service,
+                                    live.and(other -> Rules.sameSlot(other, task) && TaskFacts.isRunning(other))) == 1,
                     "no old task ends before the promotion", Rules.slot(task));
         }
     }

@@ -36,7 +36,6 @@ import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
-import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -215,7 +214,7 @@ public abstract class ServiceOrchestrator implements Reconciler {
      * happens when its first attempt failed.
      */
     private static boolean runsLate(View after, Service service, Task task) {
-        return service.getUpdateStatus().getState() == UpdateState.COMPLETED
+        return Updates.hasCompleted(service)
                 && task.getStatus().getState() == TaskState.RUNNING
                 && SlotTasks.tasks(after, SlotKey.of(service, task)).stream().filter(TaskStates::runnable).count() > 1;
     }

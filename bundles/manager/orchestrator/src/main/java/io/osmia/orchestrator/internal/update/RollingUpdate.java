@@ -2,6 +2,7 @@ package io.osmia.orchestrator.internal.update;
 
 import io.osmia.model.Rebalance;
 import io.osmia.model.Rejections;
+import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.Revision;
 import io.osmia.orchestrator.internal.start.RestartSupervisor;
 import io.osmia.orchestrator.internal.task.Slot;
@@ -192,6 +193,9 @@ final class RollingUpdate {
     /** Checks a changed task of the service for a failure. */
     void observe(Task task, Instant now) {
         failures.observe(task, rules, now);
+        if (TaskFacts.isRunning(task) && task.getSpec().equals(service.getSpec().getTask())) {
+            reviewed = false; // it may be a late attempt, beside an old task that has to stop now
+        }
     }
 
     boolean over() {
@@ -200,8 +204,8 @@ final class RollingUpdate {
 
     /**
      * Whether to search once more for outdated slots after all known ones are done: nodes may have changed, or a new
-     * task may have failed beside its old one. True only once, so that a task that always fails cannot prolong the
-     * update for ever.
+     * task may have failed beside its old one. True only once until another new task runs, so that a task that always
+     * fails cannot prolong the update for ever.
      */
     boolean asksForReview() {
         boolean asks = watchedSince != null && !reviewed;

@@ -29,7 +29,7 @@ public record UpdateHolds(StartOrder order, LostNodes lost, Drains drains) {
 
     /** Whether the update may not begin with another slot. Adds the edit that shows this in its status (rule 3.12.3). */
     boolean waits(View view, Service service, List<Edit> edits) {
-        if (UpdateRules.of(service).rollback() || Rebalance.isUnderWay(service)) {
+        if (UpdateRules.of(service).rollback() || Updates.hasCompleted(service) || Rebalance.isUnderWay(service)) {
             return false;
         }
         Optional<String> reason = order.reason(view, service);

@@ -103,6 +103,12 @@ public final class Updates {
         return edits;
     }
 
+    /** Whether the last update or rollback has completed. Slots that it skipped, or whose new task failed, may still be outdated. */
+    public static boolean hasCompleted(Service service) {
+        UpdateState state = service.getUpdateStatus().getState();
+        return state == UpdateState.COMPLETED || state == UpdateState.ROLLBACK_COMPLETED;
+    }
+
     private static List<Edit> settle(Service service, UpdateState state) {
         return switch (state) {
             case UPDATING -> List.of(UpdateReport.completed(service, false));
