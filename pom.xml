@@ -32,6 +32,7 @@
     <module>bundles/base/settings</module>
     <module>bundles/base/text</module>
     <module>bundles/base/transport</module>
+    <module>bundles/base/http</module>
     <module>bundles/base/wire</module>
     <module>bundles/base/model</module>
     <module>bundles/client</module>
@@ -44,12 +45,14 @@
     <module>bundles/manager/overview</module>
     <module>bundles/manager/plans</module>
     <module>bundles/manager/dispatcher</module>
+    <module>bundles/manager/containers</module>
     <module>bundles/manager/drivers</module>
     <module>bundles/manager/orchestrator</module>
     <module>bundles/manager/scheduler</module>
     <module>bundles/manager/volumes</module>
     <module>bundles/worker/agent</module>
     <module>bundles/worker/network</module>
+    <module>bundles/worker/proxy</module>
     <module>bundles/runtime/embed</module>
     <module>bundles/runtime/karaf</module>
     <module>bundles/runtime/listener</module>

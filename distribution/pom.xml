@@ -53,6 +53,8 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-api</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-ca</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-checks</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-containers</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-http</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-importer</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-containment</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-listener</artifactId></dependency>
@@ -74,6 +76,7 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-overview</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-plans</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-plugins</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-proxy</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-raft</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-roles</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-settings</artifactId></dependency>

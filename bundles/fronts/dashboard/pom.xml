@@ -15,13 +15,16 @@
   <description>The cluster in a browser: pages that call the gRPC API.</description>
 
   <dependencies>
-    <dependency><groupId>io.osmia</groupId><artifactId>osmia-listener</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-http</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-roles</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-text</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-transport</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-wire</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-lib-grpc</artifactId></dependency>
     <!-- Inside this bundle, see bnd.bnd. -->
     <dependency><groupId>org.mvnpm</groupId><artifactId>htm</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.webjars.npm</groupId><artifactId>preact</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.webjars.npm</groupId><artifactId>xterm</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><scope>provided</scope></dependency>
   </dependencies>
 </project>

@@ -22,10 +22,12 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-autoscaler</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-ca</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-client</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-containers</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-control</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-dashboard</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-dispatcher</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-docker-api</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-http</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-listener</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-metrics</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-network</artifactId></dependency>
@@ -34,6 +36,7 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-overview</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-plans</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-plugins</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-proxy</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-raft</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-roles</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-settings</artifactId></dependency>

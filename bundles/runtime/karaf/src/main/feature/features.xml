@@ -33,12 +33,14 @@
     <bundle start-level="78">mvn:io.osmia/osmia-ca/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-checks/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-client/${project.version}</bundle>
+    <bundle start-level="78">mvn:io.osmia/osmia-containers/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-containment/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-control/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-dashboard/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-dispatcher/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-docker-api/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-drivers/${project.version}</bundle>
+    <bundle start-level="78">mvn:io.osmia/osmia-http/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-importer/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-lib-docker/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-lib-grpc/${project.version}</bundle>
@@ -52,6 +54,7 @@
     <bundle start-level="78">mvn:io.osmia/osmia-overview/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-plans/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-plugins/${project.version}</bundle>
+    <bundle start-level="78">mvn:io.osmia/osmia-proxy/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-raft/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-roles/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-settings/${project.version}</bundle>

@@ -70,7 +70,7 @@ class DeterminismTest {
     void theStoreAndTheLoopsOfTheLeaderTakeTheWorldAsArguments() {
         classes().that().resideInAnyPackage(
                 "io.osmia.store..", "io.osmia.orchestrator..", "io.osmia.allocator..", "io.osmia.scheduler..",
-                "io.osmia.containment..")
+                "io.osmia.containment..", "io.osmia.containers.internal.tasks")
                 .should(TAKE_THE_WORLD_AS_ARGUMENTS)
                 .check(OsmiaClasses.ALL);
     }

@@ -58,7 +58,7 @@ class LayersTest {
                             "settings", "model", "wire", "roles")),
             Map.entry("overview",
                     Set.of("control", "orchestrator", "scheduler", "store", "settings", "model", "wire", "roles")),
-            Map.entry("drivers", Set.of("store", "text", "wire", "roles")),
+            Map.entry("drivers", Set.of("store", "text", "transport", "wire", "roles")),
             // Other nodes resolve the host name of a task, which may be a template.
             Map.entry("dispatcher",
                     Set.of("drivers", "store", "templates", "text", "transport", "settings", "model", "wire", "roles")),
@@ -66,6 +66,10 @@ class LayersTest {
             Map.entry("volumes", Set.of("store", "transport", "model", "wire", "roles")),
             Map.entry("agent",
                     Set.of("templates", "volumes", "transport", "settings", "model", "wire", "roles", "api")),
+            Map.entry("containers",
+                    Set.of("control", "dispatcher", "scheduler", "store", "transport", "model", "wire", "roles")),
+            Map.entry("http", Set.of("text", "transport", "wire", "roles")),
+            Map.entry("proxy", Set.of("agent", "http", "transport", "settings", "model", "wire", "roles", "api")),
             Map.entry("metrics", Set.of("store", "text", "wire", "roles")),
             Map.entry("network", Set.of("agent", "transport", "settings", "model", "wire", "roles", "api")),
             Map.entry("plugins", Set.of("checks", "transport", "wire", "roles", "api")),
@@ -79,10 +83,10 @@ class LayersTest {
             Map.entry("launcher", Set.of("ca", "embed", "network", "raft", "roles", "text", "model", "wire")),
             Map.entry("client", Set.of("text", "transport", "settings", "model", "wire")),
             // The module docker serves the Docker Engine API.
-            Map.entry("docker", Set.of("client", "listener", "settings", "model", "wire", "roles")),
+            Map.entry("docker", Set.of("client", "http", "text", "transport", "settings", "model", "wire", "roles")),
             Map.entry("karaf", Set.of("raft")),
             Map.entry("importer", Set.of("client", "settings", "model", "wire")),
-            Map.entry("dashboard", Set.of("listener", "roles", "wire")),
+            Map.entry("dashboard", Set.of("http", "text", "transport", "roles", "wire")),
             Map.entry("stack", Set.of("client", "text", "settings", "model", "wire")),
             Map.entry("shell",
                     Set.of("client", "importer", "stack", "text", "transport", "settings", "model", "wire", "roles")),
@@ -237,7 +241,8 @@ class LayersTest {
     @Test
     void theLoopsOfTheLeaderKnowNoNetworkAndNoDisk() {
         noClasses().that().resideInAnyPackage(
-                "io.osmia.store..", "io.osmia.orchestrator..", "io.osmia.allocator..", "io.osmia.scheduler..")
+                "io.osmia.store..", "io.osmia.orchestrator..", "io.osmia.allocator..", "io.osmia.scheduler..",
+                "io.osmia.containers.internal.tasks")
                 .should().dependOnClassesThat().resideInAnyPackage("io.grpc..", "io.netty..", "java.nio.file..")
                 .check(OsmiaClasses.ALL);
     }

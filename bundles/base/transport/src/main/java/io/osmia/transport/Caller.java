@@ -1,6 +1,9 @@
 package io.osmia.transport;
 
+import io.grpc.Attributes;
 import io.grpc.Context;
+import io.grpc.Metadata;
+import io.osmia.roles.ApiUser;
 import io.osmia.roles.Credentials;
 import io.osmia.wire.ClientRole;
 
@@ -30,6 +33,12 @@ public record Caller(
     }
 
     public static final Context.Key<Caller> KEY = Context.key("osmia-caller");
+
+    /** The attribute of a call with the user of its connection or in-process channel. */
+    public static final Attributes.Key<ApiUser> USER = Attributes.Key.create("osmia-user");
+
+    /** The header of a call that a node makes for a task: the id of the task. */
+    public static final Metadata.Key<String> TASK = Metadata.Key.of("osmia-task", Metadata.ASCII_STRING_MARSHALLER);
 
     /** Whether the caller is a person or a program, and not a node. */
     public boolean isClient() {

@@ -9,7 +9,6 @@ import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.Status;
-import io.osmia.listener.http.WebSocket;
 import io.osmia.roles.memory.CountedAnswers;
 import io.osmia.roles.memory.MemoryBudget;
 import io.osmia.roles.memory.MemoryLease;

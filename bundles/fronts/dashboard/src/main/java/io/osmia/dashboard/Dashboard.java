@@ -1,10 +1,9 @@
 package io.osmia.dashboard;
 
 import io.grpc.ManagedChannel;
-import io.osmia.listener.http.DashboardFront;
-import io.osmia.listener.http.HttpException;
-import io.osmia.listener.http.HttpExchange;
-import io.osmia.listener.http.WebSocket;
+import io.osmia.http.HttpException;
+import io.osmia.http.HttpExchange;
+import io.osmia.http.server.Exchange;
 import io.osmia.roles.ApiUser;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Endpoints;
@@ -15,13 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.osgi.service.component.annotations.Activate;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Reference;
 
 /** Answers the requests of browsers. The files are public; the cluster's state is only available through a session's WebSocket. */
-@Component
-public final class Dashboard implements DashboardFront {
+final class Dashboard {
 
     private static final Map<String, String> HEADERS = Map.of(
             "Content-Security-Policy",
@@ -38,56 +33,56 @@ public final class Dashboard implements DashboardFront {
     private final Sessions sessions;
     private final WebFiles files = new WebFiles(System.getProperty("osmia.dashboard.files", ""));
 
-    @Activate
-    public Dashboard(@Reference Endpoints endpoints, @Reference Clock clock) {
+    Dashboard(Endpoints endpoints, Clock clock) {
         this.endpoints = endpoints;
         this.sessions = new Sessions(clock::now);
     }
 
-    @Override
-    public String link(ApiUser user) {
+    /** The path and query of a new link, which opens a session of this user. */
+    String link(ApiUser user) {
         return "/?login=" + sessions.link(user);
     }
 
-    @Override
-    public void handle(HttpExchange exchange, Browser browser) throws IOException {
+    void handle(BrowserRequest request) throws IOException {
+        Exchange exchange = request.exchange();
         HEADERS.forEach(exchange::setHeader);
         switch (exchange.method() + " " + exchange.path()) {
-            case "POST /api/login" -> login(exchange, browser);
-            case "GET /api" -> connect(exchange, browser);
+            case "POST /api/login" -> login(exchange, request.secure());
+            case "GET /api" -> connect(exchange);
             default -> files.send(exchange);
         }
     }
 
     /** The page posts the token, so a program that only fetches the link, such as a chat's preview, does not use it up. */
-    private void login(HttpExchange exchange, Browser browser) throws IOException {
+    private void login(HttpExchange exchange, boolean secure) throws IOException {
         String token = new String(exchange.body().readNBytes(LONGEST_TOKEN), StandardCharsets.US_ASCII);
         Session session = sessions.open(token).orElseThrow(() -> new HttpException(
                 403, "This link was used already, or is older than a minute. 'osmia dashboard' gives a new one."));
         exchange.setHeader("Set-Cookie", cookieName(exchange) + "=" + session.cookie()
-                + "; Path=/api; HttpOnly; SameSite=Strict" + (browser.isSecure() ? "; Secure" : ""));
+                + "; Path=/api; HttpOnly; SameSite=Strict" + (secure ? "; Secure" : ""));
         exchange.setHeader("Cache-Control", "no-store");
         exchange.respond(200, "application/json",
                 ("{\"key\":\"" + session.key() + "\"}").getBytes(StandardCharsets.UTF_8));
     }
 
     /** A page cannot read why an upgrade is refused, so a missing session is told by the closing of the socket. */
-    private void connect(HttpExchange exchange, Browser browser) throws IOException {
+    private void connect(Exchange exchange) throws IOException {
         String key = exchange.query().getOrDefault("key", List.of("")).getFirst();
         Optional<Session> session =
                 cookies(exchange).flatMap(cookie -> sessions.find(cookie, key).stream()).findFirst();
-        WebSocket socket =
-                browser.upgrade(session.map(Session::role).map(MemoryShare::of).orElse(MemoryShare.ANONYMOUS));
-        if (session.isEmpty()) {
-            socket.close(Bridge.SESSION_ENDED,
-                    "This browser has no session. 'osmia dashboard' gives a link that opens one.");
-            return;
-        }
-        ManagedChannel api = endpoints.openAs(session.get().userAt(browser.address()));
-        try {
-            new Bridge(socket, api, session.get(), sessions).run();
-        } finally {
-            api.shutdownNow();
+        MemoryShare share = session.map(Session::role).map(MemoryShare::of).orElse(MemoryShare.ANONYMOUS);
+        try (WebSocket socket = new WebSocket(exchange, share)) {
+            if (session.isEmpty()) {
+                socket.close(Bridge.SESSION_ENDED,
+                        "This browser has no session. 'osmia dashboard' gives a link that opens one.");
+                return;
+            }
+            ManagedChannel api = endpoints.openAs(session.get().userAt(exchange.clientAddress()));
+            try {
+                new Bridge(socket, api, session.get(), sessions).run();
+            } finally {
+                api.shutdownNow();
+            }
         }
     }
 

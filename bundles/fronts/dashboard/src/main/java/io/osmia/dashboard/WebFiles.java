@@ -1,7 +1,7 @@
 package io.osmia.dashboard;
 
-import io.osmia.listener.http.HttpException;
-import io.osmia.listener.http.HttpExchange;
+import io.osmia.http.HttpException;
+import io.osmia.http.HttpExchange;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

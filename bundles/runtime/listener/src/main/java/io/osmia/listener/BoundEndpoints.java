@@ -2,6 +2,9 @@ package io.osmia.listener;
 
 import io.grpc.ManagedChannel;
 import io.grpc.inprocess.InProcessChannelBuilder;
+import io.osmia.listener.access.Callers;
+import io.osmia.listener.access.InProcessCallers;
+import io.osmia.listener.services.ListenerKind;
 import io.osmia.roles.ApiUser;
 import io.osmia.roles.AuditTrail;
 import io.osmia.roles.Endpoints;

@@ -1,5 +1,6 @@
 package io.osmia.listener;
 
+import io.osmia.listener.services.Services;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Credentials;
 import io.osmia.roles.Endpoints;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import com.google.protobuf.ByteString;
 import io.grpc.Channel;
+import io.osmia.listener.audit.AuditFile;
 import io.osmia.roles.Credentials;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.AuditGrpc;

@@ -11,6 +11,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
+import io.osmia.listener.calls.RawBytes;
 import io.osmia.roles.Credentials;
 import io.osmia.wire.MethodRoles;
 import io.osmia.wire.osmia.AccessProto;

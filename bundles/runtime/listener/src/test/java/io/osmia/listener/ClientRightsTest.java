@@ -10,6 +10,8 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
+import io.osmia.listener.calls.RawBytes;
+import io.osmia.listener.services.KnownService;
 import io.osmia.roles.Credentials;
 import io.osmia.wire.MethodRoles;
 import java.nio.file.Path;

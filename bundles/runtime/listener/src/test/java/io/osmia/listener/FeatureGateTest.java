@@ -7,6 +7,7 @@ import io.grpc.ClientInterceptors;
 import io.grpc.Metadata;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
+import io.osmia.listener.services.ListenerKind;
 import io.osmia.model.FeatureLevel;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.store.LocalStore;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grpc.Context;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.osmia.listener.services.ListenerKind;
 import io.osmia.wire.swarmkit.DispatcherGrpc;
 import io.osmia.wire.swarmkit.LogBrokerGrpc;
 import io.osmia.wire.swarmkit.PublishLogsMessage;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.grpc.ManagedChannel;
 import io.grpc.stub.StreamObserver;
 import io.osmia.ca.RootCa;
+import io.osmia.listener.services.ListenerKind;
 import io.osmia.roles.Credentials;
 import io.osmia.store.StoreException;
 import io.osmia.wire.swarmkit.ControlGrpc;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.grpc.Channel;
 import io.grpc.Status;
+import io.osmia.listener.access.Quotas;
 import io.osmia.roles.ApiUser;
 import io.osmia.roles.Credentials;
 import io.osmia.wire.ClientRole;

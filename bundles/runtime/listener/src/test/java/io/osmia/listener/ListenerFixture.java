@@ -15,6 +15,7 @@ import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.osmia.ca.NodeCertificates;
 import io.osmia.ca.RootCa;
+import io.osmia.listener.services.Services;
 import io.osmia.roles.ApiUser;
 import io.osmia.roles.Channels;
 import io.osmia.roles.Credentials;

@@ -2,6 +2,7 @@ package io.osmia.listener;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.ca.NodeCertificates;
+import io.osmia.listener.services.Services;
 import io.osmia.roles.Endpoints;
 import io.osmia.roles.ManagerRole;
 import io.osmia.roles.StartFailure;

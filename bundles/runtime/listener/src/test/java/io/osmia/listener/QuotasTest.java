@@ -5,6 +5,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import io.osmia.listener.access.Quotas;
 import io.osmia.roles.ApiUser;
 import io.osmia.roles.Credentials;
 import io.osmia.wire.ClientRole;

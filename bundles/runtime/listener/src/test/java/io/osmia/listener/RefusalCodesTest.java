@@ -3,6 +3,7 @@ package io.osmia.listener;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import io.osmia.listener.services.ListenerKind;
 import io.osmia.wire.RefusalCode;
 import io.osmia.wire.RefusalReason;
 import io.osmia.wire.swarmkit.ControlGrpc;

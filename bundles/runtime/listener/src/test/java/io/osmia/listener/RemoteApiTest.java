@@ -13,6 +13,8 @@ import io.grpc.stub.ClientCalls;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import io.osmia.ca.RootCa;
+import io.osmia.listener.server.BindFailure;
+import io.osmia.listener.services.KnownService;
 import io.osmia.transport.Caller;
 import io.osmia.wire.swarmkit.CAGrpc;
 import io.osmia.wire.swarmkit.ControlGrpc;

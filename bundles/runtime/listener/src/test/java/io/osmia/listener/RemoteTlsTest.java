@@ -6,6 +6,8 @@ import io.netty.handler.ssl.ReferenceCountedOpenSslContext;
 import io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
 import io.netty.util.ReferenceCountUtil;
 import io.osmia.ca.NodeCertificates;
+import io.osmia.listener.server.NativeTls;
+import io.osmia.listener.server.RemoteTls;
 import io.osmia.transport.NativeCrypto;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -7,10 +7,10 @@ import io.grpc.ClientInterceptors;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.stub.MetadataUtils;
-import io.osmia.listener.docker.ViewerSocket;
 import io.osmia.roles.Credentials;
 import io.osmia.settings.DockerSocket;
 import io.osmia.settings.ServiceSettings;
+import io.osmia.transport.Caller;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.WatchMessage;
@@ -43,7 +43,7 @@ class TaskViewersTest extends TwoManagers {
 
     private static Channel forTask(ListenerFixture manager, String role) throws Exception {
         Metadata headers = new Metadata();
-        headers.put(ViewerSocket.TASK, "t1");
+        headers.put(Caller.TASK, "t1");
         return ClientInterceptors.intercept(manager.withCertificate(WORKER, role, ListenerFixture.CLUSTER),
                 MetadataUtils.newAttachHeadersInterceptor(headers));
     }

@@ -1,8 +1,8 @@
 package io.osmia.simulation;
 
+import io.osmia.containers.internal.tasks.ContainerSync;
 import io.osmia.model.ContainerTasks;
 import io.osmia.model.TaskFacts;
-import io.osmia.orchestrator.ContainerSync;
 import io.osmia.store.loop.Edit;
 import io.osmia.store.loop.Reconciliation;
 import io.osmia.wire.osmia.EngineContainer;

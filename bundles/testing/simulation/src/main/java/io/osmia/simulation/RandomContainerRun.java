@@ -1,8 +1,8 @@
 package io.osmia.simulation;
 
+import io.osmia.containers.internal.tasks.ContainerSync;
 import io.osmia.model.ContainerTasks;
 import io.osmia.model.ExecutorClaims;
-import io.osmia.orchestrator.ContainerSync;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;

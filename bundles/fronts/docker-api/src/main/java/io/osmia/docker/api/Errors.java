@@ -4,7 +4,7 @@ import com.google.common.base.CaseFormat;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.osmia.client.LookupException;
-import io.osmia.listener.http.HttpException;
+import io.osmia.http.HttpException;
 import io.osmia.roles.memory.MemoryRefusal;
 import java.util.Objects;
 

@@ -7,7 +7,7 @@ import com.google.gson.JsonObject;
 import com.google.protobuf.Descriptors.EnumDescriptor;
 import io.osmia.docker.api.json.EnumWords;
 import io.osmia.docker.api.json.Json;
-import io.osmia.listener.http.HttpException;
+import io.osmia.http.HttpException;
 import io.osmia.model.GoDuration;
 import io.osmia.wire.Times;
 import java.time.Instant;

@@ -3,7 +3,7 @@ package io.osmia.docker.api;
 import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
 import io.osmia.client.OsmiaClient;
-import io.osmia.listener.http.HttpException;
+import io.osmia.http.HttpException;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.LogMessage;
 import io.osmia.wire.swarmkit.LogSelector;

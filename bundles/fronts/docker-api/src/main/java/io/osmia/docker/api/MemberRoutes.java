@@ -4,7 +4,7 @@ import com.google.gson.JsonObject;
 import io.osmia.docker.api.containers.ContainerCreation;
 import io.osmia.docker.api.containers.ContainerNetworks;
 import io.osmia.docker.api.json.Json;
-import io.osmia.listener.http.HttpException;
+import io.osmia.http.HttpException;
 import io.osmia.roles.LocalAttachments;
 import java.io.IOException;
 import java.util.Optional;

@@ -9,7 +9,7 @@ import io.osmia.client.OsmiaClient;
 import io.osmia.docker.api.containers.ContainerNetworks;
 import io.osmia.docker.api.json.DockerJson;
 import io.osmia.docker.api.json.Json;
-import io.osmia.listener.http.HttpException;
+import io.osmia.http.HttpException;
 import io.osmia.wire.RefusalCode;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.Annotations;

@@ -4,7 +4,7 @@ import com.google.gson.JsonObject;
 import io.osmia.client.OsmiaClient;
 import io.osmia.docker.api.json.Json;
 import io.osmia.docker.api.json.SpecMerge;
-import io.osmia.listener.http.HttpException;
+import io.osmia.http.HttpException;
 import io.osmia.wire.swarmkit.ListNodesRequest;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeRole;

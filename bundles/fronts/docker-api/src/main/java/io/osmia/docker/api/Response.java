@@ -5,7 +5,7 @@ import com.google.gson.stream.JsonWriter;
 import com.google.protobuf.Message;
 import io.osmia.docker.api.json.DockerJson;
 import io.osmia.docker.api.json.ListWriter;
-import io.osmia.listener.http.HttpExchange;
+import io.osmia.http.HttpExchange;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package io.osmia.docker.api;
 
-import io.osmia.listener.http.HttpException;
+import io.osmia.http.HttpException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,7 @@ import com.google.gson.JsonObject;
 import io.osmia.docker.api.json.DockerJson;
 import io.osmia.docker.api.json.Json;
 import io.osmia.docker.api.json.SpecMerge;
-import io.osmia.listener.http.HttpException;
+import io.osmia.http.HttpException;
 import io.osmia.settings.DockerUpdate;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.wire.swarmkit.ReplicatedJob;

@@ -5,7 +5,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.osmia.client.OsmiaClient;
 import io.osmia.docker.api.json.DockerJson;
-import io.osmia.listener.http.HttpException;
+import io.osmia.http.HttpException;
 import io.osmia.settings.DockerSocket;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.wire.osmia.ImagePlatform;

@@ -6,7 +6,7 @@ import com.google.protobuf.ByteString;
 import io.osmia.client.OsmiaClient;
 import io.osmia.docker.api.json.DockerJson;
 import io.osmia.docker.api.json.SpecMerge;
-import io.osmia.listener.http.HttpException;
+import io.osmia.http.HttpException;
 import io.osmia.model.UnlockKey;
 import io.osmia.wire.swarmkit.CAGrpc;
 import io.osmia.wire.swarmkit.Cluster;

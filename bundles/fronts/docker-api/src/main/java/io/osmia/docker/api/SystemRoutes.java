@@ -3,7 +3,7 @@ package io.osmia.docker.api;
 import com.google.gson.stream.JsonWriter;
 import io.osmia.docker.api.containers.ClusterStatus;
 import io.osmia.docker.api.containers.ImageCount;
-import io.osmia.listener.http.HttpExchange;
+import io.osmia.http.HttpExchange;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeDescription;

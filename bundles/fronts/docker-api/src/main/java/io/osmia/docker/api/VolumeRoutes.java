@@ -7,7 +7,7 @@ import io.osmia.docker.api.containers.LocalVolumes;
 import io.osmia.docker.api.json.DockerJson;
 import io.osmia.docker.api.json.Json;
 import io.osmia.docker.api.json.SpecMerge;
-import io.osmia.listener.http.HttpException;
+import io.osmia.http.HttpException;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.CreateVolumeRequest;
 import io.osmia.wire.swarmkit.RemoveVolumeRequest;

@@ -8,7 +8,7 @@ import com.google.protobuf.Message;
 import io.osmia.docker.api.json.DockerJson;
 import io.osmia.docker.api.json.ListWriter;
 import io.osmia.docker.api.json.SpecMerge;
-import io.osmia.listener.http.HttpException;
+import io.osmia.http.HttpException;
 import io.osmia.wire.NonNullable;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.ClusterSpec;

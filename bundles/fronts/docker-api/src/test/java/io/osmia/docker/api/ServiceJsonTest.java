@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.gson.JsonObject;
 import io.osmia.docker.api.json.InvalidJsonException;
 import io.osmia.docker.api.json.Json;
-import io.osmia.listener.http.HttpException;
+import io.osmia.http.HttpException;
 import io.osmia.settings.DockerSocket;
 import io.osmia.settings.DockerUpdate;
 import io.osmia.wire.swarmkit.RestartPolicy;

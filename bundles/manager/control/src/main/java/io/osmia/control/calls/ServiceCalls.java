@@ -3,7 +3,6 @@ package io.osmia.control.calls;
 import static io.osmia.settings.ServiceSettings.PROMOTE;
 import static io.osmia.store.ServiceRecords.STAGED_UPDATE;
 import io.osmia.control.Refusal;
-import io.osmia.control.internal.rules.ConstraintRules;
 import io.osmia.control.internal.rules.DependencyRules;
 import io.osmia.control.internal.rules.ServiceRules;
 import io.osmia.control.internal.rules.StagingRules;

@@ -1,6 +1,7 @@
 package io.osmia.control.internal;
 
 import io.grpc.BindableService;
+import io.osmia.control.Founded;
 import io.osmia.control.UnaryService;
 import io.osmia.control.calls.AttachmentCalls;
 import io.osmia.control.calls.StoreAccess;

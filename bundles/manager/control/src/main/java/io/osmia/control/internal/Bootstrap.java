@@ -1,5 +1,6 @@
 package io.osmia.control.internal;
 
+import io.osmia.control.Founded;
 import io.osmia.roles.Leadership;
 import io.osmia.roles.ManagerRole;
 import io.osmia.roles.NodeSettings;
@@ -26,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * Waits for the commit on its own thread, so that the thread that registers the leadership is not blocked.
  */
 @Component(service = {}, immediate = true)
-@Capability(namespace = "osgi.service", attribute = "objectClass:List<String>=\"io.osmia.control.internal.Founded\"", effective = "active")
+@Capability(namespace = "osgi.service", attribute = "objectClass:List<String>=\"io.osmia.control.Founded\"", effective = "active")
 public final class Bootstrap {
 
     private static final Logger LOG = LoggerFactory.getLogger(Bootstrap.class);

@@ -2,6 +2,7 @@ package io.osmia.control.internal;
 
 import io.grpc.BindableService;
 import io.osmia.ca.CaConfiguration;
+import io.osmia.control.Founded;
 import io.osmia.control.UnaryService;
 import io.osmia.control.calls.ClusterCalls;
 import io.osmia.control.calls.ConfigCalls;

@@ -4,6 +4,7 @@ import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.stub.StreamObserver;
 import io.osmia.control.Answers;
+import io.osmia.control.Founded;
 import io.osmia.control.calls.StockNodes;
 import io.osmia.control.calls.StoreAccess;
 import io.osmia.roles.Clock;

@@ -9,6 +9,7 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.StatusRuntimeException;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
+import io.osmia.control.Founded;
 import io.osmia.control.calls.AttachmentCalls;
 import io.osmia.control.calls.StockNodes;
 import io.osmia.control.calls.StoreAccess;

@@ -1,8 +1,8 @@
 package io.osmia.agent.internal;
 
+import io.osmia.agent.SessionCall;
 import io.osmia.agent.internal.execs.ExecServing;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
-import io.osmia.agent.internal.session.SessionCall;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;

@@ -1,8 +1,8 @@
 package io.osmia.agent.internal;
 
+import io.osmia.agent.SessionCall;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.logs.LogPublishing;
-import io.osmia.agent.internal.session.SessionCall;
 import io.osmia.roles.WorkerRole;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;

@@ -1,8 +1,8 @@
 package io.osmia.agent.internal;
 
+import io.osmia.agent.SessionCall;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.session.Agent;
-import io.osmia.agent.internal.session.SessionCall;
 import io.osmia.agent.internal.usage.UsageMeter;
 import io.osmia.agent.internal.usage.UsageStream;
 import io.osmia.api.executor.ExecutorException;

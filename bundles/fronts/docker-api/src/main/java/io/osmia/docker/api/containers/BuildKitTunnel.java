@@ -8,7 +8,7 @@ import io.netty.handler.codec.http2.DefaultHttp2HeadersDecoder;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2Flags;
 import io.netty.handler.codec.http2.Http2FrameTypes;
-import io.osmia.listener.http.HttpExchange;
+import io.osmia.http.HttpExchange;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -5,7 +5,7 @@ import io.osmia.client.engine.EngineCall;
 import io.osmia.client.engine.EngineReply;
 import io.osmia.client.engine.ImageCopy;
 import io.osmia.client.engine.NodeEngines;
-import io.osmia.listener.http.HttpException;
+import io.osmia.http.HttpException;
 import io.osmia.settings.HostAccessLabels;
 import io.osmia.settings.HostAccessRequest;
 import io.osmia.wire.swarmkit.Node;

@@ -4,7 +4,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.osmia.docker.api.Errors;
 import io.osmia.docker.api.Request;
-import io.osmia.listener.http.HttpException;
+import io.osmia.http.HttpException;
 import io.osmia.wire.osmia.Container;
 import io.osmia.wire.osmia.ContainersGrpc;
 import io.osmia.wire.osmia.GetContainerRequest;

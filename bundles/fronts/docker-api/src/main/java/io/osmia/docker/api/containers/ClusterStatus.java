@@ -4,7 +4,7 @@ import com.google.gson.stream.JsonWriter;
 import io.grpc.StatusRuntimeException;
 import io.osmia.client.NodeName;
 import io.osmia.docker.api.Request;
-import io.osmia.listener.http.HttpException;
+import io.osmia.http.HttpException;
 import io.osmia.model.ContainerTasks;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.wire.osmia.ContainersGrpc;

@@ -4,7 +4,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.osmia.docker.api.Request;
-import io.osmia.listener.http.HttpException;
+import io.osmia.http.HttpException;
 import io.osmia.model.ContainerTasks;
 import io.osmia.settings.HostAccessRequest;
 import io.osmia.wire.engine.GoJson;

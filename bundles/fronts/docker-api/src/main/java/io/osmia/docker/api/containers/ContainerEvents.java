@@ -16,7 +16,7 @@ import io.osmia.client.engine.EngineCall;
 import io.osmia.client.engine.NodeEngines;
 import io.osmia.docker.api.Filters;
 import io.osmia.docker.api.Request;
-import io.osmia.listener.http.HttpException;
+import io.osmia.http.HttpException;
 import io.osmia.model.ContainerTasks;
 import io.osmia.wire.Times;
 import io.osmia.wire.engine.GoJson;

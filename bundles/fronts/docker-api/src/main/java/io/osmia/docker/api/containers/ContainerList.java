@@ -7,7 +7,7 @@ import com.google.gson.JsonParser;
 import io.osmia.docker.api.Filters;
 import io.osmia.docker.api.Request;
 import io.osmia.docker.api.Routes;
-import io.osmia.listener.http.HttpException;
+import io.osmia.http.HttpException;
 import io.osmia.model.ContainerTasks;
 import io.osmia.wire.Times;
 import io.osmia.wire.engine.GoJson;

@@ -6,7 +6,7 @@ import com.google.gson.JsonParser;
 import com.google.protobuf.BoolValue;
 import io.osmia.client.OsmiaClient;
 import io.osmia.docker.api.Request;
-import io.osmia.listener.http.HttpException;
+import io.osmia.http.HttpException;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.osmia.ChangeNetworkRequest;
 import io.osmia.wire.osmia.Container;

@@ -3,7 +3,7 @@ package io.osmia.docker.api.containers;
 import io.osmia.client.engine.EngineReply;
 import io.osmia.client.engine.NodeEngines;
 import io.osmia.docker.api.Request;
-import io.osmia.listener.http.HttpException;
+import io.osmia.http.HttpException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.osmia.docker.api.containers;
 import com.google.gson.JsonObject;
 import io.osmia.docker.api.Request;
 import io.osmia.docker.api.Routes;
-import io.osmia.listener.http.HttpException;
+import io.osmia.http.HttpException;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.osmia.EngineRequest;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import io.osmia.client.engine.EngineCall;
 import io.osmia.client.engine.EngineReply;
 import io.osmia.client.engine.NodeEngines;
 import io.osmia.docker.api.Request;
-import io.osmia.listener.http.HttpException;
+import io.osmia.http.HttpException;
 import io.osmia.model.ImageReference;
 import io.osmia.wire.osmia.CreateContainerRequest;
 import io.osmia.wire.osmia.CreateContainerResponse;

@@ -8,7 +8,7 @@ import io.osmia.client.engine.NodeEngines;
 import io.osmia.docker.api.Request;
 import io.osmia.docker.api.Routes;
 import io.osmia.docker.api.json.Json;
-import io.osmia.listener.http.HttpException;
+import io.osmia.http.HttpException;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.swarmkit.Node;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import io.osmia.client.engine.EngineReply;
 import io.osmia.client.engine.NodeEngines;
 import io.osmia.docker.api.Request;
 import io.osmia.docker.api.Routes;
-import io.osmia.listener.http.HttpException;
+import io.osmia.http.HttpException;
 import io.osmia.model.ContainerTasks;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.osmia.Container;

@@ -11,7 +11,7 @@ import io.osmia.client.engine.EngineReply;
 import io.osmia.client.engine.NodeEngines;
 import io.osmia.docker.api.Filters;
 import io.osmia.docker.api.Request;
-import io.osmia.listener.http.HttpException;
+import io.osmia.http.HttpException;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.osmia.EngineRequest;
 import io.osmia.wire.swarmkit.Node;

@@ -7,7 +7,7 @@ import io.osmia.client.NodeName;
 import io.osmia.docker.api.Request;
 import io.osmia.docker.api.containers.LocalVolumes.Copy;
 import io.osmia.docker.api.containers.LocalVolumes.Listing;
-import io.osmia.listener.http.HttpException;
+import io.osmia.http.HttpException;
 import io.osmia.model.ContainerTasks;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.osmia.CreateContainerRequest;

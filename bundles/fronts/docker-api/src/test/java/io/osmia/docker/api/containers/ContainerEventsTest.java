@@ -11,7 +11,7 @@ import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.stub.StreamObserver;
 import io.osmia.docker.api.Request;
-import io.osmia.listener.http.HttpExchange;
+import io.osmia.http.HttpExchange;
 import io.osmia.model.ContainerTasks;
 import io.osmia.wire.Times;
 import io.osmia.wire.engine.GoJson;

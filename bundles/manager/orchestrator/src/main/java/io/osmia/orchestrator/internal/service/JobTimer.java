@@ -1,7 +1,6 @@
 package io.osmia.orchestrator.internal.service;
 
 import static io.osmia.store.ServiceRecords.JOB_RUNS;
-import io.osmia.orchestrator.internal.task.DeadlineQueue;
 import io.osmia.orchestrator.periodic.PeriodicJob;
 import io.osmia.roles.Clock;
 import io.osmia.settings.Schedule;
@@ -10,6 +9,7 @@ import io.osmia.store.Change;
 import io.osmia.store.Commit;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.store.loop.DeadlineQueue;
 import io.osmia.store.loop.Edit;
 import io.osmia.store.loop.Reconciler;
 import io.osmia.store.loop.Result;

@@ -1,6 +1,5 @@
 package io.osmia.orchestrator.internal.start;
 
-import io.osmia.orchestrator.internal.task.DeadlineQueue;
 import io.osmia.orchestrator.internal.task.Jobs;
 import io.osmia.orchestrator.internal.task.StopGracePeriod;
 import io.osmia.orchestrator.internal.task.TaskEdits;
@@ -8,6 +7,7 @@ import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.store.loop.DeadlineQueue;
 import io.osmia.store.loop.Edit;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;

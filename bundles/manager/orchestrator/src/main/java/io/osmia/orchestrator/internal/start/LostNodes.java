@@ -1,13 +1,13 @@
 package io.osmia.orchestrator.internal.start;
 
 import io.osmia.model.Rejections;
-import io.osmia.orchestrator.internal.task.DeadlineQueue;
 import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.settings.NodeLossPolicy;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.store.loop.DeadlineQueue;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Service;

@@ -1,13 +1,13 @@
 package io.osmia.orchestrator.internal.update;
 
 import io.osmia.orchestrator.internal.start.RestartSupervisor;
-import io.osmia.orchestrator.internal.task.DeadlineQueue;
 import io.osmia.orchestrator.internal.task.Slot;
 import io.osmia.orchestrator.internal.task.SlotCheck;
 import io.osmia.orchestrator.internal.task.TaskEdits;
 import io.osmia.orchestrator.internal.task.TaskFactory;
 import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.store.View;
+import io.osmia.store.loop.DeadlineQueue;
 import io.osmia.store.loop.Edit;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;

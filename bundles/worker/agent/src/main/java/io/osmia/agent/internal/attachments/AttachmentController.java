@@ -1,5 +1,6 @@
 package io.osmia.agent.internal.attachments;
 
+import io.osmia.agent.AttachedContainer;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExecutorTask;
 import io.osmia.api.executor.OtherContainers;

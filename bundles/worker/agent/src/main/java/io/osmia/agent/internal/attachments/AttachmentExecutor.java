@@ -1,5 +1,6 @@
 package io.osmia.agent.internal.attachments;
 
+import io.osmia.agent.AttachedContainer;
 import io.osmia.api.executor.Executor;
 import io.osmia.api.executor.ExecutorDescription;
 import io.osmia.api.executor.ExecutorTask;

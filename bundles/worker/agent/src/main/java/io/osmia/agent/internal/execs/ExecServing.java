@@ -1,8 +1,8 @@
 package io.osmia.agent.internal.execs;
 
+import io.osmia.agent.SessionCall;
+import io.osmia.agent.WaitingCalls;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
-import io.osmia.agent.internal.session.SessionCall;
-import io.osmia.agent.internal.session.WaitingCalls;
 import io.osmia.agent.internal.task.Worker;
 import io.osmia.wire.osmia.TaskExecsGrpc;
 

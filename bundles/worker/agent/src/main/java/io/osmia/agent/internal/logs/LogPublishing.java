@@ -1,7 +1,7 @@
 package io.osmia.agent.internal.logs;
 
+import io.osmia.agent.SessionCall;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
-import io.osmia.agent.internal.session.SessionCall;
 import io.osmia.agent.internal.task.Worker;
 import io.osmia.wire.swarmkit.LogBrokerGrpc;
 import io.osmia.wire.swarmkit.LogBrokerGrpc.LogBrokerStub;

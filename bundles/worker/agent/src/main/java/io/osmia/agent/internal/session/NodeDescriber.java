@@ -1,8 +1,8 @@
 package io.osmia.agent.internal.session;
 
 import com.google.protobuf.ByteString;
-import io.osmia.agent.internal.engine.NodeEngine;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
+import io.osmia.agent.internal.hosting.InstalledRuntime;
 import io.osmia.api.executor.EngineSocket;
 import io.osmia.api.executor.ExecutorDescription;
 import io.osmia.model.ContainerTasks;
@@ -130,7 +130,7 @@ public final class NodeDescriber {
             labels.put(NetworkLabels.OFF, lack);
         }
         executors.claims().forEach(claims -> labels.putAll(claims.labels()));
-        executors.forTask(NodeEngine.ANY_CONTAINER)
+        new InstalledRuntime(executors).executor()
                 .filter(offer -> offer.executor() instanceof EngineSocket socket && socket.engineSocket().isPresent())
                 .ifPresent(offer -> labels.put(ContainerTasks.ENGINE_LABEL, offer.description().kind()));
         if (plugins.isEmpty() && labels.isEmpty()) {

@@ -1,0 +1,130 @@
+package io.osmia.containers.internal;
+
+import static io.osmia.wire.RefusalCode.NODE_FAILED;
+import io.grpc.Status;
+import io.grpc.StatusException;
+import io.grpc.stub.StreamObserver;
+import io.osmia.dispatcher.rendezvous.Protocol;
+import io.osmia.dispatcher.rendezvous.Rendezvous;
+import io.osmia.model.FeatureLevel;
+import io.osmia.store.Table;
+import io.osmia.store.View;
+import io.osmia.transport.Caller;
+import io.osmia.wire.osmia.AttendExecsRequest;
+import io.osmia.wire.osmia.EngineInput;
+import io.osmia.wire.osmia.EngineInput.Rights;
+import io.osmia.wire.osmia.EngineOutput;
+import io.osmia.wire.osmia.EnginesGrpc;
+import io.osmia.wire.osmia.WaitingExec;
+import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.NodeStatus;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Serves {@code osmia.v1.Engines}: connects the call of a client with a call of the node, and tells the node the caller's rights. */
+final class EnginesService extends EnginesGrpc.EnginesImplBase implements Protocol<EngineInput, EngineOutput> {
+
+    /** The first feature level whose nodes serve requests. */
+    private static final int LEVEL = 3;
+
+    private final Supplier<View> state;
+    private final Rendezvous<EngineInput, EngineOutput> rendezvous;
+
+    /** @param ids for calls */
+    EnginesService(Supplier<View> state, Supplier<String> ids) {
+        this.state = state;
+        this.rendezvous = new Rendezvous<>(this, state, ids);
+    }
+
+    @Override
+    public StreamObserver<EngineInput> send(StreamObserver<EngineOutput> client) {
+        return rendezvous.call(client, first -> route(first, Rights.ALL));
+    }
+
+    @Override
+    public StreamObserver<EngineInput> read(StreamObserver<EngineOutput> client) {
+        Rights rights = Caller.isViewer() ? Rights.VIEW : Rights.READ;
+        return rendezvous.call(client, first -> route(first, rights));
+    }
+
+    @Override
+    public void attend(AttendExecsRequest request, StreamObserver<WaitingExec> node) {
+        rendezvous.attend(node);
+    }
+
+    @Override
+    public StreamObserver<EngineOutput> answer(StreamObserver<EngineInput> node) {
+        return rendezvous.answer(node);
+    }
+
+    private Rendezvous.Destination<EngineInput> route(EngineInput first, Rights rights) throws StatusException {
+        String nodeId = first.getStart().getNodeId();
+        @Nullable Node node = state.get().get(Table.NODES, nodeId);
+        if (node == null) {
+            throw Status.NOT_FOUND.withDescription("node " + nodeId + " not found").asException();
+        }
+        if (node.getStatus().getState() == NodeStatus.State.DOWN) {
+            throw NODE_FAILED.on(Status.UNAVAILABLE)
+                    .withDescription(name(nodeId) + " is down; try again when it is back")
+                    .asException();
+        }
+        if (FeatureLevel.isBelow(node, LEVEL)) {
+            throw NODE_FAILED.on(Status.UNIMPLEMENTED)
+                    .withDescription(name(nodeId) + " runs " + FeatureLevel.describe(node)
+                            + ", which passes no requests to its engine; upgrade it, or use the engine on that machine")
+                    .asException();
+        }
+        return new Rendezvous.Destination<>(nodeId, first.toBuilder().setRights(rights).build());
+    }
+
+    private String name(String nodeId) {
+        @Nullable Node node = state.get().get(Table.NODES, nodeId);
+        String hostname = node == null ? "" : node.getDescription().getHostname();
+        return "node " + (hostname.isEmpty() ? nodeId : hostname);
+    }
+
+    @Override
+    public EngineInput endOfInput() {
+        return EngineInput.newBuilder().setEnd(true).build();
+    }
+
+    @Override
+    public String callId(EngineOutput first) {
+        return first.getCallId();
+    }
+
+    @Override
+    public Optional<Status> failure(EngineOutput message) {
+        if (!message.hasFailure()) {
+            return Optional.empty();
+        }
+        Status status =
+                Status.fromCodeValue(message.getFailure().getCode()).withDescription(message.getFailure().getMessage());
+        return Optional.of(switch (status.getCode()) {
+            case PERMISSION_DENIED, INVALID_ARGUMENT -> status; // the request is at fault
+            default -> NODE_FAILED.on(status);
+        });
+    }
+
+    @Override
+    public boolean isLast(EngineOutput message) {
+        return message.getEnd();
+    }
+
+    @Override
+    public Status lost(String nodeId) {
+        return NODE_FAILED.on(Status.UNAVAILABLE)
+                .withDescription(name(nodeId) + " went away during the request; see 'docker node ls'");
+    }
+
+    @Override
+    public Status silent(String nodeId) {
+        return NODE_FAILED.on(Status.UNAVAILABLE)
+                .withDescription(name(nodeId) + " does not answer; see 'docker node ls', and try again");
+    }
+
+    void close() {
+        rendezvous.close(Status.UNAVAILABLE.withDescription("the cluster's leader has changed; try again"));
+    }
+}

@@ -1,4 +1,0 @@
-package io.osmia.control.internal;
-
-/** Marker service, registered while the cluster object and the leader's node object are in the store. */
-public interface Founded {}

@@ -1,0 +1,154 @@
+package io.osmia.dispatcher.rendezvous;
+
+import io.grpc.Status;
+import io.grpc.StatusException;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import io.osmia.dispatcher.internal.CallerCheck;
+import io.osmia.store.Table;
+import io.osmia.store.View;
+import io.osmia.transport.Caller;
+import io.osmia.wire.osmia.WaitingExec;
+import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.NodeStatus;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Announces the call of a client on a stream that the node keeps open, and connects it with the call that the node then opens. */
+public final class Rendezvous<I, O> {
+
+    /** How long a node may take to answer. */
+    private static final Duration BOUND = Duration.ofSeconds(10);
+
+    /** Interval of the check for a node that is down: a machine that loses power closes no connection. */
+    private static final Duration CHECK = Duration.ofSeconds(2);
+
+    /** @param start the first message for the node */
+    public record Destination<I>(String nodeId, I start) {}
+
+    /** Chooses the node by the first message of a client. */
+    public interface Router<I> {
+        Destination<I> route(I first) throws StatusException;
+    }
+
+    private final Protocol<I, O> protocol;
+    private final Supplier<View> state;
+    private final Supplier<String> ids;
+    private final Map<String, ServerCallStreamObserver<WaitingExec>> nodes = new ConcurrentHashMap<>();
+    private final Map<String, Bridge<I, O>> bridges = new ConcurrentHashMap<>();
+
+    /** @param ids for calls */
+    public Rendezvous(Protocol<I, O> protocol, Supplier<View> state, Supplier<String> ids) {
+        this.protocol = protocol;
+        this.state = state;
+        this.ids = ids;
+    }
+
+    /** Serves the standing call of a node, and announces the calls that have waited for it. */
+    public synchronized void attend(StreamObserver<WaitingExec> observer) {
+        if (!CallerCheck.known(observer)) {
+            return;
+        }
+        ServerCallStreamObserver<WaitingExec> node = (ServerCallStreamObserver<WaitingExec>) observer;
+        String nodeId = Caller.current().nodeId();
+        node.setOnCancelHandler(() -> nodes.remove(nodeId, node));
+        nodes.put(nodeId, node);
+        bridges.forEach((id, bridge) -> {
+            if (bridge.nodeId().equals(nodeId) && !bridge.isAnswered()) {
+                announce(nodeId, id);
+            }
+        });
+    }
+
+    public boolean attends(String nodeId) {
+        return nodes.containsKey(nodeId);
+    }
+
+    private synchronized void announce(String nodeId, String callId) {
+        @Nullable ServerCallStreamObserver<WaitingExec> node = nodes.get(nodeId);
+        if (node != null) {
+            node.onNext(WaitingExec.newBuilder().setCallId(callId).build());
+        }
+    }
+
+    /** Serves the call of a client. */
+    public StreamObserver<I> call(StreamObserver<O> observer, Router<I> router) {
+        ServerCallStreamObserver<O> client = (ServerCallStreamObserver<O>) observer;
+        client.disableAutoRequest();
+        BridgeObserver<I, Bridge<I, O>> side = new BridgeObserver<>(first -> {
+            try {
+                return open(client, router.route(first));
+            } catch (StatusException refusal) {
+                client.onError(refusal);
+                return null;
+            }
+        }, Bridge::fromClient, Bridge::inputEnds, bridge -> bridge.end(Status.CANCELLED));
+        client.setOnReadyHandler(() -> side.tell(Bridge::clientReady));
+        client.setOnCancelHandler(side::gone);
+        client.request(1);
+        return side;
+    }
+
+    private Bridge<I, O> open(ServerCallStreamObserver<O> client, Destination<I> to) {
+        String id = ids.get();
+        Bridge<I, O> bridge = new Bridge<>(protocol, client, to.start(), to.nodeId(), () -> bridges.remove(id));
+        bridges.put(id, bridge);
+        announce(to.nodeId(), id);
+        checkLater(id, CHECK);
+        return bridge;
+    }
+
+    /** @param age of the call at the time of the check */
+    private void checkLater(String id, Duration age) {
+        CompletableFuture.delayedExecutor(CHECK.toMillis(), TimeUnit.MILLISECONDS).execute(() -> {
+            @Nullable Bridge<I, O> bridge = bridges.get(id);
+            if (bridge == null) {
+                return;
+            }
+            @Nullable Node node = state.get().get(Table.NODES, bridge.nodeId());
+            if (node != null && node.getStatus().getState() == NodeStatus.State.DOWN) {
+                bridge.end(protocol.lost(bridge.nodeId()));
+            } else if (!bridge.isAnswered() && age.compareTo(BOUND) >= 0) {
+                bridge.end(protocol.silent(bridge.nodeId()));
+            } else {
+                checkLater(id, age.plus(CHECK));
+            }
+        });
+    }
+
+    /** Serves the call that a node opens for a waiting client. */
+    public StreamObserver<O> answer(StreamObserver<I> observer) {
+        ServerCallStreamObserver<I> node = (ServerCallStreamObserver<I>) observer;
+        node.disableAutoRequest();
+        String caller = Caller.current().nodeId();
+        BridgeObserver<O, Bridge<I, O>> side = new BridgeObserver<>(first -> {
+            @Nullable Bridge<I, O> bridge = bridges.get(protocol.callId(first));
+            if (bridge != null && bridge.nodeId().equals(caller) && bridge.answered(node)) {
+                return bridge;
+            }
+            node.onError(Status.NOT_FOUND.withDescription("nobody waits for this call").asException());
+            return null;
+        }, Bridge::fromNode, Bridge::nodeLost, Bridge::nodeLost);
+        node.setOnReadyHandler(() -> side.tell(Bridge::nodeReady));
+        node.setOnCancelHandler(side::gone);
+        node.request(1);
+        return side;
+    }
+
+    /** Ends all calls and the nodes' streams, when the leadership ends. The nodes then connect to the next leader. */
+    public synchronized void close(Status why) {
+        List.copyOf(bridges.values()).forEach(bridge -> bridge.end(why));
+        List.copyOf(nodes.values()).forEach(node -> {
+            if (!node.isCancelled()) {
+                node.onError(why.asException());
+            }
+        });
+        nodes.clear();
+    }
+}

@@ -1,0 +1,89 @@
+package io.osmia.listener.access;
+
+import io.grpc.Context;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.Status;
+import io.osmia.listener.calls.EndableCall;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/**
+ * Ends calls whose caller has lost the right to make them (rule 7.9.6). The right is checked again with each message,
+ * so that nothing passes after a revocation; a thread checks idle streams once a second.
+ */
+public final class OpenCalls implements AutoCloseable {
+
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    private final Set<Checked<?, ?>> calls = ConcurrentHashMap.newKeySet();
+    private final Thread checker = Thread.ofVirtual().name("osmia-grpc-rights").start(this::checkAll);
+
+    /** @param refusal why the caller may not make the call at this moment */
+    public <Q, A> ServerCall.Listener<Q> start(
+            ServerCall<Q, A> call,
+            Metadata headers,
+            ServerCallHandler<Q, A> next,
+            Context context,
+            Supplier<Optional<Status>> refusal) {
+        Checked<Q, A> checked = new Checked<>(call, context, refusal);
+        if (call.getMethodDescriptor().getType() != MethodDescriptor.MethodType.UNARY) {
+            calls.add(checked);
+        }
+        return checked.start(next, headers);
+    }
+
+    private void checkAll() {
+        try {
+            while (true) {
+                Thread.sleep(INTERVAL);
+                calls.forEach(Checked::check);
+            }
+        } catch (InterruptedException stopped) {
+            calls.clear();
+        }
+    }
+
+    @Override
+    public void close() {
+        checker.interrupt();
+    }
+
+    private final class Checked<Q, A> extends EndableCall<Q, A> {
+
+        private final Supplier<Optional<Status>> refusal;
+
+        Checked(ServerCall<Q, A> call, Context context, Supplier<Optional<Status>> refusal) {
+            super(call, context);
+            this.refusal = refusal;
+        }
+
+        void check() {
+            refusal.get().ifPresent(this::end);
+        }
+
+        @Override
+        protected void receiving() {
+            check();
+        }
+
+        /** A single answer is always sent: it may confirm the very change that took the caller's rights. */
+        @Override
+        public void sendMessage(A message) {
+            if (!getMethodDescriptor().getType().serverSendsOneMessage()) {
+                check();
+            }
+            super.sendMessage(message);
+        }
+
+        @Override
+        protected void finished() {
+            calls.remove(this);
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package io.osmia.listener.access;
+
+import io.osmia.roles.Credentials;
+import io.osmia.wire.ClientRole;
+
+/** The rights of a caller. Each rank has audit files of its own. */
+public enum Rank {
+    /** The local socket and managers. */
+    MANAGER(""),
+    OPERATOR("-operator"),
+    WORKER("-worker"),
+    VIEWER("-viewer"),
+    /** Without a certificate, or with one that is revoked or has expired. */
+    NOBODY("-anonymous");
+
+    private final String suffix;
+
+    Rank(String suffix) {
+        this.suffix = suffix;
+    }
+
+    /** @param role as in a certificate, or the word for a client's role */
+    public static Rank of(String role) {
+        return switch (role) {
+            case Credentials.MANAGER_NAME -> MANAGER;
+            case Credentials.WORKER_NAME -> WORKER;
+            default -> ClientRole.ofCertificate(role).or(() -> ClientRole.of(role))
+                    .map(client -> client == ClientRole.OPERATOR ? OPERATOR : VIEWER)
+                    .orElse(NOBODY);
+        };
+    }
+
+    public String file(String kind) {
+        return "audit/" + kind + suffix + ".jsonl";
+    }
+}

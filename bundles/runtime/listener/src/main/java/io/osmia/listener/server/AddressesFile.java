@@ -1,0 +1,33 @@
+package io.osmia.listener.server;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+
+/**
+ * The file {@code addresses} in the state directory. It lists the bound addresses, for scripts that start the node with
+ * port 0.
+ */
+public final class AddressesFile {
+
+    private final Path file;
+
+    public AddressesFile(Path stateDir) {
+        this.file = stateDir.resolve("addresses");
+    }
+
+    /**
+     * @param remote host:port of the remote API
+     * @param control path of the control socket
+     */
+    public void write(String remote, String control) throws IOException {
+        Path staged = file.resolveSibling(".addresses");
+        Files.writeString(staged, "remote=" + remote + "\ncontrol=" + control + "\n");
+        Files.move(staged, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    public void remove() throws IOException {
+        Files.deleteIfExists(file);
+    }
+}

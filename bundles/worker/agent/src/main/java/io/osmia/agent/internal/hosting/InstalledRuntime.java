@@ -1,0 +1,48 @@
+package io.osmia.agent.internal.hosting;
+
+import io.osmia.agent.ContainerRuntime;
+import io.osmia.agent.TaskNetworks;
+import io.osmia.api.executor.ExecutorException;
+import io.osmia.wire.swarmkit.ContainerSpec;
+import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskSpec;
+import java.util.Optional;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/** Finds the executor for containers among the installed ones. */
+@Component
+public final class InstalledRuntime implements ContainerRuntime {
+
+    private static final Task ANY_CONTAINER = Task.newBuilder()
+            .setSpec(TaskSpec.newBuilder().setContainer(ContainerSpec.newBuilder().setImage("image")))
+            .build();
+
+    private final ExecutorRegistry executors;
+
+    @Activate
+    public InstalledRuntime(@Reference ExecutorRegistry executors) {
+        this.executors = executors;
+    }
+
+    @Override
+    public Optional<Choice> executor() {
+        return executors.forTask(ANY_CONTAINER).map(offer -> new Choice(offer.executor(), offer.description()));
+    }
+
+    @Override
+    public String lack() {
+        return executors.lack(ANY_CONTAINER);
+    }
+
+    @Override
+    public boolean changing() {
+        return executors.changing();
+    }
+
+    @Override
+    public TaskNetworks networks(Task task) throws ExecutorException {
+        return executors.networks().get(task);
+    }
+}

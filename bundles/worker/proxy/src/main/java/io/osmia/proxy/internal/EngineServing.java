@@ -1,0 +1,55 @@
+package io.osmia.proxy.internal;
+
+import io.grpc.Channel;
+import io.osmia.agent.ContainerRuntime;
+import io.osmia.agent.SessionCall;
+import io.osmia.agent.WaitingCalls;
+import io.osmia.roles.ManagerLink;
+import io.osmia.roles.NodeSettings;
+import io.osmia.roles.WorkerRole;
+import io.osmia.wire.osmia.EnginesGrpc;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
+
+/** Serves the engine of this node while there is a session. Both calls share it, since it knows the containers' networks. */
+@Component(immediate = true)
+public final class EngineServing implements ManagerLink {
+
+    private final SessionCall requests;
+    private final SessionCall containers;
+
+    @Activate
+    public EngineServing(@Reference WorkerRole role, @Reference NodeSettings settings,
+            @Reference ContainerRuntime runtime) {
+        NodeEngine engine = new NodeEngine(role.nodeId(), settings.hostname(), runtime);
+        ContainerWork work = new ContainerWork(engine);
+        requests = requests(engine);
+        containers = new SessionCall(manager -> ContainerReports.begin(manager, role.nodeId(), engine, work));
+    }
+
+    /** Answers {@code osmia.v1.Engines}. */
+    static SessionCall requests(NodeEngine engine) {
+        return new SessionCall(manager -> WaitingCalls.begin(
+                EnginesGrpc.newStub(manager)::attend, callId -> RequestHandler.answer(callId, manager, engine)));
+    }
+
+    @Override
+    public void up(Channel manager) {
+        requests.up(manager);
+        containers.up(manager);
+    }
+
+    @Override
+    public void down(Channel manager) {
+        requests.down(manager);
+        containers.down(manager);
+    }
+
+    @Deactivate
+    void stop() {
+        requests.close();
+        containers.close();
+    }
+}

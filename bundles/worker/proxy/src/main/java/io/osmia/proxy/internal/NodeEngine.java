@@ -1,0 +1,74 @@
+package io.osmia.proxy.internal;
+
+import io.grpc.Status;
+import io.grpc.StatusException;
+import io.osmia.agent.ContainerRuntime;
+import io.osmia.api.executor.EngineSocket;
+import io.osmia.settings.HostAccessLabels;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the engine of this node: that of the executor which runs its containers. Thread-safe. */
+public final class NodeEngine {
+
+    /**
+     * @param permissions the executor's setting {@code allow}
+     * @param build kind and version of the engine
+     */
+    public record Current(LocalEngine engine, ContainerScope scope, List<String> permissions, String build,
+            ContainerNetworks networks) {
+
+        boolean isPodman() {
+            return build.startsWith("podman");
+        }
+    }
+
+    private final String nodeId;
+    private final String hostname;
+    private final ContainerRuntime runtime;
+    private final ContainerNetworks networks;
+    private volatile @Nullable Current last;
+
+    public NodeEngine(String nodeId, String hostname, ContainerRuntime runtime) {
+        this.nodeId = nodeId;
+        this.hostname = hostname;
+        this.runtime = runtime;
+        this.networks = new ContainerNetworks(runtime);
+    }
+
+    /** Such as {@code node alpha}, for messages. */
+    String nodeName() {
+        return "node " + hostname;
+    }
+
+    /** May block. */
+    public Current current() throws IOException, StatusException {
+        Optional<ContainerRuntime.Choice> offer = runtime.executor();
+        Current known = last;
+        if (offer.isEmpty() && known != null && runtime.changing()) {
+            return known; // the engine stays while its executor is exchanged
+        }
+        ContainerRuntime.Choice chosen = offer.orElseThrow(() -> Status.UNAVAILABLE
+                .withDescription(nodeName() + " has no container engine: " + runtime.lack())
+                .asException());
+        Path socket =
+                (chosen.executor() instanceof EngineSocket engine ? engine.engineSocket() : Optional.<Path>empty())
+                        .orElseThrow(() -> Status.UNIMPLEMENTED
+                                .withDescription("executor " + chosen.description().kind()
+                                        + " of " + nodeName()
+                                        + " has no engine on a unix socket, which this request needs")
+                                .asException());
+        List<String> permissions = HostAccessLabels.permissions(chosen.description().honours());
+        String build = chosen.description().kind() + " " + chosen.description().engineVersion();
+        if (known == null || !known.engine().socket().equals(socket) || !known.permissions().equals(permissions)
+                || !known.build().equals(build)) {
+            LocalEngine engine = LocalEngine.at(socket);
+            known = new Current(engine, new ContainerScope(engine, nodeId, permissions), permissions, build, networks);
+            last = known;
+        }
+        return known;
+    }
+}
