@@ -63,7 +63,7 @@ record ManagedPlugins(Path engine, List<Path> folders, Duration timeout) {
     private Optional<JsonObject> inspect(String name) throws DriverException {
         String failed = "plugin " + name + " cannot be looked up at the engine " + engine + ": ";
         try {
-            HttpExchange.Answer answer = HttpExchange.get(engine, "/plugins/" + name + "/json", timeout);
+            PluginAnswer answer = PluginAnswer.to(engine, "GET /plugins/" + name + "/json", "", timeout);
             if (answer.status() == NOT_FOUND) {
                 return Optional.empty();
             }

@@ -32,10 +32,9 @@ record Plugin(String name, Path socket, Duration patience) {
 
     /** Returns the plugin's response; throws if it reports an error. */
     JsonObject call(String method, JsonObject request) throws DriverException {
-        HttpExchange.Answer answer;
+        PluginAnswer answer;
         try {
-            answer = HttpExchange.post(
-                    socket, "/" + method, request.toString().getBytes(StandardCharsets.UTF_8), patience);
+            answer = PluginAnswer.to(socket, "POST /" + method, request.toString(), patience);
         } catch (IOException e) {
             throw new DriverException("plugin " + name + " at " + socket + ": " + e.getMessage());
         }

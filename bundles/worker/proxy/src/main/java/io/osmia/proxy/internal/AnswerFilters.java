@@ -5,6 +5,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import io.osmia.proxy.internal.engine.LocalEngine;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.osmia.EngineInput.Rights;
 import io.osmia.wire.osmia.EngineRequest;

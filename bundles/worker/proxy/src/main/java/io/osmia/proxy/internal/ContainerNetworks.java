@@ -9,6 +9,7 @@ import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.TaskNetwork;
 import io.osmia.model.ContainerTasks;
 import io.osmia.model.TaskNetworksJson;
+import io.osmia.proxy.internal.engine.LocalEngine;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
@@ -77,7 +78,7 @@ public final class ContainerNetworks {
             pauses.updateOwnAddress(task);
             connected.put(task.getId(), new Connected(task, Set.of(id, GoJson.text(pause.get(), "Id"))));
             if (pid == 0 && GoJson.text(state, "Error").contains(NO_NAMESPACE) && restarts(container.get())) {
-                pauses.send(LocalEngine.request("POST", "/containers/" + id + "/start"));
+                node.engine().send(LocalEngine.request("POST", "/containers/" + id + "/start"));
             }
         } else {
             attach(task, pid, GoJson.text(container.get(), "ResolvConfPath"));

@@ -1,6 +1,7 @@
 package io.osmia.proxy.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.common.util.concurrent.Runnables;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
@@ -8,6 +9,8 @@ import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.osmia.model.ContainerTasks;
+import io.osmia.proxy.internal.engine.LocalEngine;
+import io.osmia.transport.HttpCall;
 import io.osmia.transport.StandingCall;
 import io.osmia.transport.StandingCall.Pauses;
 import io.osmia.wire.engine.GoJson;
@@ -69,7 +72,7 @@ final class ContainerReports extends StandingCall.Call<ContainerReport, Containe
     private final Map<String, Task> inNetworks = new HashMap<>();
 
     /** Only used by that thread. */
-    private @Nullable EngineConnection events;
+    private @Nullable HttpCall events;
 
     private ContainerReports(String nodeId, NodeEngine engine, ContainerWork work) {
         this.nodeId = nodeId;
@@ -148,7 +151,7 @@ final class ContainerReports extends StandingCall.Call<ContainerReport, Containe
             LOG.debug("containers: the reports of node {} end: {}", nodeId, e.toString());
         } finally {
             Objects.requireNonNull(requests()).cancel("the engine has changed or does not answer", null);
-            Optional.ofNullable(events).ifPresent(EngineConnection::close);
+            Optional.ofNullable(events).ifPresent(HttpCall::close);
         }
     }
 
@@ -199,13 +202,12 @@ final class ContainerReports extends StandingCall.Call<ContainerReport, Containe
         if (events != null) {
             return;
         }
-        EngineConnection connection = node.engine().open(LocalEngine.request("GET", "/events",
+        HttpCall connection = node.engine().open(LocalEngine.request("GET", "/events",
                 "since", Long.toString(Instant.now().getEpochSecond()), "filters", "{\"type\":[\"container\"]}")
                 .build());
         events = connection;
         Thread.ofVirtual().name("container-events").start(() -> {
             try {
-                connection.readAnswer(false);
                 new BufferedReader(new InputStreamReader(connection.body(), UTF_8)).lines()
                         .forEach(line -> event(node, JsonParser.parseString(line)));
             } catch (IOException | RuntimeException e) {

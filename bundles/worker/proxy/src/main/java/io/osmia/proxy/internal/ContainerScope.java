@@ -5,6 +5,7 @@ import com.google.common.cache.CacheBuilder;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import io.osmia.proxy.internal.engine.LocalEngine;
 import io.osmia.wire.engine.EngineLabels;
 import io.osmia.wire.engine.GoJson;
 import java.io.IOException;

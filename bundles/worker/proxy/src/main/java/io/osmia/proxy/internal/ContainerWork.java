@@ -1,6 +1,5 @@
 package io.osmia.proxy.internal;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.common.base.Ascii;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.cache.CacheLoader;
@@ -15,7 +14,8 @@ import io.osmia.api.executor.ExecutorException;
 import io.osmia.model.ContainerTasks;
 import io.osmia.model.ImageReference;
 import io.osmia.model.TaskFacts;
-import io.osmia.wire.engine.EngineRoute;
+import io.osmia.proxy.internal.engine.LocalEngine;
+import io.osmia.proxy.internal.engine.Reply;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.osmia.ContainerRecord;
 import io.osmia.wire.osmia.EngineInput;
@@ -58,7 +58,7 @@ final class ContainerWork {
                 throws IOException, StatusException, NoSuchObjectException, ExecutorException, InterruptedException;
     }
 
-    private record Answer(int status, String body) {}
+    
 
     private final NodeEngine engine;
 
@@ -171,7 +171,7 @@ final class ContainerWork {
         }
         Done created = id.isEmpty() ? create(node, task) : new Done(id, EngineOutcome.newBuilder().setStatus(201));
         if (ContainerTasks.record(task).getRunning() && !created.containerId().isEmpty()) {
-            Answer started = send(node, LocalEngine.request("POST", "/containers/" + created.containerId() + "/start"));
+            Reply started = send(node, LocalEngine.request("POST", "/containers/" + created.containerId() + "/start"));
             if (started.status() >= 400) {
                 LOG.warn("the rescheduled container {} does not start: {}", ContainerTasks.name(task), started.body());
             }
@@ -181,7 +181,7 @@ final class ContainerWork {
 
     private Done remove(NodeEngine.Current node, String id) throws IOException, StatusException, NoSuchObjectException {
         if (!id.isEmpty() && node.engine().get("/containers/" + id + "/json").isPresent()) {
-            Answer answer = send(node, LocalEngine.request("DELETE", "/containers/" + id, "force", "1"));
+            Reply answer = send(node, LocalEngine.request("DELETE", "/containers/" + id, "force", "1"));
             if (answer.status() >= 400 && answer.status() != 404) {
                 return done(id, answer);
             }
@@ -193,13 +193,12 @@ final class ContainerWork {
             throws IOException, StatusException, NoSuchObjectException, ExecutorException, InterruptedException {
         ContainerRecord record = ContainerTasks.record(task);
         JsonObject body = JsonParser.parseString(record.getBody()).getAsJsonObject();
-        JsonObject labels = GoJson.member(body, "Labels") instanceof JsonObject given ? given : new JsonObject();
+        JsonObject labels = GoJson.object(body, "Labels");
         labels.addProperty(ContainerTasks.TASK_LABEL, task.getId());
         labels.addProperty(ContainerTasks.NODE_LABEL, task.getNodeId());
         labels.addProperty(ContainerTasks.BACKUP_LABEL, ContainerTasks.backup(task));
-        body.add(GoJson.key(body, "Labels").orElse("Labels"), labels);
         for (JsonElement volume : GoJson.list(body, ContainerTasks.NEW_VOLUMES)) {
-            Answer made = send(node, LocalEngine.request("POST", "/volumes/create").setJson(volume.toString()));
+            Reply made = send(node, LocalEngine.request("POST", "/volumes/create").setJson(volume.toString()));
             if (made.status() >= 400) {
                 return refused(400, done("", made).outcome().getMessage());
             }
@@ -209,7 +208,7 @@ final class ContainerWork {
                         record.getPlatform())
                 .setVersion(record.getVersion())
                 .setJson(body.toString());
-        Answer answer = createInNetworks(node, task, request);
+        Reply answer = createInNetworks(node, task, request);
         if (answer.status() == 404 && record.getMoves() > 0) { // otherwise the client pulls, with its credentials
             String tag = ImageReference.parse(record.getImage())
                     .filter(image -> image.tag().isEmpty() && image.digest().isEmpty()).map(_ -> "latest").orElse("");
@@ -217,11 +216,11 @@ final class ContainerWork {
                     "fromImage", record.getImage(), "tag", tag, "platform", record.getPlatform()));
             answer = createInNetworks(node, task, request);
         }
-        return done(answer.status() == 201 ? GoJson.text(JsonParser.parseString(answer.body()), "Id") : "", answer);
+        return done(answer.status() == 201 ? GoJson.text(answer.json(), "Id") : "", answer);
     }
 
     /** The networks come first, because the leader answers its client as soon as the container exists. */
-    private Answer createInNetworks(NodeEngine.Current node, Task task, EngineRequest.Builder request)
+    private Reply createInNetworks(NodeEngine.Current node, Task task, EngineRequest.Builder request)
             throws IOException, StatusException, NoSuchObjectException, ExecutorException, InterruptedException {
         if (task.getNetworksCount() == 0) {
             return send(node, request);
@@ -230,7 +229,7 @@ final class ContainerWork {
         JsonObject body = JsonParser.parseString(admitted.getJson()).getAsJsonObject();
         try {
             node.networks().prepare(node, task, body);
-            return exchange(node, admitted.toBuilder().setJson(body.toString()).build());
+            return node.engine().ask(admitted.toBuilder().setJson(body.toString()).build());
         } finally {
             node.networks().release(node, task.getId()); // has no effect if the container exists
         }
@@ -241,27 +240,18 @@ final class ContainerWork {
         return RequestGate.admit(node, engine.nodeName(), request.build(), EngineInput.Rights.ALL).request();
     }
 
-    private Answer send(NodeEngine.Current node, EngineRequest.Builder request)
+    private Reply send(NodeEngine.Current node, EngineRequest.Builder request)
             throws IOException, StatusException, NoSuchObjectException {
-        return exchange(node, admit(node, request));
+        return node.engine().ask(admit(node, request));
     }
 
-    private static Answer exchange(NodeEngine.Current node, EngineRequest request) throws IOException {
-        try (EngineConnection connection = node.engine().open(request)) {
-            if (EngineRoute.has(request, EngineRoute.Trait.ARCHIVE)) {
-                connection.writeChunk(new byte[0]);
-            }
-            return new Answer(connection.readAnswer(false).getStatus(),
-                    new String(connection.body().readAllBytes(), UTF_8));
-        }
-    }
+    
 
-    private static Done done(String containerId, Answer answer) {
-        JsonElement body = answer.body().startsWith("{") ? JsonParser.parseString(answer.body()) : new JsonObject();
+    private static Done done(String containerId, Reply answer) {
+        JsonElement body = answer.body().startsWith("{") ? answer.json() : new JsonObject();
         return new Done(containerId, EngineOutcome.newBuilder()
                 .setStatus(answer.status())
-                .setMessage(Ascii.truncate(body.getAsJsonObject().isEmpty() ? answer.body().strip()
-                        : GoJson.text(body, "message"), LONGEST_MESSAGE, "..."))
+                .setMessage(Ascii.truncate(answer.message(), LONGEST_MESSAGE, "..."))
                 .addAllWarnings(GoJson.texts(body, "Warnings")));
     }
 

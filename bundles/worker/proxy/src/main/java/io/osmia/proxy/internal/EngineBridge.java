@@ -5,6 +5,7 @@ import com.google.gson.JsonObject;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.model.ContainerTasks;
 import io.osmia.model.PredefinedNetworks;
+import io.osmia.proxy.internal.engine.LocalEngine;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.osmia.ContainerRecord;
 import io.osmia.wire.swarmkit.Task;
@@ -41,7 +42,7 @@ final class EngineBridge {
         boolean needed = record.getBridge().getValue() || holdsPorts || task.getNetworksList().stream()
                 .anyMatch(attachment -> !attachment.getNetwork().getSpec().getInternal());
         if (record.hasBridge() && possible && needed != endpoints(holder.getAsJsonObject()).has(NAME)) {
-            new PauseContainers(node).send(LocalEngine
+            node.engine().send(LocalEngine
                     .request("POST", "/networks/" + (node.isPodman() ? PODMAN_NAME : NAME)
                             + (needed ? "/connect" : "/disconnect"))
                     .setJson("{\"Container\":\"" + GoJson.text(holder, "Id") + "\"}"));

@@ -4,6 +4,7 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import io.osmia.agent.ContainerRuntime;
 import io.osmia.api.executor.EngineSocket;
+import io.osmia.proxy.internal.engine.LocalEngine;
 import io.osmia.settings.HostAccessLabels;
 import java.io.IOException;
 import java.nio.file.Path;

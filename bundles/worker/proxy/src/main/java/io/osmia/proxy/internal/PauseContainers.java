@@ -1,7 +1,7 @@
 package io.osmia.proxy.internal;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -9,9 +9,9 @@ import com.google.gson.JsonParser;
 import io.osmia.api.executor.PauseImage;
 import io.osmia.model.ContainerTasks;
 import io.osmia.model.Subnet;
+import io.osmia.proxy.internal.engine.LocalEngine;
 import io.osmia.wire.engine.EngineLabels;
 import io.osmia.wire.engine.GoJson;
-import io.osmia.wire.osmia.EngineRequest;
 import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -84,7 +84,7 @@ record PauseContainers(NodeEngine.Current node) {
         if (node.engine().get("/images/" + PauseImage.NAME + "/json").isEmpty()) {
             importImage();
         }
-        send(LocalEngine.request("POST", "/containers/create", "name", name(task.getId())).setJson(pause.toString()));
+        node.engine().send(LocalEngine.request("POST", "/containers/create", "name", name(task.getId())).setJson(pause.toString()));
     }
 
     /** Points the host name in {@code /etc/hosts} to the present address, which changes when a client connects anew. */
@@ -119,18 +119,13 @@ record PauseContainers(NodeEngine.Current node) {
         String architecture = System.getProperty("os.arch");
         byte[] archive = PauseImage.archive(architecture)
                 .orElseThrow(() -> new IOException("networks are not supported on processors of type " + architecture));
-        try (EngineConnection connection = node.engine()
-                .open(LocalEngine.request("POST", "/images/create", "fromSrc", "-", "repo", PauseImage.NAME).build())) {
-            connection.writeChunk(archive);
-            connection.writeChunk(new byte[0]);
-            check(connection);
-        }
+        node.engine().send(LocalEngine.request("POST", "/images/create", "fromSrc", "-", "repo", PauseImage.NAME), archive);
     }
 
     /** Starts it unless it runs, and returns the id of its process. */
     long hold(String taskId) throws IOException {
         if (pid(taskId) == 0) {
-            send(LocalEngine.request("POST", "/containers/" + name(taskId) + "/start"));
+            node.engine().send(LocalEngine.request("POST", "/containers/" + name(taskId) + "/start"));
         }
         return pid(taskId);
     }
@@ -142,7 +137,7 @@ record PauseContainers(NodeEngine.Current node) {
 
     void remove(String taskId) throws IOException {
         if (inspect(taskId).isPresent()) {
-            send(LocalEngine.request("DELETE", "/containers/" + name(taskId), "force", "1"));
+            node.engine().send(LocalEngine.request("DELETE", "/containers/" + name(taskId), "force", "1"));
         }
     }
 
@@ -176,17 +171,5 @@ record PauseContainers(NodeEngine.Current node) {
         return array;
     }
 
-    void send(EngineRequest.Builder request) throws IOException {
-        try (EngineConnection connection = node.engine().open(request.build())) {
-            check(connection);
-        }
-    }
-
-    private static void check(EngineConnection connection) throws IOException {
-        int status = connection.readAnswer(false).getStatus();
-        String body = new String(connection.body().readAllBytes(), UTF_8);
-        if (status >= 400) {
-            throw new IOException(body.startsWith("{") ? GoJson.text(JsonParser.parseString(body), "message") : body);
-        }
-    }
+    
 }

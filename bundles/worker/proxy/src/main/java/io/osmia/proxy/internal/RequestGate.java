@@ -132,7 +132,7 @@ final class RequestGate {
     private void create() throws StatusException, NoSuchObjectException, IOException {
         allow(HostAccessRequest.of(body));
         requireVisible(HostAccessRequest.hostConfigs(body).stream().flatMap(RequestGate::dependencies).toList());
-        JsonObject labels = GoJson.member(body, "Labels") instanceof JsonObject given ? given : new JsonObject();
+        JsonObject labels = GoJson.object(body, "Labels");
         if (labels.has(EngineLabels.NODE_ID) || labels.has(EngineLabels.TASK_ID)) {
             throw new IllegalArgumentException("the labels " + EngineLabels.NODE_ID + " and " + EngineLabels.TASK_ID
                     + " mark the containers of tasks; leave them out");
@@ -140,7 +140,6 @@ final class RequestGate {
         if (!ContainerScope.isMarked(labels)) {
             labels.addProperty(EngineLabels.CONTAINER, "true");
         }
-        body.add(GoJson.key(body, "Labels").orElse("Labels"), labels);
         if (node.isPodman()
                 && GoJson.member(GoJson.member(body, "HostConfig"), "PortBindings") instanceof JsonObject ports) {
             // Netavark 1.4 takes this address literally, and forwards nothing.

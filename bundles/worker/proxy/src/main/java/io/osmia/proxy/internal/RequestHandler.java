@@ -1,6 +1,7 @@
 package io.osmia.proxy.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
@@ -11,6 +12,7 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
 import io.grpc.stub.ClientCalls;
+import io.osmia.transport.HttpCall;
 import io.osmia.wire.Times;
 import io.osmia.wire.engine.EngineRoute.Trait;
 import io.osmia.wire.osmia.EngineAnswer;
@@ -96,16 +98,17 @@ final class RequestHandler {
         }
     }
 
-    private void pass(EngineConnection connection, RequestGate.Admitted admitted, Optional<AnswerFilters.Filter> filter)
+    private void pass(HttpCall connection, RequestGate.Admitted admitted, Optional<AnswerFilters.Filter> filter)
             throws IOException, StatusException, InterruptedException {
         Thread input = Thread.ofVirtual().name("engine-input")
                 .start(() -> feed(connection, admitted.route().has(Trait.ARCHIVE)));
         try (connection) {
-            EngineAnswer answer = connection.readAnswer(admitted.request().getMethod().equals("HEAD"));
+            EngineAnswer.Builder answer = EngineAnswer.newBuilder().setStatus(connection.status());
+connection.headers().forEach(header -> answer.addHeadersBuilder().setName(header.getKey()).setValue(header.getValue()));
             upgraded.complete(answer.getStatus() == 101);
             boolean ok = answer.getStatus() < 300;
             EngineOutput.Builder head = EngineOutput.newBuilder()
-                    .setAnswer(answer.toBuilder().setMultiplexed(ok && admitted.multiplexed())
+                    .setAnswer(answer.setMultiplexed(ok && admitted.multiplexed())
                             .setTime(Times.of(Instant.now())));
             if (ok && filter.isPresent()) {
                 send(head);
@@ -148,7 +151,7 @@ final class RequestHandler {
     }
 
     /** Passes the client's input on, and closes the connection when the client has gone. */
-    private void feed(EngineConnection connection, boolean archive) {
+    private void feed(HttpCall connection, boolean archive) {
         try {
             boolean open = true;
             for (EngineInput next = leader.read(); next != null; next = leader.read()) {
@@ -161,7 +164,7 @@ final class RequestHandler {
     }
 
     /** False if the engine gets no further input. */
-    private boolean write(EngineConnection connection, EngineInput input, boolean archive) {
+    private boolean write(HttpCall connection, EngineInput input, boolean archive) {
         byte[] data = input.getData().toByteArray();
         try {
             if (archive) {

@@ -8,6 +8,7 @@ import io.osmia.client.OsmiaClient;
 import io.osmia.docker.api.Request;
 import io.osmia.http.HttpException;
 import io.osmia.wire.engine.GoJson;
+import io.osmia.wire.engine.RequestedNetworks;
 import io.osmia.wire.osmia.ChangeNetworkRequest;
 import io.osmia.wire.osmia.Container;
 import io.osmia.wire.osmia.CreateContainerRequest;
@@ -25,8 +26,7 @@ import java.util.stream.Stream;
 public final class ContainerNetworks {
 
     private static final String BRIDGE = "bridge";
-    /** The modes that engines have themselves. */
-    private static final Pattern ENGINE_MODE = Pattern.compile("|default|bridge|host|none|(container|ns):.*");
+    
     /** Podman's further modes; a network of the cluster with such a name comes first. */
     private static final Pattern PODMAN_MODE = Pattern.compile("private|(slirp4netns|pasta)(:.*)?");
 
@@ -37,14 +37,10 @@ public final class ContainerNetworks {
      * whether the container needs its engine's bridge too, as it does for published ports.
      */
     static void take(Request request, JsonObject body, CreateContainerRequest.Builder wanted) throws HttpException {
-        Map<String, JsonElement> endpoints = new LinkedHashMap<>();
-        endpoints.put(GoJson.text(GoJson.member(body, "HostConfig"), "NetworkMode"), new JsonObject());
-        if (GoJson.member(GoJson.member(body, "NetworkingConfig"), "EndpointsConfig") instanceof JsonObject given) {
-            endpoints.putAll(given.asMap());
-        }
+        Map<String, JsonElement> endpoints = RequestedNetworks.of(body);
         List<String> modes = new ArrayList<>();
         for (String name : endpoints.keySet()) {
-            if (ENGINE_MODE.matcher(name).matches() || (PODMAN_MODE.matcher(name).matches()
+            if (RequestedNetworks.isEngineMode(name) || (PODMAN_MODE.matcher(name).matches()
                     && request.client().linearizable().networks().find(name).isEmpty())) {
                 modes.add(name);
             }

@@ -11,6 +11,7 @@ import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.text.VisibleText;
+import io.osmia.transport.HttpCall;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,13 +83,13 @@ final class ImagePush extends SessionCommand {
     }
 
     private static Optional<Source> local(Path socket, String name) {
-        try (SocketReply reply = SocketReply.of(socket, "GET /images/" + name + "/json", "")) {
+        try (HttpCall reply = new HttpCall(socket).send("GET /images/" + name + "/json", "")) {
             if (reply.status() != 200 && reply.status() != 404) {
                 throw new IOException(reply.text().strip());
             }
             return reply.status() == 404 ? Optional.empty()
                     : Optional.of(new Source(JsonParser.parseString(reply.text()), () -> {
-                        SocketReply saved = SocketReply.of(socket, "GET /images/" + name + "/get", "");
+                        HttpCall saved = new HttpCall(socket).send("GET /images/" + name + "/get", "");
                         if (saved.status() != 200) {
                             try (saved) {
                                 throw new IOException(saved.text().strip());

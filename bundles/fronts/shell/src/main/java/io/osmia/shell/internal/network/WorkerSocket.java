@@ -5,7 +5,7 @@ import com.google.gson.JsonParser;
 import io.osmia.client.connect.ManagerAddress;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
-import io.osmia.shell.internal.docker.SocketReply;
+import io.osmia.transport.HttpCall;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -41,7 +41,7 @@ record WorkerSocket(Path path) {
     private JsonObject post(String network, String action, String container, JsonObject body) {
         body.addProperty("Container", container);
         String target = "/networks/" + URLEncoder.encode(network, StandardCharsets.UTF_8) + "/" + action;
-        try (SocketReply reply = SocketReply.of(path, "POST " + target, body.toString())) {
+        try (HttpCall reply = new HttpCall(path).send("POST " + target, body.toString())) {
             JsonObject answer = JsonParser.parseString(reply.text()).getAsJsonObject();
             if (reply.status() != 200) {
                 throw Failure.refused(answer.get("message").getAsString().replaceFirst("^rpc error: .*? desc = ", ""));

@@ -1,5 +1,7 @@
 package io.osmia.proxy.internal.sockets;
 
+import static io.osmia.proxy.internal.engine.LocalEngine.encoded;
+
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
@@ -11,13 +13,14 @@ import io.osmia.http.HttpException;
 import io.osmia.http.HttpFront;
 import io.osmia.http.server.Exchange;
 import io.osmia.model.ContainerTasks;
+import io.osmia.proxy.internal.engine.Reply;
 import io.osmia.roles.DockerSockets;
 import io.osmia.wire.engine.GoJson;
+import io.osmia.wire.engine.RequestedNetworks;
 import io.osmia.wire.swarmkit.ControlGrpc;
 import io.osmia.wire.swarmkit.ListNetworksRequest;
 import io.osmia.wire.swarmkit.Network;
 import io.osmia.wire.swarmkit.NetworkAttachment;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -26,25 +29,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * Containers in networks of the cluster, on the socket of a task. The engine does not know these networks, so the cluster
  * creates such a container on this node and describes it. All other requests for it go to the engine.
  */
-record ClusterMembers(Exchange exchange, HttpFront front, Engine engine, DockerSockets.Node node, boolean manager) {
+record ClusterMembers(Exchange exchange, HttpFront front, TaskEngine engine, DockerSockets.Node node, boolean manager) {
 
-    private static final Pattern ENGINE_MODE = Pattern.compile("|default|bridge|host|none|.*:.*");
+    
 
     /** Whether the new container of this request names a network of the cluster. */
     boolean createsMember() throws IOException {
-        JsonElement body = body();
-        Set<String> names = new TreeSet<>(Set.of(GoJson.text(GoJson.member(body, "HostConfig"), "NetworkMode")));
-        if (GoJson.member(GoJson.member(body, "NetworkingConfig"), "EndpointsConfig") instanceof JsonObject given) {
-            names.addAll(given.keySet());
-        }
-        names.removeIf(ENGINE_MODE.asMatchPredicate());
+        Set<String> names = new TreeSet<>(RequestedNetworks.of(body()).keySet());
+names.removeIf(RequestedNetworks::isEngineMode);
         List<String> ofCluster = new ArrayList<>();
         for (String name : names) {
             if (isOfCluster(name)) {
@@ -61,7 +59,7 @@ record ClusterMembers(Exchange exchange, HttpFront front, Engine engine, DockerS
 
     /** A name that the engine has too means the engine's network. */
     private boolean isOfCluster(String name) throws IOException {
-        return !engine.ask("GET", "/networks/" + TaskContainers.encoded(name)).isOk() && networks().anyMatch(
+        return !engine.ask("GET", "/networks/" + encoded(name)).isOk() && networks().anyMatch(
                 network -> network.getSpec().getAnnotations().getName().equals(name)
                         || network.getId().startsWith(name));
     }
@@ -81,7 +79,7 @@ record ClusterMembers(Exchange exchange, HttpFront front, Engine engine, DockerS
     /** Connects or disconnects: a container that the cluster has made as on a manager's socket, any other as on a worker's. */
     void changeNetwork() throws IOException, InterruptedException {
         Reply container =
-                engine.ask("GET", "/containers/" + TaskContainers.encoded(GoJson.text(body(), "Container")) + "/json");
+                engine.ask("GET", "/containers/" + encoded(GoJson.text(body(), "Container")) + "/json");
         if (manager && container.isOk() && isMember(container.json())) {
             askCluster().send(exchange);
         } else {
@@ -111,9 +109,7 @@ record ClusterMembers(Exchange exchange, HttpFront front, Engine engine, DockerS
 
     /** The answer of the cluster as one host. On a manager the task has the rights for it. */
     private Reply askCluster() throws IOException, InterruptedException {
-        ByteArrayOutputStream body = new ByteArrayOutputStream();
-        front.handle(new DivertedExchange(exchange, () -> body, false));
-        return new Reply(200, body.toString(StandardCharsets.UTF_8));
+        return DivertedExchange.answer(front, exchange, false);
     }
 
     private static List<JsonElement> entries(JsonElement answer) {

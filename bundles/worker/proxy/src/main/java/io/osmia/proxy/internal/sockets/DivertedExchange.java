@@ -2,9 +2,13 @@ package io.osmia.proxy.internal.sockets;
 
 import io.grpc.Channel;
 import io.osmia.http.HttpExchange;
+import io.osmia.http.HttpFront;
+import io.osmia.proxy.internal.engine.Reply;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,11 +26,14 @@ final class DivertedExchange implements HttpExchange {
     private final Destination destination;
     private final boolean fromTask;
 
-    DivertedExchange(HttpExchange request, Destination destination) {
-        this(request, destination, request.isFromTask());
-    }
+    /** The front's answer to a request. A refusal is thrown. */
+static Reply answer(HttpFront front, HttpExchange request, boolean fromTask) throws IOException, InterruptedException {
+ByteArrayOutputStream body = new ByteArrayOutputStream();
+front.handle(new DivertedExchange(request, fromTask, () -> body));
+return new Reply(200, body.toString(StandardCharsets.UTF_8));
+}
 
-    DivertedExchange(HttpExchange request, Destination destination, boolean fromTask) {
+    DivertedExchange(HttpExchange request, boolean fromTask, Destination destination) {
         this.request = request;
         this.destination = destination;
         this.fromTask = fromTask;

@@ -1,5 +1,7 @@
 package io.osmia.proxy.internal.sockets;
 
+import static io.osmia.proxy.internal.engine.LocalEngine.encoded;
+
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -8,8 +10,12 @@ import com.google.gson.JsonParser;
 import io.osmia.http.HttpException;
 import io.osmia.http.HttpExchange;
 import io.osmia.http.HttpFront;
+import io.osmia.proxy.internal.engine.Reply;
+import io.osmia.transport.HttpCall;
+import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -25,11 +31,11 @@ final class MergedEvents {
 
     private final HttpExchange exchange;
     private final HttpFront front;
-    private final Engine engine;
+    private final TaskEngine engine;
     private @Nullable OutputStream out; // guarded by this
     private @Nullable Thread copier;
 
-    MergedEvents(HttpExchange exchange, HttpFront front, Engine engine) {
+    MergedEvents(HttpExchange exchange, HttpFront front, TaskEngine engine) {
         this.exchange = exchange;
         this.front = front;
         this.engine = engine;
@@ -43,12 +49,12 @@ final class MergedEvents {
         }
         filters.remove("scope"); // Podman does not know this filter
         String query =
-                Stream.of("since", "until").map(name -> "&" + name + "=" + TaskContainers.encoded(parameter(name)))
+                Stream.of("since", "until").map(name -> "&" + name + "=" + encoded(parameter(name)))
                         .filter(pair -> !pair.endsWith("="))
-                        .collect(Collectors.joining("", "?filters=" + TaskContainers.encoded(filters.toString()), ""));
-        try (Engine.Answer local = engine.open("GET", "/events" + query)) {
+                        .collect(Collectors.joining("", "?filters=" + encoded(filters.toString()), ""));
+        try (HttpCall local = engine.open("GET", "/events" + query)) {
             if (local.status() != 200) {
-                new Reply(local.status(), local.body().readAllAsString()).send(exchange);
+                Reply.of(local).send(exchange);
             } else if (manager) {
                 merge(local);
             } else {
@@ -88,11 +94,11 @@ final class MergedEvents {
     }
 
     /** Without {@code until}, the end of one source ends the answer, so that the client connects again and misses nothing. */
-    private void merge(Engine.Answer local) throws IOException, InterruptedException {
+    private void merge(HttpCall local) throws IOException, InterruptedException {
         boolean bounded = !parameter("until").isEmpty();
         Thread handler = Thread.currentThread();
         try {
-            front.handle(new DivertedExchange(exchange, () -> {
+            front.handle(new DivertedExchange(exchange, true, () -> {
                 begin();
                 copier = Thread.ofVirtual().name("osmia-http-events").start(() -> {
                     copy(local);
@@ -116,9 +122,10 @@ final class MergedEvents {
         out = exchange.stream(200, "application/json");
     }
 
-    private void copy(Engine.Answer local) {
+    private void copy(HttpCall local) {
         try {
-            for (String line = local.body().readLine(); line != null; line = local.body().readLine()) {
+            BufferedReader lines = new BufferedReader(new InputStreamReader(local.body(), StandardCharsets.UTF_8));
+for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 send((line + "\n").getBytes(StandardCharsets.UTF_8));
             }
         } catch (IOException e) {

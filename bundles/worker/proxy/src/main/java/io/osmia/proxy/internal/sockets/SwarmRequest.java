@@ -1,5 +1,7 @@
 package io.osmia.proxy.internal.sockets;
 
+import static io.osmia.proxy.internal.engine.LocalEngine.encoded;
+
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -10,6 +12,7 @@ import io.osmia.http.HttpException;
 import io.osmia.http.HttpFront;
 import io.osmia.http.server.Exchange;
 import io.osmia.model.TaskNetworksJson;
+import io.osmia.proxy.internal.engine.Reply;
 import io.osmia.roles.DockerSockets;
 import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
@@ -26,7 +29,7 @@ final class SwarmRequest {
     private final DockerSockets.Node node;
     private final boolean manager;
     private final ApiPath path;
-    private final Engine engine;
+    private final TaskEngine engine;
     private final TaskContainers containers;
     private final ClusterMembers members;
 
@@ -40,7 +43,7 @@ final class SwarmRequest {
         this.manager = manager;
         String version = ApiPath.of(exchange.target()).version();
         this.path = ApiPath.of(exchange.path());
-        this.engine = new Engine(node, task, version);
+        this.engine = new TaskEngine(node, task, version);
         this.containers = new TaskContainers(engine, node, task);
         this.members = new ClusterMembers(exchange, front, engine, node, manager);
         this.target = exchange.target().substring(version.length());
@@ -69,7 +72,7 @@ final class SwarmRequest {
 
     /** The engine's answer with these members of the front's. */
     private void replacing(String... keys) throws IOException, InterruptedException {
-        Reply cluster = Reply.of(front, exchange);
+        Reply cluster = DivertedExchange.answer(front, exchange, true);
         if (local().orElse(null) instanceof JsonObject merged) {
             List.of(keys).forEach(member -> merged.add(member, cluster.json().getAsJsonObject().get(member)));
             Reply.of(merged).send(exchange);
@@ -142,7 +145,7 @@ final class SwarmRequest {
     private boolean isLocal() throws IOException {
         try {
             return !exchange.query().getOrDefault("scope", List.of()).contains("swarm")
-                    && engine.ask("GET", "/" + path.part(0) + "/" + TaskContainers.encoded(path.part(1))).isOk();
+                    && engine.ask("GET", "/" + path.part(0) + "/" + encoded(path.part(1))).isOk();
         } catch (HttpException away) {
             return false;
         }
@@ -150,7 +153,7 @@ final class SwarmRequest {
 
     /** An error of the front is passed on, because a list without the cluster's part would look like a removal. */
     private void concatenated() throws IOException, InterruptedException {
-        Reply cluster = Reply.of(front, exchange);
+        Reply cluster = DivertedExchange.answer(front, exchange, true);
         local().map(local -> Reply.of(concat(local, cluster.json()))).orElse(cluster).send(exchange);
     }
 

@@ -1,16 +1,19 @@
 package io.osmia.proxy.internal.sockets;
 
+import static io.osmia.proxy.internal.engine.LocalEngine.encoded;
+import static io.osmia.wire.engine.EngineLabels.TASK_ID;
+
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.osmia.model.ContainerTasks;
 import io.osmia.model.PredefinedNetworks;
 import io.osmia.model.TaskNetworksJson;
+import io.osmia.proxy.internal.engine.Reply;
 import io.osmia.roles.DockerSockets;
+import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -22,17 +25,17 @@ import java.util.stream.Collectors;
  */
 final class TaskContainers {
 
-    private static final String TASK_ID = "com.docker.swarm.task.id";
+    
 
     /** Label of a pause container: the id of its task. */
     private static final String PAUSES_FOR = "io.osmia.network.task";
 
-    private final Engine engine;
+    private final TaskEngine engine;
     private final DockerSockets.Node node;
     private final Task own;
 
     /** @param own the task that asks */
-    TaskContainers(Engine engine, DockerSockets.Node node, Task own) {
+    TaskContainers(TaskEngine engine, DockerSockets.Node node, Task own) {
         this.engine = engine;
         this.node = node;
         this.own = own;
@@ -90,8 +93,8 @@ final class TaskContainers {
     private static JsonObject withNetworks(JsonObject container, Map<String, Task> tasks) {
         Task task = tasks.get(label(container, TASK_ID));
         if (task != null && !PredefinedNetworks.overlays(task).isEmpty()) {
-            member(container, "NetworkSettings").add("Networks", TaskNetworksJson.endpoints(task));
-            member(container, "HostConfig").addProperty("NetworkMode", "default");
+            GoJson.object(container, "NetworkSettings").add("Networks", TaskNetworksJson.endpoints(task));
+            GoJson.object(container, "HostConfig").addProperty("NetworkMode", "default");
         }
         return container;
     }
@@ -103,14 +106,7 @@ final class TaskContainers {
                 : "";
     }
 
-    private static JsonObject member(JsonObject parent, String name) {
-        if (!(parent.get(name) instanceof JsonObject)) {
-            parent.add(name, new JsonObject());
-        }
-        return parent.getAsJsonObject(name);
-    }
+    
 
-    static String encoded(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8);
-    }
+    
 }

@@ -9,6 +9,7 @@ import io.osmia.http.HttpException;
 import io.osmia.http.HttpFront;
 import io.osmia.http.server.Exchange;
 import io.osmia.http.server.SocketHandler;
+import io.osmia.proxy.internal.engine.Reply;
 import io.osmia.roles.DockerSockets;
 import io.osmia.roles.memory.MemoryShare;
 import io.osmia.settings.DockerSocket;
@@ -52,7 +53,7 @@ final class ViewerSocket implements SocketHandler {
         ApiPath path = ApiPath.of(exchange.path());
         if (path.is("containers", ApiPath.ANY, "json")) {
             Optional<Reply> own =
-                    new TaskContainers(new Engine(node, task, path.version()), node, task).inspectOwn(path.part(1));
+                    new TaskContainers(new TaskEngine(node, task, path.version()), node, task).inspectOwn(path.part(1));
             if (own.isEmpty()) {
                 record(exchange);
                 throw new HttpException(404, "No such container: " + path.part(1));
