@@ -25,14 +25,14 @@ public final class WaitingCalls extends StandingCall.Call<AttendExecsRequest, Wa
     }
 
     /**
-     * @param attend the method {@code Attend} of a service
+     * @param method the method {@code Attend} of a service
      * @param runner answers the call with this id; must not block
      */
-    public static StandingCall begin(BiConsumer<AttendExecsRequest, StreamObserver<WaitingExec>> attend,
+    public static StandingCall begin(BiConsumer<AttendExecsRequest, StreamObserver<WaitingExec>> method,
             Consumer<String> runner) {
         return StandingCall.begin("waiting-calls", PAUSES, () -> {
             WaitingCalls call = new WaitingCalls(runner);
-            attend.accept(AttendExecsRequest.getDefaultInstance(), call);
+            method.accept(AttendExecsRequest.getDefaultInstance(), call);
             return call;
         });
     }

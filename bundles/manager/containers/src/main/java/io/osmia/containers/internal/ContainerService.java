@@ -2,7 +2,6 @@ package io.osmia.containers.internal;
 
 import com.google.common.collect.Lists;
 import io.grpc.BindableService;
-import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.osmia.control.Answers;
 import io.osmia.control.calls.StoreAccess;
@@ -12,7 +11,6 @@ import io.osmia.roles.Leadership;
 import io.osmia.scheduler.PlacementRules;
 import io.osmia.scheduler.TaskObjections;
 import io.osmia.store.Store;
-import io.osmia.transport.Caller;
 import io.osmia.wire.osmia.ChangeNetworkRequest;
 import io.osmia.wire.osmia.ChangeNetworkResponse;
 import io.osmia.wire.osmia.Container;
@@ -116,7 +114,7 @@ public final class ContainerService extends ContainersGrpc.ContainersImplBase {
 
     @Override
     public StreamObserver<ContainerReport> report(StreamObserver<ContainerOrders> orders) {
-        return tracker.attend(Caller.current().nodeId(), (ServerCallStreamObserver<ContainerOrders>) orders);
+        return tracker.register(orders);
     }
 
     @Deactivate

@@ -1,7 +1,5 @@
 package io.osmia.containers.internal;
 
-import io.grpc.Status;
-import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.osmia.containers.internal.tasks.ContainerSync;
 import io.osmia.control.Refusal;
@@ -16,6 +14,7 @@ import io.osmia.store.loop.Edit;
 import io.osmia.store.loop.Reactor;
 import io.osmia.store.loop.Reconciliation;
 import io.osmia.store.loop.StoreLoop;
+import io.osmia.transport.NodeCalls;
 import io.osmia.wire.osmia.ContainerOrders;
 import io.osmia.wire.osmia.ContainerReport;
 import io.osmia.wire.osmia.EngineContainer;
@@ -39,16 +38,16 @@ import org.jspecify.annotations.Nullable;
 /** Writes the reports of the nodes to the store, sends the nodes their tasks, and wakes the calls that wait for a task. */
 final class ContainerTracker implements Reactor, AutoCloseable {
 
-    private static final Status NOT_LEADING = Status.UNAVAILABLE.withDescription("this manager does not lead any more");
+    
 
     /** The node has just answered a request, so only a busy engine takes seconds. A stale list would fail the next command. */
     private static final Duration REFRESH_LIMIT = Duration.ofSeconds(10);
 
     private final StoreAccess access;
     private final StoreLoop loop;
-    private final Map<String, ReportingNode> nodes = new ConcurrentHashMap<>();
+    private final NodeCalls<ReportingNode> nodes = new NodeCalls<>();
     private final Map<String, TaskWait> waits = new ConcurrentHashMap<>();
-    private volatile boolean closed;
+    
 
     /** The nodes with new reports or changed tasks. Only used by the loop's thread. */
     private final Set<String> changed = new HashSet<>();
@@ -59,35 +58,11 @@ final class ContainerTracker implements Reactor, AutoCloseable {
     }
 
     /** Accepts the call of a node, in place of its former one. */
-    StreamObserver<ContainerReport> attend(String nodeId, ServerCallStreamObserver<ContainerOrders> orders) {
-        ReportingNode node = new ReportingNode(orders);
-        orders.setOnCancelHandler(() -> {}); // with a handler, a message to a node that has left is dropped
-        orders.onNext(ContainerOrders.getDefaultInstance());
-        if (nodes.put(nodeId, node) instanceof ReportingNode former) {
-            former.end(Status.ABORTED.withDescription("the node has called again"));
-        }
-        if (closed) {
-            node.end(NOT_LEADING);
-        }
-        return new StreamObserver<>() {
-            @Override
-            public void onNext(ContainerReport report) {
-                node.take(report);
-                loop.post(() -> changed.add(nodeId));
-            }
-
-            @Override
-            public void onError(Throwable cause) {
-                onCompleted();
-            }
-
-            @Override
-            public void onCompleted() {
-                nodes.remove(nodeId, node);
-                node.end(Status.CANCELLED);
-            }
-        };
-    }
+    StreamObserver<ContainerReport> register(StreamObserver<ContainerOrders> orders) {
+ReportingNode node = nodes.add(new ReportingNode(orders, nodeId -> loop.post(() -> changed.add(nodeId))));
+node.send(ContainerOrders.getDefaultInstance());
+return node;
+}
 
     /** The containers of a node by their ids; empty while the node is DOWN or does not report. */
     Optional<Map<String, EngineContainer>> containers(@Nullable Node node) {
@@ -97,7 +72,7 @@ final class ContainerTracker implements Reactor, AutoCloseable {
     private Optional<ReportingNode> reporting(@Nullable Node node) {
         return node == null || node.getStatus().getState() == NodeStatus.State.DOWN
                 ? Optional.empty()
-                : Optional.ofNullable(nodes.get(node.getId())).filter(ReportingNode::isComplete);
+                : nodes.of(node.getId()).filter(ReportingNode::isComplete);
     }
 
     /** Waits until the present state of the container is known, unless its node is away or slow. */
@@ -108,7 +83,7 @@ final class ContainerTracker implements Reactor, AutoCloseable {
 
     /** Runs an action that waits for changes of a task. */
     <T> T following(String taskId, Function<TaskWait, T> action) {
-        TaskWait wait = new TaskWait(() -> closed);
+        TaskWait wait = new TaskWait(nodes::isClosed);
         if (waits.putIfAbsent(taskId, wait) != null) {
             throw Refusal.exists("the container is being created or renamed; try again").exception();
         }
@@ -126,7 +101,7 @@ final class ContainerTracker implements Reactor, AutoCloseable {
 
     @Override
     public void start(View view, Instant now) {
-        changed.addAll(nodes.keySet());
+        nodes.all().forEach(node -> changed.add(node.nodeId()));
     }
 
     @Override
@@ -136,7 +111,7 @@ final class ContainerTracker implements Reactor, AutoCloseable {
                 changed.add(task.getNodeId());
                 Optional.ofNullable(waits.get(task.getId())).ifPresent(TaskWait::wake);
                 if (change.kind() == Change.Kind.REMOVE && task.getStatus().getState() == TaskState.ORPHANED) {
-                    changed.addAll(nodes.keySet()); // the machine of the removed node may have joined again
+                    nodes.all().forEach(node -> changed.add(node.nodeId())); // the machine of the removed node may have joined again
                 }
                 if (change.former() instanceof Task former
                         && (change.kind() == Change.Kind.REMOVE
@@ -158,7 +133,7 @@ final class ContainerTracker implements Reactor, AutoCloseable {
         List<Edit> edits = new ArrayList<>();
         List<Runnable> afterwards = new ArrayList<>();
         for (String nodeId : changed) {
-            if (nodes.get(nodeId) instanceof ReportingNode node && node.isComplete()) {
+            if (nodes.of(nodeId).orElse(null) instanceof ReportingNode node && node.isComplete()) {
                 ReportingNode.Reported reported = node.reported();
                 reported.outcomes().forEach(outcome -> Optional.ofNullable(waits.get(outcome.getTaskId()))
                         .ifPresent(wait -> wait.answered(outcome)));
@@ -181,9 +156,8 @@ final class ContainerTracker implements Reactor, AutoCloseable {
     /** The nodes then call the next leader. */
     @Override
     public void close() {
-        closed = true;
-        loop.close();
-        nodes.values().forEach(node -> node.end(NOT_LEADING));
+        nodes.close(NodeCalls.NOT_LEADING);
+loop.close();
         waits.values().forEach(TaskWait::wake);
     }
 }

@@ -1,12 +1,17 @@
 package io.osmia.containers.internal;
 
 import static io.osmia.wire.RefusalCode.NODE_FAILED;
+
+import io.grpc.BindableService;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.StreamObserver;
 import io.osmia.dispatcher.rendezvous.Protocol;
 import io.osmia.dispatcher.rendezvous.Rendezvous;
 import io.osmia.model.FeatureLevel;
+import io.osmia.roles.Ids;
+import io.osmia.roles.Leadership;
+import io.osmia.store.Store;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.transport.Caller;
@@ -21,9 +26,14 @@ import io.osmia.wire.swarmkit.NodeStatus;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
 
 /** Serves {@code osmia.v1.Engines}: connects the call of a client with a call of the node, and tells the node the caller's rights. */
-final class EnginesService extends EnginesGrpc.EnginesImplBase implements Protocol<EngineInput, EngineOutput> {
+@Component(service = BindableService.class)
+public final class EnginesService extends EnginesGrpc.EnginesImplBase implements Protocol<EngineInput, EngineOutput> {
 
     /** The first feature level whose nodes serve requests. */
     private static final int LEVEL = 3;
@@ -31,11 +41,11 @@ final class EnginesService extends EnginesGrpc.EnginesImplBase implements Protoc
     private final Supplier<View> state;
     private final Rendezvous<EngineInput, EngineOutput> rendezvous;
 
-    /** @param ids for calls */
-    EnginesService(Supplier<View> state, Supplier<String> ids) {
-        this.state = state;
-        this.rendezvous = new Rendezvous<>(this, state, ids);
-    }
+    @Activate
+public EnginesService(@Reference Leadership leadership, @Reference Store store, @Reference Ids ids) {
+state = store::view;
+rendezvous = new Rendezvous<>(this, state, ids::next);
+}
 
     @Override
     public StreamObserver<EngineInput> send(StreamObserver<EngineOutput> client) {
@@ -50,7 +60,7 @@ final class EnginesService extends EnginesGrpc.EnginesImplBase implements Protoc
 
     @Override
     public void attend(AttendExecsRequest request, StreamObserver<WaitingExec> node) {
-        rendezvous.attend(node);
+        rendezvous.register(node);
     }
 
     @Override
@@ -124,7 +134,8 @@ final class EnginesService extends EnginesGrpc.EnginesImplBase implements Protoc
                 .withDescription(name(nodeId) + " does not answer; see 'docker node ls', and try again");
     }
 
-    void close() {
+    @Deactivate
+public void stop() {
         rendezvous.close(Status.UNAVAILABLE.withDescription("the cluster's leader has changed; try again"));
     }
 }

@@ -1,7 +1,8 @@
 package io.osmia.containers.internal;
 
 import io.grpc.Status;
-import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import io.osmia.transport.NodeCall;
 import io.osmia.wire.osmia.ContainerOrders;
 import io.osmia.wire.osmia.ContainerReport;
 import io.osmia.wire.osmia.EngineContainer;
@@ -16,15 +17,16 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** The open call of one node: the containers that it has reported, and the tasks that it was sent. Thread-safe. */
-final class ReportingNode {
+final class ReportingNode extends NodeCall<ContainerReport, ContainerOrders> {
 
     /** The reports up to one moment. */
     record Reported(Collection<EngineContainer> containers, List<EngineOutcome> outcomes, long refreshed) {}
 
-    private final ServerCallStreamObserver<ContainerOrders> orders;
+    private final Consumer<String> onReport;
 
     /** By the engine's id. */
     private final Map<String, EngineContainer> containers = new ConcurrentHashMap<>();
@@ -37,13 +39,20 @@ final class ReportingNode {
     private Map<String, Task> sent = Map.of();
     private long lastRefresh;
     private long refreshed;
-    private boolean ended;
+    
+/** @param onReport gets the id of the node after each report */
+ReportingNode(StreamObserver<ContainerOrders> orders, Consumer<String> onReport) {
+super(orders);
+this.onReport = onReport;
+}
 
-    ReportingNode(ServerCallStreamObserver<ContainerOrders> orders) {
-        this.orders = orders;
-    }
+@Override
+public void onNext(ContainerReport report) {
+take(report);
+onReport.accept(nodeId());
+}
 
-    synchronized void take(ContainerReport report) {
+    private synchronized void take(ContainerReport report) {
         report.getChangedList().forEach(container -> containers.put(container.getId(), container));
         report.getRemovedList().forEach(containers::remove);
         outcomes.addAll(report.getOutcomesList());
@@ -91,17 +100,8 @@ final class ReportingNode {
         return done;
     }
 
-    private synchronized void send(ContainerOrders message) {
-        if (!ended) {
-            orders.onNext(message);
-        }
-    }
-
-    synchronized void end(Status why) {
-        if (!ended && !orders.isCancelled()) {
-            orders.onError(why.asException());
-        }
-        ended = true;
+    @Override
+protected synchronized void ended(Status why) {
         refreshes.values().forEach(refresh -> refresh.complete(false));
     }
 }

@@ -8,6 +8,8 @@ import io.osmia.dispatcher.internal.CallerCheck;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.transport.Caller;
+import io.osmia.transport.NodeCall;
+import io.osmia.transport.NodeCalls;
 import io.osmia.wire.osmia.WaitingExec;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeStatus;
@@ -40,7 +42,7 @@ public final class Rendezvous<I, O> {
     private final Protocol<I, O> protocol;
     private final Supplier<View> state;
     private final Supplier<String> ids;
-    private final Map<String, ServerCallStreamObserver<WaitingExec>> nodes = new ConcurrentHashMap<>();
+    private final NodeCalls<NodeCall<Void, WaitingExec>> nodes = new NodeCalls<>();
     private final Map<String, Bridge<I, O>> bridges = new ConcurrentHashMap<>();
 
     /** @param ids for calls */
@@ -51,14 +53,11 @@ public final class Rendezvous<I, O> {
     }
 
     /** Serves the standing call of a node, and announces the calls that have waited for it. */
-    public synchronized void attend(StreamObserver<WaitingExec> observer) {
+    public void register(StreamObserver<WaitingExec> observer) {
         if (!CallerCheck.known(observer)) {
             return;
         }
-        ServerCallStreamObserver<WaitingExec> node = (ServerCallStreamObserver<WaitingExec>) observer;
-        String nodeId = Caller.current().nodeId();
-        node.setOnCancelHandler(() -> nodes.remove(nodeId, node));
-        nodes.put(nodeId, node);
+        String nodeId = nodes.add(new NodeCall<>(observer)).nodeId();
         bridges.forEach((id, bridge) -> {
             if (bridge.nodeId().equals(nodeId) && !bridge.isAnswered()) {
                 announce(nodeId, id);
@@ -66,15 +65,12 @@ public final class Rendezvous<I, O> {
         });
     }
 
-    public boolean attends(String nodeId) {
-        return nodes.containsKey(nodeId);
+    public boolean isConnected(String nodeId) {
+        return nodes.of(nodeId).isPresent();
     }
 
-    private synchronized void announce(String nodeId, String callId) {
-        @Nullable ServerCallStreamObserver<WaitingExec> node = nodes.get(nodeId);
-        if (node != null) {
-            node.onNext(WaitingExec.newBuilder().setCallId(callId).build());
-        }
+    private void announce(String nodeId, String callId) {
+nodes.of(nodeId).ifPresent(node -> node.send(WaitingExec.newBuilder().setCallId(callId).build()));
     }
 
     /** Serves the call of a client. */
@@ -142,13 +138,8 @@ public final class Rendezvous<I, O> {
     }
 
     /** Ends all calls and the nodes' streams, when the leadership ends. The nodes then connect to the next leader. */
-    public synchronized void close(Status why) {
+    public void close(Status why) {
         List.copyOf(bridges.values()).forEach(bridge -> bridge.end(why));
-        List.copyOf(nodes.values()).forEach(node -> {
-            if (!node.isCancelled()) {
-                node.onError(why.asException());
-            }
-        });
-        nodes.clear();
+        nodes.close(why);
     }
 }

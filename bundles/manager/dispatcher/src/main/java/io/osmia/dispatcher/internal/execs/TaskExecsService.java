@@ -1,10 +1,14 @@
 package io.osmia.dispatcher.internal.execs;
 
+import io.grpc.BindableService;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.StreamObserver;
 import io.osmia.dispatcher.rendezvous.Protocol;
 import io.osmia.dispatcher.rendezvous.Rendezvous;
+import io.osmia.roles.Ids;
+import io.osmia.roles.Leadership;
+import io.osmia.store.Store;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.osmia.AttendExecsRequest;
@@ -17,22 +21,27 @@ import io.osmia.wire.swarmkit.TaskState;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
 
 /** Serves {@code osmia.v1.TaskExecs}: connects the call of a client with a call of the task's node. */
-final class TaskExecsService extends TaskExecsGrpc.TaskExecsImplBase implements Protocol<ExecInput, ExecOutput> {
+@Component(service = BindableService.class)
+public final class TaskExecsService extends TaskExecsGrpc.TaskExecsImplBase implements Protocol<ExecInput, ExecOutput> {
 
     private final Supplier<View> state;
     private final Rendezvous<ExecInput, ExecOutput> rendezvous;
 
-    /** @param ids for calls */
-    TaskExecsService(Supplier<View> state, Supplier<String> ids) {
-        this.state = state;
-        this.rendezvous = new Rendezvous<>(this, state, ids);
-    }
+    @Activate
+public TaskExecsService(@Reference Leadership leadership, @Reference Store store, @Reference Ids ids) {
+state = store::view;
+rendezvous = new Rendezvous<>(this, state, ids::next);
+}
 
     @Override
     public void attend(AttendExecsRequest request, StreamObserver<WaitingExec> node) {
-        rendezvous.attend(node);
+        rendezvous.register(node);
     }
 
     @Override
@@ -62,7 +71,7 @@ final class TaskExecsService extends TaskExecsGrpc.TaskExecsImplBase implements 
         if (task.getStatus().getState() != TaskState.RUNNING) {
             return " is " + task.getStatus().getState() + "; programs can only be run beside a running one";
         }
-        return rendezvous.attends(task.getNodeId())
+        return rendezvous.isConnected(task.getNodeId())
                 ? ""
                 : ": its node " + task.getNodeId()
                         + " takes no programs: it has no connection to the leader, or runs something else than Osmia";
@@ -100,7 +109,8 @@ final class TaskExecsService extends TaskExecsGrpc.TaskExecsImplBase implements 
         return Status.UNAVAILABLE.withDescription("node " + nodeId + " does not answer; try again");
     }
 
-    void close() {
+    @Deactivate
+public void stop() {
         rendezvous.close(Status.UNAVAILABLE
                 .withDescription("this manager does not lead any more; the program has ended; try again"));
     }

@@ -1,7 +1,6 @@
 package io.osmia.dispatcher.internal.usage;
 
 import io.grpc.BindableService;
-import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.osmia.model.TaskFacts;
@@ -11,7 +10,7 @@ import io.osmia.store.By;
 import io.osmia.store.Store;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.transport.Caller;
+import io.osmia.transport.NodeCalls;
 import io.osmia.wire.osmia.ListUsageRequest;
 import io.osmia.wire.osmia.ListUsageResponse;
 import io.osmia.wire.osmia.StatisticsGrpc;
@@ -28,7 +27,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.osgi.service.component.annotations.Activate;
@@ -36,10 +34,7 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
-/**
- * Serves {@code osmia.v1.Statistics} on the leader. The leader cannot call a node, so it sends its queries on a call that
- * the node keeps open.
- */
+/** Serves {@code osmia.v1.Statistics} on the leader. */
 @Component(service = {BindableService.class, ClusterUsage.class})
 public final class StatisticsService extends StatisticsGrpc.StatisticsImplBase implements ClusterUsage {
 
@@ -47,7 +42,7 @@ public final class StatisticsService extends StatisticsGrpc.StatisticsImplBase i
     private static final Duration TIME_LIMIT = Duration.ofSeconds(10);
 
     private final Store store;
-    private final Map<String, ReportingNode> nodes = new ConcurrentHashMap<>();
+    private final NodeCalls<ReportingNode> nodes = new NodeCalls<>();
 
     @Activate
     public StatisticsService(@Reference Leadership leadership, @Reference Store store) {
@@ -56,11 +51,7 @@ public final class StatisticsService extends StatisticsGrpc.StatisticsImplBase i
 
     @Override
     public StreamObserver<UsageReport> report(StreamObserver<UsageQuery> queries) {
-        String id = Caller.current().nodeId();
-        ReportingNode node =
-                new ReportingNode((ServerCallStreamObserver<UsageQuery>) queries, gone -> nodes.remove(id, gone));
-        nodes.put(id, node);
-        return node;
+        return nodes.add(new ReportingNode(queries));
     }
 
     @Override
@@ -95,7 +86,7 @@ public final class StatisticsService extends StatisticsGrpc.StatisticsImplBase i
     }
 
     private CompletableFuture<List<TaskUsage>> ask(String nodeId, List<String> taskIds, Set<String> fresh) {
-        ReportingNode node = nodes.get(nodeId);
+        ReportingNode node = nodes.of(nodeId).orElse(null);
         Node stored = store.view().get(Table.NODES, nodeId);
         if (node == null || stored == null || stored.getStatus().getState() == NodeStatus.State.DOWN) {
             return CompletableFuture.completedFuture(
@@ -121,7 +112,6 @@ public final class StatisticsService extends StatisticsGrpc.StatisticsImplBase i
     /** The nodes then call the next leader. */
     @Deactivate
     public void close() {
-        nodes.values()
-                .forEach(node -> node.end(Status.UNAVAILABLE.withDescription("this manager does not lead any more")));
+        nodes.close(NodeCalls.NOT_LEADING);
     }
 }

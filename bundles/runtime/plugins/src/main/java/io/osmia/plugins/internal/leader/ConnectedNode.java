@@ -2,7 +2,8 @@ package io.osmia.plugins.internal.leader;
 
 import io.grpc.Status;
 import io.grpc.StatusException;
-import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import io.osmia.transport.NodeCall;
 import io.osmia.wire.osmia.PluginOrder;
 import io.osmia.wire.osmia.PluginReport;
 import io.osmia.wire.osmia.PluginRules;
@@ -12,7 +13,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The leader's end of a node's order stream, with the orders that the node has not answered. */
-final class ConnectedNode {
+final class ConnectedNode extends NodeCall<PluginReport, PluginOrder> {
 
     /** Receives the answer to an order. */
     interface Waiting {
@@ -26,8 +27,7 @@ final class ConnectedNode {
         void failed(Status why);
     }
 
-    private final String id;
-    private final ServerCallStreamObserver<PluginOrder> call;
+    
     // guarded by this
     private final Map<Long, Waiting> waiting = new HashMap<>();
     private long last;
@@ -35,19 +35,9 @@ final class ConnectedNode {
     /** Why the stream has ended; null while it is open. */
     private @Nullable Status gone;
 
-    ConnectedNode(String id, ServerCallStreamObserver<PluginOrder> call) {
-        this.id = id;
-        this.call = call;
-        call.setOnReadyHandler(this::ready);
-    }
-
-    String id() {
-        return id;
-    }
-
-    void whenGone(Runnable action) {
-        call.setOnCancelHandler(action);
-    }
+    ConnectedNode(StreamObserver<PluginOrder> orders) {
+super(orders);
+}
 
     /** Sends the cluster's plugin rules, unless the node already has them. */
     synchronized void rules(PluginRules now) {
@@ -70,16 +60,7 @@ final class ConnectedNode {
         return last;
     }
 
-    synchronized void send(PluginOrder part) {
-        if (gone == null && !call.isCancelled()) {
-            call.onNext(part);
-        }
-    }
-
-    /** Whether the stream can send another message without buffering it. */
-    boolean isReady() {
-        return call.isReady();
-    }
+    
 
     /** Cancels an order that has not been answered. */
     synchronized void drop(long order) {
@@ -88,7 +69,8 @@ final class ConnectedNode {
         }
     }
 
-    void reported(PluginReport report) {
+    @Override
+public void onNext(PluginReport report) {
         Waiting order;
         synchronized (this) {
             order = waiting.remove(report.getId());
@@ -98,7 +80,8 @@ final class ConnectedNode {
         }
     }
 
-    private void ready() {
+    @Override
+protected void ready() {
         List<Waiting> all;
         synchronized (this) {
             all = List.copyOf(waiting.values());
@@ -111,35 +94,17 @@ final class ConnectedNode {
                 "node " + id + " is away: it has no connection to the leader, or runs something else than Osmia");
     }
 
-    void gone() {
-        end(away(id));
-        fail(Status.ABORTED.withDescription("node " + id + " disconnected before it reported the result;"
-                + " 'osmia plugin ls --node " + id + "' shows it when it is back"));
-    }
-
-    private void fail(Status why) {
-        List<Waiting> all;
-        synchronized (this) {
-            all = List.copyOf(waiting.values());
-            waiting.clear();
-        }
-        all.forEach(order -> order.failed(why));
-    }
-
-    /** Ends the call. */
-    void close(Status why) {
-        if (end(why) && !call.isCancelled()) {
-            call.onError(why.asException());
-        }
-        fail(why);
-    }
-
-    /** Marks the stream as ended, and returns whether it was open. */
-    private synchronized boolean end(Status why) {
-        boolean first = gone == null;
-        if (first) {
-            gone = why;
-        }
-        return first;
-    }
+    @Override
+protected void ended(Status why) {
+boolean left = why.getCode() == Status.Code.CANCELLED;
+List<Waiting> all;
+synchronized (this) {
+gone = left ? away(nodeId()) : why;
+all = List.copyOf(waiting.values());
+waiting.clear();
+}
+Status disconnected = Status.ABORTED.withDescription("node " + nodeId() + " disconnected before it reported the result;"
++ " 'osmia plugin ls --node " + nodeId() + "' shows it when it is back");
+all.forEach(order -> order.failed(left ? disconnected : why));
+}
 }

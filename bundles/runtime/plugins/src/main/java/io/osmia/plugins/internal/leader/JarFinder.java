@@ -44,11 +44,11 @@ final class JarFinder {
                 PluginReport report = LeaderOrder.give(
                         node, PluginOrder.newBuilder().setRead(request).build(), Path.of(""), BOUND);
                 if (report.hasPiece()) {
-                    holder = node.id();
+                    holder = node.nodeId();
                     return Optional.of(report.getPiece());
                 }
             } catch (StatusException | IOException e) {
-                LOG.debug("plugins: node {} cannot be asked for a jar: {}", node.id(), e.toString());
+                LOG.debug("plugins: node {} cannot be asked for a jar: {}", node.nodeId(), e.toString());
             }
         }
         return Optional.empty();

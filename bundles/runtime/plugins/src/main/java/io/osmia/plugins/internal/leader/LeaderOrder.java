@@ -54,7 +54,7 @@ final class LeaderOrder implements ConnectedNode.Waiting {
             throw Status.fromThrowable(e.getCause()).asException();
         } catch (TimeoutException e) {
             throw Status.DEADLINE_EXCEEDED
-                    .withDescription("node " + node.id() + " did not answer within " + bound.toSeconds() + " s")
+                    .withDescription("node " + node.nodeId() + " did not answer within " + bound.toSeconds() + " s")
                     .asException();
         } finally {
             node.drop(own.id); // no effect when the node has answered

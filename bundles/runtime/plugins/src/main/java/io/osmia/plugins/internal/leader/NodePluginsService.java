@@ -4,7 +4,7 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import io.osmia.transport.Caller;
+import io.osmia.transport.NodeCalls;
 import io.osmia.wire.osmia.NodePluginsGrpc;
 import io.osmia.wire.osmia.PluginOrder;
 import io.osmia.wire.osmia.PluginReport;
@@ -14,11 +14,6 @@ import io.osmia.wire.osmia.ReadPluginResponse;
 import io.osmia.wire.osmia.RollOutProgress;
 import io.osmia.wire.osmia.RollOutRequest;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,11 +26,10 @@ final class NodePluginsService extends NodePluginsGrpc.NodePluginsImplBase imple
     private final Supplier<PluginRules> rules;
     private final Duration coming;
     private final long gathered;
-    private final JarFinder jars = new JarFinder(this::attending);
+    private final NodeCalls<ConnectedNode> nodes = new NodeCalls<>();
+private final JarFinder jars = new JarFinder(nodes::all);
     private final Rollouts rollouts;
-    // guarded by this
-    private final Map<String, ConnectedNode> nodes = new HashMap<>();
-    private boolean closed;
+    
 
     /**
      * @param rules supplies the cluster's plugin rules
@@ -53,60 +47,20 @@ final class NodePluginsService extends NodePluginsGrpc.NodePluginsImplBase imple
     /** Sends the cluster's plugin rules to the nodes that do not have them yet. */
     void tellRules() {
         PluginRules now = rules.get();
-        attending().forEach(node -> node.rules(now));
+        nodes.all().forEach(node -> node.rules(now));
     }
 
-    private synchronized List<ConnectedNode> attending() {
-        return List.copyOf(nodes.values());
-    }
+    
 
     @Override
     public StreamObserver<PluginReport> attend(StreamObserver<PluginOrder> orders) {
-        ConnectedNode node = new ConnectedNode(
-                Caller.current().nodeId(), (ServerCallStreamObserver<PluginOrder>) orders);
-        node.whenGone(() -> left(node));
-        come(node);
-        return new StreamObserver<>() {
-            @Override
-            public void onNext(PluginReport report) {
-                node.reported(report);
-            }
-
-            @Override
-            public void onError(Throwable gone) {
-                left(node);
-            }
-
-            @Override
-            public void onCompleted() {
-                left(node);
-                orders.onCompleted();
-            }
-        };
-    }
-
-    private void come(ConnectedNode node) {
-        Optional<ConnectedNode> former;
-        synchronized (this) {
-            if (closed) {
-                node.close(ConnectedNodes.leadershipLost());
-                return;
-            }
-            former = Optional.ofNullable(nodes.put(node.id(), node));
-            notifyAll();
-        }
-        LOG.debug("node {} has opened its order stream for plugins", node.id());
-        former.ifPresent(
-                before -> before.close(Status.ABORTED.withDescription("the node has opened a new order stream")));
-        node.rules(rules.get());
-    }
-
-    private void left(ConnectedNode node) {
-        synchronized (this) {
-            nodes.remove(node.id(), node);
-        }
-        node.gone();
-    }
+        ConnectedNode node = nodes.add(new ConnectedNode(orders));
+LOG.debug("node {} has opened its order stream for plugins", node.nodeId());
+if (!nodes.isClosed()) {
+node.rules(rules.get());
+}
+return node;
+}
 
     @Override
     public StreamObserver<PluginOrder> order(StreamObserver<PluginReport> observer) {
@@ -141,39 +95,18 @@ final class NodePluginsService extends NodePluginsGrpc.NodePluginsImplBase imple
 
     /** Waits briefly for the node to connect, and sends it the current rules before any order. */
     private ConnectedNode find(String nodeId) throws StatusException {
-        ConnectedNode found = await(nodeId);
+        ConnectedNode found = nodes.await(nodeId, Duration.ofNanos(Math.max(gathered - System.nanoTime(), coming.toNanos())))
+.orElseThrow(() -> (nodes.isClosed() ? ConnectedNodes.leadershipLost() : ConnectedNode.away(nodeId)).asException());
         found.rules(rules.get());
         return found;
     }
 
-    private synchronized ConnectedNode await(String nodeId) throws StatusException {
-        long now = System.nanoTime();
-        long end = Math.max(gathered - now, coming.toNanos()) + now;
-        try {
-            while (!closed && !nodes.containsKey(nodeId) && end - System.nanoTime() > 0) {
-                TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        if (closed) {
-            throw ConnectedNodes.leadershipLost().asException();
-        }
-        return Optional.ofNullable(nodes.get(nodeId))
-                .orElseThrow(() -> ConnectedNode.away(nodeId).asException());
-    }
+    
 
     /** Ends all streams, so that nodes connect to the next leader. Unanswered orders fail. */
     @Override
     public void close() {
         rollouts.close();
-        List<ConnectedNode> last;
-        synchronized (this) {
-            closed = true;
-            last = List.copyOf(nodes.values());
-            nodes.clear();
-            notifyAll();
-        }
-        last.forEach(node -> node.close(ConnectedNodes.leadershipLost()));
+        nodes.close(ConnectedNodes.leadershipLost());
     }
 }

@@ -53,7 +53,7 @@ class NodePluginsServiceTest {
         leader = new InProcessLeader(leading);
         orders.up(leader.as("worker"));
         orders.serve(receivers, rules -> receivers.rules.add(rules.getSigned()));
-        assertThat(receivers.rules.poll(10, TimeUnit.SECONDS)).as("it attends").isFalse();
+        assertThat(receivers.rules.poll(10, TimeUnit.SECONDS)).as("it has called").isFalse();
     }
 
     @AfterEach

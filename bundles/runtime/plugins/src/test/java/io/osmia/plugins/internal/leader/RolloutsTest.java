@@ -66,12 +66,12 @@ class RolloutsTest {
     void start() throws Exception {
         leader = new InProcessLeader(leading);
         for (String name : List.of("a", "b", "c")) {
-            CompletableFuture<Boolean> attends = new CompletableFuture<>();
+            CompletableFuture<Boolean> connected = new CompletableFuture<>();
             PluginOrders orders = new PluginOrders();
-            orders.serve(new Receivers(name), rules -> attends.complete(true));
+            orders.serve(new Receivers(name), rules -> connected.complete(true));
             orders.up(leader.as(name));
             nodes.add(orders);
-            attends.get(10, TimeUnit.SECONDS);
+            connected.get(10, TimeUnit.SECONDS);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.osmia.agent.internal.execs;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.protobuf.ByteString;
 import io.grpc.Context;
 import io.grpc.Contexts;
@@ -23,7 +24,7 @@ import io.osmia.agent.internal.task.FakeMachine;
 import io.osmia.agent.internal.task.Reports;
 import io.osmia.agent.internal.task.Tasks;
 import io.osmia.agent.internal.task.Worker;
-import io.osmia.dispatcher.internal.execs.TaskExecsComponent;
+import io.osmia.dispatcher.internal.execs.TaskExecsService;
 import io.osmia.store.LocalStore;
 import io.osmia.store.Table;
 import io.osmia.transport.Caller;
@@ -64,8 +65,8 @@ class ExecServingTest {
     private final LocalStore store = new LocalStore(Instant::now);
     private final AtomicInteger ids = new AtomicInteger();
     private final String name = "programs-test-" + System.nanoTime();
-    private final TaskExecsComponent leader =
-            new TaskExecsComponent(() -> TERM, store, () -> "c" + ids.incrementAndGet());
+    private final TaskExecsService leader =
+            new TaskExecsService(() -> TERM, store, () -> "c" + ids.incrementAndGet());
     private final FakeMachine machine = new FakeMachine();
     private final LocalPrograms executor = new LocalPrograms(machine);
     private final ExecutorRegistry executors = new ExecutorRegistry();
@@ -107,7 +108,7 @@ class ExecServingTest {
         task("t1", "n1", TaskState.RUNNING);
         programs = ExecServing.of(worker, executors);
         programs.up(way);
-        Awaitility.await("the node attends").until(() -> new Ran("t1", "true").code() == 0);
+        Awaitility.await("the node has called").until(() -> new Ran("t1", "true").code() == 0);
     }
 
     private void task(String id, String node, TaskState state) {
