@@ -1,10 +1,10 @@
 package io.osmia.model;
 
+import com.google.common.base.Ascii;
 import com.google.protobuf.Any;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.osmia.wire.osmia.ContainerRecord;
 import io.osmia.wire.osmia.EngineOutcome;
-import io.osmia.wire.swarmkit.ContainerSpec.DNSConfig;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskSpec;
 import io.osmia.wire.swarmkit.TaskState;
@@ -51,7 +51,9 @@ public final class ContainerTasks {
     /** The status of an outcome that confirms a removal. */
     public static final int GONE = 410;
 
-    private ContainerTasks() {}
+    private static final int SHORT_ID = 12;
+
+private ContainerTasks() {}
 
     public static boolean is(TaskSpec spec) {
         return spec.hasGeneric() && spec.getGeneric().getKind().equals(KIND);
@@ -86,10 +88,9 @@ public final class ContainerTasks {
         return task.getNetworksCount() < task.getSpec().getNetworksCount() && is(task) && TaskFacts.isWanted(task);
     }
 
-    /** The settings for names outside the cluster, of any task. */
-    public static DNSConfig dns(Task task) {
-        return is(task) ? record(task).getDns() : task.getSpec().getContainer().getDnsConfig();
-    }
+    static String shortId(Task task) {
+return Ascii.truncate(containerId(task), SHORT_ID, "");
+}
 
     public static boolean isRefusal(EngineOutcome outcome) {
         return outcome.getStatus() >= 400;

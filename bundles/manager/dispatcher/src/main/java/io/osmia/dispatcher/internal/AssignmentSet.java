@@ -1,7 +1,7 @@
 package io.osmia.dispatcher.internal;
 
 import io.osmia.dispatcher.internal.Dependencies.Key;
-import io.osmia.model.ContainerTasks;
+import io.osmia.model.TaskFacts;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Table;
@@ -199,7 +199,7 @@ final class AssignmentSet implements DriverSecrets.Receiver {
 
     private void addOrUpdate(Task task, View view) {
         int state = task.getStatus().getStateValue();
-        if (state < TaskState.ASSIGNED_VALUE || ContainerTasks.is(task)) {
+        if (state < TaskState.ASSIGNED_VALUE || !TaskFacts.isForAgent(task)) {
             return;
         }
         Task former = known.put(task.getId(), task);

@@ -1,7 +1,7 @@
 package io.osmia.dispatcher.internal;
 
-import io.osmia.model.ContainerTasks;
 import io.osmia.model.Rejections;
+import io.osmia.model.TaskFacts;
 import io.osmia.settings.NodeLossPolicy;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
@@ -144,7 +144,7 @@ final class PendingWrites {
     /** Marks a task as ORPHANED and keeps the rest of its status (rule 6.5.3). */
     private static void orphan(Tx tx, String taskId) {
         Task task = tx.get(Table.TASKS, taskId);
-        if (task == null || !Rejections.isOnNode(task) || ContainerTasks.is(task) || isKept(tx, task)) {
+        if (task == null || !Rejections.isOnNode(task) || !TaskFacts.isForAgent(task) || isKept(tx, task)) {
             return;
         }
         Task.Builder orphaned = task.toBuilder();

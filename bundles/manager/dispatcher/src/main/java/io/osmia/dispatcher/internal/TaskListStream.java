@@ -1,6 +1,6 @@
 package io.osmia.dispatcher.internal;
 
-import io.osmia.model.ContainerTasks;
+import io.osmia.model.TaskFacts;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Table;
@@ -31,7 +31,7 @@ final class TaskListStream extends NodeStream {
     private TasksMessage list(View view) {
         TasksMessage.Builder message = TasksMessage.newBuilder();
         for (Task task : view.find(Table.TASKS, By.node(nodeId()))) {
-            if (task.getStatus().getStateValue() >= TaskState.ASSIGNED_VALUE && !ContainerTasks.is(task)) {
+            if (task.getStatus().getStateValue() >= TaskState.ASSIGNED_VALUE && TaskFacts.isForAgent(task)) {
                 message.addTasks(PullCredentials.addedTo(task, view));
             }
         }

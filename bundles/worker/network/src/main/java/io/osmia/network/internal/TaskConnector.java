@@ -2,9 +2,9 @@ package io.osmia.network.internal;
 
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.TaskNetwork;
-import io.osmia.model.ContainerTasks;
 import io.osmia.model.PredefinedNetworks;
 import io.osmia.model.Subnet;
+import io.osmia.model.TaskNetworking;
 import io.osmia.network.internal.NetworkLoop.Step;
 import io.osmia.network.internal.facts.KnownNetwork;
 import io.osmia.network.internal.facts.NetworkState;
@@ -19,7 +19,6 @@ import io.osmia.network.internal.ports.HostPortTable.PortInUseException;
 import io.osmia.network.internal.task.TaskNamespace;
 import io.osmia.network.internal.task.TaskNamespace.Link;
 import io.osmia.settings.PortAddresses;
-import io.osmia.wire.osmia.ContainerRecord;
 import io.osmia.wire.osmia.NetworkEndpoint;
 import io.osmia.wire.swarmkit.ContainerSpec.DNSConfig;
 import io.osmia.wire.swarmkit.NetworkAttachment;
@@ -88,7 +87,7 @@ final class TaskConnector implements AutoCloseable {
     }
 
     void prepare(Task task) throws ExecutorException, InterruptedException {
-        DNSConfig dns = ContainerTasks.dns(task);
+        DNSConfig dns = TaskNetworking.dns(task);
         for (String word : Stream.concat(dns.getSearchList().stream(), dns.getOptionsList().stream()).toList()) {
             if (!WORD.matcher(word).matches()) {
                 throw ExecutorException
@@ -121,9 +120,8 @@ final class TaskConnector implements AutoCloseable {
             if (namespace.enter(holder)) {
                 kernel.forget(task.getId());
             }
-            if (ContainerTasks.is(task)) {
-                ContainerRecord record = ContainerTasks.record(task);
-                namespace.keep(links, record.hasBridge() && !record.getPause());
+            if (TaskNetworking.canReconnect(task)) {
+                namespace.keep(links, TaskNetworking.bridgeMayReturn(task));
             } else if (task.getSpec().hasAttachment()) {
                 namespace.join(links.getFirst());
             } else {
@@ -161,7 +159,7 @@ final class TaskConnector implements AutoCloseable {
             String id = attachment.getNetwork().getId();
             Optional<NetworkEndpoint> endpoint = endpoint(id, task);
             // A container that was connected again may have another address than the facts tell yet.
-            if (endpoint.isEmpty() || (ContainerTasks.is(task)
+            if (endpoint.isEmpty() || (TaskNetworking.canReconnect(task)
                     && !endpoint.get().getAddress().equals(Subnet.withoutBits(attachment.getAddresses(0))))) {
                 return List.of();
             }

@@ -9,6 +9,7 @@ import com.google.gson.JsonParser;
 import io.osmia.api.executor.PauseImage;
 import io.osmia.model.ContainerTasks;
 import io.osmia.model.Subnet;
+import io.osmia.model.TaskNetworking;
 import io.osmia.proxy.internal.engine.LocalEngine;
 import io.osmia.wire.engine.EngineLabels;
 import io.osmia.wire.engine.GoJson;
@@ -151,9 +152,9 @@ record PauseContainers(NodeEngine.Current node) {
                 GoJson.member(GoJson.member(pause, "Config"), "ExposedPorts"));
         host.addProperty("NetworkMode", task.getNetworksCount() == 0 ? "none"
                 : task.getNetworks(0).getNetwork().getSpec().getAnnotations().getName());
-        host.add("Dns", array(ContainerTasks.dns(task).getNameserversList()));
-        host.add("DnsSearch", array(ContainerTasks.dns(task).getSearchList()));
-        host.add("DnsOptions", array(ContainerTasks.dns(task).getOptionsList()));
+        host.add("Dns", array(TaskNetworking.dns(task).getNameserversList()));
+        host.add("DnsSearch", array(TaskNetworking.dns(task).getSearchList()));
+        host.add("DnsOptions", array(TaskNetworking.dns(task).getOptionsList()));
         GoJson.list(host, "Binds").removeIf(bind -> bind.getAsString().contains(task.getId()));
         GoJson.array(container, "Mounts").asList()
                 .removeIf(mount -> GoJson.text(mount, "Source").contains(task.getId()));

@@ -1,10 +1,10 @@
 package io.osmia.dispatcher.internal.networks;
 
 import static io.osmia.store.ServiceRecords.STAGED_UPDATE;
-import com.google.common.base.Ascii;
-import io.osmia.model.ContainerTasks;
+
 import io.osmia.model.Rejections;
 import io.osmia.model.Subnet;
+import io.osmia.model.TaskNetworking;
 import io.osmia.model.TaskRole;
 import io.osmia.settings.PortAddresses;
 import io.osmia.settings.PortAddresses.Binding;
@@ -50,7 +50,6 @@ import org.jspecify.annotations.Nullable;
 final class NetworkFacts {
 
     private static final int HIGHEST_PORT = 65_535;
-    private static final int SHORT_ID = 12;
 
     /**
      * Begins the id and the names under which nodes see the new set of a blue-green update, as a service without a
@@ -208,7 +207,7 @@ final class NetworkFacts {
             return Optional.empty();
         }
         Node node = view.get(Table.NODES, task.getNodeId());
-        DNSConfig dns = ContainerTasks.dns(task);
+        DNSConfig dns = TaskNetworking.dns(task);
         return address(network, task.getNetworksList())
                 .map(address -> NetworkEndpoint.newBuilder()
                         .setNetworkId(network)
@@ -218,11 +217,11 @@ final class NetworkFacts {
                         .setAddress(address)
                         .setServing(serves(view, task))
                         .setLeaving(leaves(view, task))
-                        .setName(task.getServiceId().isEmpty() ? ContainerTasks.name(task)
+                        .setName(task.getServiceId().isEmpty() ? task.getAnnotations().getName()
                                 : data(task, Node.getDefaultInstance()).task().name())
                         .setHostname(node == null ? "" : hostname(task, node))
                         .addAllNameServers(dns.getNameserversList())
-                        .addAllAliases(ContainerTasks.is(task) ? aliases(network, task) : List.of())
+                        .addAllAliases(TaskNetworking.aliases(task, network))
                         .addAllSearch(dns.getSearchList()))
                 .map(endpoint -> inRole(view, endpoint,
                         TaskRole.of(STAGED_UPDATE.get(view, task.getServiceId()), task)));
@@ -255,15 +254,7 @@ final class NetworkFacts {
                         .build());
     }
 
-    /** The names of a container, as in Docker: its aliases, its name, its host name and its short id. */
-    private static List<String> aliases(String network, Task task) {
-        Set<String> names = new TreeSet<>(List.of(ContainerTasks.name(task), ContainerTasks.record(task).getHostname(),
-                Ascii.truncate(ContainerTasks.containerId(task), SHORT_ID, "")));
-        task.getSpec().getNetworksList().stream().filter(config -> config.getTarget().equals(network))
-                .forEach(config -> names.addAll(config.getAliasesList()));
-        names.remove("");
-        return List.copyOf(names);
-    }
+    
 
     /** Whether nodes send new connections to the task. */
     static boolean serves(View view, Task task) {

@@ -3,7 +3,7 @@ package io.osmia.scheduler.internal.cluster;
 import io.osmia.api.NodeFacts;
 import io.osmia.api.ResourceAmounts;
 import io.osmia.api.scheduling.NodeTasks;
-import io.osmia.model.ContainerTasks;
+import io.osmia.model.TaskPlacement;
 import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.swarmkit.GenericResource;
 import io.osmia.wire.swarmkit.Node;
@@ -135,7 +135,7 @@ public final class NodeState {
     static boolean takesTheSame(Task one, Task other) {
         return one.getNodeId().equals(other.getNodeId())
                 && one.getServiceId().equals(other.getServiceId())
-                && (!ContainerTasks.is(one) || TaskNamesByNode.names(one).equals(TaskNamesByNode.names(other)))
+                && TaskPlacement.affinityNames(one).equals(TaskPlacement.affinityNames(other))
                 && active(one) == active(other)
                 && reservation(one).equals(reservation(other))
                 && one.getAssignedGenericResourcesList().equals(other.getAssignedGenericResourcesList())

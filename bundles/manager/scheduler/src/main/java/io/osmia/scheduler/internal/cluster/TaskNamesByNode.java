@@ -1,13 +1,11 @@
 package io.osmia.scheduler.internal.cluster;
 
 import io.osmia.api.scheduling.NodeTasks;
-import io.osmia.model.ContainerTasks;
+import io.osmia.model.TaskPlacement;
 import io.osmia.wire.swarmkit.Task;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TaskNamesByNode {
 
-    private static final int SHORT_ID = 12;
+    
 
     private final Collection<Task> placed;
     /** By node id; null before the first query. */
@@ -53,24 +51,15 @@ final class TaskNamesByNode {
         Names names = nodes.computeIfAbsent(task.getNodeId(), node -> new Names());
         names.services.add(task.getServiceAnnotations().getName(), sign);
         names.images.add(task.getSpec().getContainer().getImage(), sign);
-        if (ContainerTasks.is(task)) {
-            names(task).forEach(name -> names.containers.add(name, sign));
-            task.getServiceAnnotations().getLabelsMap()
-                    .forEach((key, value) -> names.labels.add(key + "=" + value, sign));
-        }
+        TaskPlacement.affinityNames(task).forEach(name -> names.containers.add(name, sign));
+TaskPlacement.affinityLabels(task).forEach(label -> names.labels.add(label, sign));
         names.tasks = null;
         if (names.services.isEmpty()) {
             nodes.remove(task.getNodeId());
         }
     }
 
-    /** The name, the id and the short id of a container, as far as it has them. */
-    static List<String> names(Task container) {
-        String id = ContainerTasks.containerId(container);
-        return Stream.of(ContainerTasks.name(container), id, id.substring(0, Math.min(id.length(), SHORT_ID)))
-                .filter(name -> !name.isEmpty())
-                .toList();
-    }
+    
 
     /** The service names and images of the node's active tasks. */
     NodeTasks of(String nodeId) {

@@ -1,7 +1,7 @@
 package io.osmia.scheduler.internal.filter;
 
-import io.osmia.model.ContainerTasks;
 import io.osmia.model.ExecutorNeed;
+import io.osmia.model.TaskPlacement;
 import io.osmia.scheduler.internal.cluster.NodeState;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskSpec;
@@ -24,14 +24,11 @@ record ExecutorFilter(String what, ExecutorNeed need) implements Filter {
 
     static Optional<Filter> of(Task task, ExecutorNeed need) {
         TaskSpec spec = task.getSpec();
-        if (ContainerTasks.is(task)) {
-            return Optional.of(new EngineFilter(ContainerTasks.record(task).getPermissionsList()));
-        }
-        return switch (spec.getRuntimeCase()) {
+        return TaskPlacement.enginePermissions(task).<Filter>map(EngineFilter::new).or(() -> switch (spec.getRuntimeCase()) {
             case CONTAINER -> Optional.of(new ExecutorFilter(spec.getContainer().getImage(), need));
             case GENERIC -> Optional.of(new ExecutorFilter(spec.getGeneric().getKind(), need));
             case ATTACHMENT, RUNTIME_NOT_SET -> Optional.empty();
-        };
+});
     }
 
     @Override

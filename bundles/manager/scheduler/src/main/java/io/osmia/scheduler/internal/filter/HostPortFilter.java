@@ -1,6 +1,6 @@
 package io.osmia.scheduler.internal.filter;
 
-import io.osmia.model.ContainerTasks;
+import io.osmia.model.TaskPlacement;
 import io.osmia.scheduler.internal.cluster.NodeState;
 import io.osmia.scheduler.internal.cluster.TakenPort;
 import io.osmia.wire.osmia.ReplacedContainer;
@@ -17,8 +17,7 @@ record HostPortFilter(List<TakenPort> ports, String replacedNode, List<TakenPort
         if (ports.isEmpty()) {
             return Optional.empty();
         }
-        ReplacedContainer replaced = ContainerTasks.is(task) ? ContainerTasks.record(task).getReplaces()
-                : ReplacedContainer.getDefaultInstance();
+        ReplacedContainer replaced = TaskPlacement.replaced(task);
         return Optional.of(new HostPortFilter(ports, replaced.getNodeId(),
                 TakenPort.of(Task.newBuilder().setEndpoint(replaced.getEndpoint()).build())));
     }
@@ -45,9 +44,7 @@ record HostPortFilter(List<TakenPort> ports, String replacedNode, List<TakenPort
                 .flatMap(other -> TakenPort.of(other).stream()
                         .filter(ports::contains)
                         .map(port -> "port " + port.port() + "/" + port.protocol().name().toLowerCase(Locale.ROOT)
-                                + " is taken by " + (ContainerTasks.is(other)
-                                        ? "container " + ContainerTasks.name(other)
-                                        : "a task of " + other.getServiceAnnotations().getName())))
+                                + " is taken by " + TaskPlacement.describe(other)))
                 .toList();
     }
 
