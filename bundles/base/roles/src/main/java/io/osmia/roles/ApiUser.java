@@ -2,7 +2,9 @@ package io.osmia.roles;
 
 import io.osmia.wire.ClientRole;
 import java.security.cert.X509Certificate;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
@@ -37,15 +39,16 @@ public sealed interface ApiUser {
             chain = List.copyOf(chain);
         }
 
-        /** A part of the subject of the user's certificate, such as {@code CN}; empty if the subject lacks it. */
-        public String subject(String type) {
-            try {
+        /** The parts of the subject of the user's certificate by their types, such as {@code CN}. */
+public Map<String, String> subject() {
+Map<String, String> parts = new HashMap<>();
+try {
                 for (Rdn part : new LdapName(chain.getFirst().getSubjectX500Principal().getName()).getRdns()) {
-                    if (part.getType().equalsIgnoreCase(type) && part.getValue() instanceof String value) {
-                        return value;
+                    if ( part.getValue() instanceof String value) {
+                        parts.putIfAbsent(part.getType(), value);
                     }
                 }
-                return "";
+                return parts;
             } catch (InvalidNameException e) {
                 throw new IllegalStateException("a subject that was verified is well formed", e);
             }

@@ -1,6 +1,7 @@
 package io.osmia.roles;
 
 import io.grpc.ManagedChannel;
+import io.osmia.roles.memory.MemoryShare;
 
 /** The addresses of the listeners. Registered as a service once they accept connections. */
 public interface Endpoints {
@@ -22,5 +23,8 @@ public interface Endpoints {
         return openAs(ApiUser.LOCAL);
     }
 
-    AuditTrail audit();
+    /** The part of the memory budget for this user's present rights, which end with a revocation. */
+MemoryShare shareOf(ApiUser user);
+
+AuditTrail audit();
 }

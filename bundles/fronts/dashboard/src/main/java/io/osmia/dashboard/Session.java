@@ -26,7 +26,7 @@ record Session(String cookie, String key, ApiUser caller, Instant end) {
     String name() {
         return switch (caller) {
             case ApiUser.Administrator _ -> "administrator";
-            case ApiUser.Certified user -> user.subject("CN");
+            case ApiUser.Certified user -> user.subject().getOrDefault("CN", "");
             case ApiUser.Named user -> user.name();
         };
     }
@@ -35,7 +35,7 @@ record Session(String cookie, String key, ApiUser caller, Instant end) {
     ClientRole role() {
         return switch (caller) {
             case ApiUser.Administrator _ -> ClientRole.OPERATOR;
-            case ApiUser.Certified user -> ClientRole.ofCertificate(user.subject("OU")).orElse(ClientRole.OPERATOR);
+            case ApiUser.Certified user -> ClientRole.ofCertificate(user.subject().getOrDefault("OU", "")).orElse(ClientRole.OPERATOR);
             case ApiUser.Named user -> user.role();
         };
     }

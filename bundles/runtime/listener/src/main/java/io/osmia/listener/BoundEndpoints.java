@@ -2,12 +2,14 @@ package io.osmia.listener;
 
 import io.grpc.ManagedChannel;
 import io.grpc.inprocess.InProcessChannelBuilder;
+import io.osmia.listener.access.Authorization;
 import io.osmia.listener.access.Callers;
 import io.osmia.listener.access.InProcessCallers;
 import io.osmia.listener.services.ListenerKind;
 import io.osmia.roles.ApiUser;
 import io.osmia.roles.AuditTrail;
 import io.osmia.roles.Endpoints;
+import io.osmia.roles.memory.MemoryShare;
 import java.util.concurrent.Executor;
 
 /**
@@ -17,7 +19,7 @@ import java.util.concurrent.Executor;
  * @param calls runs the callbacks of clients in this process
  */
 record BoundEndpoints(
-        String remoteAddress, String selfAddress, String inProcess, Callers callers, Executor calls, AuditTrail audit)
+        String remoteAddress, String selfAddress, String inProcess, Callers callers, Authorization authorization, Executor calls, AuditTrail audit)
         implements Endpoints {
 
     /** The name of the in-process listener that offers the services of the control socket, or those of the TCP port. */
@@ -26,6 +28,11 @@ record BoundEndpoints(
     }
 
     @Override
+public MemoryShare shareOf(ApiUser user) {
+return authorization.rank(callers.of(user)).share();
+}
+
+@Override
     public ManagedChannel openAs(ApiUser user) {
         ListenerKind reach = user instanceof ApiUser.Administrator ? ListenerKind.LOCAL : ListenerKind.REMOTE;
         return InProcessChannelBuilder.forName(inProcess(reach))

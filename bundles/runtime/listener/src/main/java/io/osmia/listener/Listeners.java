@@ -5,7 +5,7 @@ import io.grpc.inprocess.InProcessServerBuilder;
 import io.netty.channel.socket.nio.NioServerDomainSocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.osmia.listener.access.Authorization;
-import io.osmia.listener.access.CallMemory;
+import io.osmia.listener.access.CallLimits;
 import io.osmia.listener.access.Callers;
 import io.osmia.listener.access.InProcessCallers;
 import io.osmia.listener.access.OpenCalls;
@@ -67,6 +67,7 @@ final class Listeners {
     private final Credentials credentials;
     private final Services services;
     private final Callers callers;
+private final Authorization authorization;
     private final List<ServerInterceptor> interceptors;
     private final UnaryCalls unaryCalls = new UnaryCalls();
     private final OpenCalls openCalls = new OpenCalls();
@@ -98,15 +99,15 @@ final class Listeners {
         this.services = services;
         this.callers = new Callers(credentials, clock, () -> advertised);
         this.audit = new AuditLog(settings.stateDir(), credentials.nodeId(), clock);
-        Authorization authorization = new Authorization(services, credentials.clusterId(), clock, openCalls);
+        this.authorization = new Authorization(services, credentials.clusterId(), clock, openCalls);
         this.interceptors = List.of(
                 unaryCalls,
                 new TaskViewers(),
                 new Auditing(audit, services, authorization),
                 new AnswerFilter(NonNullable::fill),
                 authorization,
-                new CallMemory(authorization::rank),
-                new Quotas(() -> services.store().map(store -> store.view().count(Table.NODES)).orElse(0)));
+                new CallLimits(authorization::rank,
+                new Quotas(() -> services.store().map(store -> store.view().count(Table.NODES)).orElse(0))));
         this.leaders = new LeaderFinder(services, credentials.nodeId(), LONGEST_WAIT, System::nanoTime);
         this.health = new HealthServices.Standard(services);
         this.socket = new LocalSocket(settings.listenControlApi());
@@ -124,7 +125,7 @@ final class Listeners {
                     advertised,
                     Addresses.self(address),
                     InProcessServerBuilder.generateName(),
-                    callers,
+                    callers, authorization,
                     loops.calls(),
                     audit);
             renewals = credentials.onChange(leaders::renew);

@@ -2,11 +2,13 @@ package io.osmia.listener;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.grpc.Channel;
 import io.grpc.Status;
 import io.osmia.listener.access.Quotas;
 import io.osmia.roles.ApiUser;
 import io.osmia.roles.Credentials;
+import io.osmia.roles.memory.MemoryShare;
 import io.osmia.wire.ClientRole;
 import io.osmia.wire.osmia.AuditGrpc;
 import io.osmia.wire.osmia.ListAuditRecordsRequest;
@@ -77,6 +79,15 @@ class InProcessCallersTest extends TwoManagers {
     }
 
     @Test
+void aRevokedOperatorHasTheMemoryOfAnAnonymousCaller() throws Exception {
+ApiUser olaf = leader.holder("olaf", Credentials.OPERATOR_NAME);
+assertThat(leader.bound().shareOf(olaf)).isEqualTo(MemoryShare.OPERATORS);
+
+leader.services.addStore(new BlacklistingStore("olaf"));
+assertThat(leader.bound().shareOf(olaf)).isEqualTo(MemoryShare.ANONYMOUS);
+}
+
+@Test
     void anOpenCallEndsWhenTheCertificateExpires() throws Exception {
         HeldWatches watches = new HeldWatches();
         leader.offer(watches);

@@ -82,9 +82,9 @@ public final class Exchange implements HttpExchange {
         this.target = QueryStringDecoder.builder().semicolonIsNormalChar(true).build(request.uri());
         this.body = new RequestBody(inbound, HttpConnection.IDLE);
         this.opening = opening;
-        this.bodyMemory = inbound.newLease();
+        this.bodyMemory = inbound.memory().newLease();
         this.answers =
-                new CountedAnswers(inbound.newLease(), answer -> Math.min(answer.getSerializedSize(), LONGEST_LIST));
+                new CountedAnswers(inbound.memory().newLease(), answer -> Math.min(answer.getSerializedSize(), LONGEST_LIST));
         this.keepAlive = isChunkable() && HttpUtil.isKeepAlive(request);
     }
 
@@ -315,9 +315,9 @@ public final class Exchange implements HttpExchange {
 
     /** The memory of output while its client does not read. Small parts are limited by the number of connections. */
     private MemoryLease holding(int length) throws HttpException {
-        MemoryLease lease = inbound.newLease();
+        MemoryLease lease = inbound.memory().newLease();
         try {
-            lease.add(length > MemoryBudget.SMALL ? (long) ANSWER_COPIES * length : 0);
+            lease.await(length > MemoryBudget.SMALL ? (long) ANSWER_COPIES * length : 0);
             return lease;
         } catch (MemoryRefusal refusal) {
             throw new HttpException(refusal);

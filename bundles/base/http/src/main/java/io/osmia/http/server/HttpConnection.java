@@ -51,7 +51,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     static void install(Channel channel, SocketHandler handler, SocketHandler.Peer peer) {
         HttpConnection connection = new HttpConnection(channel, handler, peer);
         channel.pipeline().addLast(
-                connection.inbound.beforeDecoder(),
+                connection.inbound.memory(),
                 new HttpServerCodec(new HttpDecoderConfig()
                         .setMaxInitialLineLength(LONGEST_LINE)
                         .setMaxHeaderSize(LARGEST_HEADERS)
@@ -97,7 +97,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         } catch (IOException | InterruptedException e) {
             LOG.debug("an HTTP connection has ended", e);
         } finally {
-            inbound.release();
+            inbound.memory().release();
             if (channel.isOpen()) {
                 channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
             }

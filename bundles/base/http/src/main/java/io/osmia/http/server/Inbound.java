@@ -3,9 +3,7 @@ package io.osmia.http.server;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.DecoderResultProvider;
 import io.netty.handler.codec.http.HttpContent;
@@ -15,8 +13,6 @@ import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.osmia.http.HttpException;
-import io.osmia.roles.memory.MemoryBudget;
-import io.osmia.roles.memory.MemoryLease;
 import io.osmia.roles.memory.MemoryRefusal;
 import io.osmia.roles.memory.MemoryShare;
 import java.io.IOException;
@@ -32,16 +28,25 @@ final class Inbound extends SimpleChannelInboundHandler<Object> {
 
     private static final int MOST_WAITING = 16;
 
-    /** Bytes of heap for a byte of the request line or the headers: short headers and JSON in the query become objects. */
-    private static final int HEAD_BYTE = 24;
+    
 
-    sealed interface Part {}
+    sealed interface Part {
+/** In bytes of input. */
+default long length() {
+return 0;
+}
+}
 
-    record Head(HttpRequest request) implements Part {}
+    record Head(HttpRequest request, long length) implements Part {}
 
     /** @param last whether the body ends with these bytes */
     @SuppressWarnings("ArrayRecordComponent")
-    record Data(byte[] bytes, boolean last) implements Part {}
+    record Data(byte[] bytes, boolean last) implements Part {
+@Override
+public long length() {
+return bytes.length;
+}
+}
 
     /** The client has ended its output. */
     record End() implements Part {}
@@ -50,97 +55,39 @@ final class Inbound extends SimpleChannelInboundHandler<Object> {
 
     private final Channel channel;
     private final Queue<Part> waiting = new ArrayDeque<>(); // guarded by this
-    private final MemoryShare share;
-    private final MemoryLease waitingMemory;
-
-    /** For the longest head so far, because the decoder keeps its buffer. */
-    private final MemoryLease headMemory;
+    private final InputMemory memory;
 
     private volatile boolean raw;
 
-    // all below: only used by the event loop
-    private long decoded;
-    private long undecoded;
-    private boolean refused;
+    
 
     Inbound(Channel channel, MemoryShare share) {
         this.channel = channel;
-        this.share = share;
-        this.waitingMemory = newLease();
-        this.headMemory = newLease();
-    }
+        this.memory = new InputMemory(share, refusal -> add(new Malformed(refusal)));
+}
 
-    /** A lease in the share of this connection's client. */
-    MemoryLease newLease() {
-        return MemoryBudget.PROCESS.lease(share);
-    }
+InputMemory memory() {
+return memory;
+}
 
-    /** The handler that counts the input which the decoder holds back: a head that is not complete. */
-    ChannelHandler beforeDecoder() {
-        return new ChannelInboundHandlerAdapter() {
-            @Override
-            public void channelRead(ChannelHandlerContext context, Object input) {
-                ByteBuf bytes = (ByteBuf) input;
-                if (refused) {
-                    bytes.release();
-                    return;
-                }
-                int length = bytes.readableBytes();
-                decoded = 0;
-                context.fireChannelRead(bytes);
-                undecoded = decoded > 0 ? Math.max(0, length - decoded) : undecoded + length;
-                reserve(headMemory, headMemory.missing(HEAD_BYTE * undecoded));
-            }
-        };
-    }
+private void addCounted(Part part) {
+if (memory.admit(part)) {
+add(part);
+}
+}
 
-    /** After a refusal the connection takes no more input. */
-    private boolean reserve(MemoryLease lease, long bytes) {
-        if (!refused) {
-            try {
-                lease.add(bytes);
-            } catch (MemoryRefusal refusal) {
-                refused = true;
-                add(new Malformed(refusal));
-            }
-        }
-        return !refused;
-    }
-
-    private void addCounted(Part part) {
-        decoded += length(part);
-        if (reserve(headMemory, part instanceof Head ? headMemory.missing(size(part)) : 0)
-                && reserve(waitingMemory, size(part))) {
-            add(part);
-        }
-    }
-
-    private static long size(Part part) {
-        return part instanceof Head ? HEAD_BYTE * length(part) : length(part);
-    }
-
-    private static long length(Part part) {
-        return switch (part) {
-            case Head(HttpRequest request) -> request.uri().length() + request.headers().entries().stream()
-                    .mapToLong(header -> header.getKey().length() + header.getValue().length() + ":\r\n".length())
-                    .sum();
-            case Data data -> data.bytes().length;
-            default -> 0;
-        };
-    }
-
-    /** Returns the memory, at the end of the connection. */
-    void release() {
-        waitingMemory.close();
-        headMemory.close();
-    }
+private static long length(HttpRequest request) {
+return request.uri().length() + request.headers().entries().stream()
+.mapToLong(header -> header.getKey().length() + header.getValue().length() + ":\r\n".length())
+.sum();
+}
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, Object message) {
         if (message instanceof DecoderResultProvider outcome && outcome.decoderResult().isFailure()) {
             add(new Malformed(outcome.decoderResult().cause()));
         } else if (message instanceof HttpRequest request) {
-            addCounted(new Head(request));
+            addCounted(new Head(request, length(request)));
         } else if (message instanceof HttpContent content) {
             addCounted(new Data(ByteBufUtil.getBytes(content.content()), content instanceof LastHttpContent));
         } else if (message instanceof ByteBuf raw) {
@@ -197,7 +144,7 @@ final class Inbound extends SimpleChannelInboundHandler<Object> {
             case Malformed(Throwable cause) -> throw refusal(cause);
             case End end -> end;
             case Part next -> {
-                waitingMemory.release(size(next));
+                memory.taken(next);
                 yield waiting.remove();
             }
         };

@@ -19,6 +19,7 @@ import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -132,7 +133,8 @@ public final class Callers {
      */
     private Caller holder(ApiUser.Certified user) {
         boolean early = clock.now().isBefore(user.chain().getFirst().getNotBefore().toInstant());
-        return new Caller(user.subject("CN"), user.subject("OU"), user.subject("O"), user.address(), false, early,
+        Map<String, String> subject = user.subject();
+return new Caller(subject.getOrDefault("CN", ""), subject.getOrDefault("OU", ""), subject.getOrDefault("O", ""), user.address(), false, early,
                 false);
     }
 

@@ -1,12 +1,8 @@
 package io.osmia.listener.access;
 
-import io.grpc.Context;
-import io.grpc.Metadata;
-import io.grpc.ServerCall;
-import io.grpc.ServerCallHandler;
-import io.grpc.ServerInterceptor;
+import io.grpc.MethodDescriptor;
 import io.grpc.Status;
-import io.osmia.listener.calls.EndableCall;
+import io.grpc.StatusException;
 import io.osmia.roles.Credentials;
 import io.osmia.transport.Caller;
 import io.osmia.wire.osmia.EnginesGrpc;
@@ -22,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Limits for each caller the calls in progress, and the bytes of answers that it has not read, which take direct memory
  * (rule 7.9.7). Managers, the local socket and the sessions of agents have no quota.
  */
-public final class Quotas implements ServerInterceptor {
+public final class Quotas  {
 
     public static final int CLIENT_CALLS = 256;
 
@@ -47,7 +43,7 @@ public final class Quotas implements ServerInterceptor {
     private final Map<String, Account> accounts = new HashMap<>();
 
     /** The calls and unsent bytes of one caller, over all of its connections. */
-    private static final class Account {
+    static final class Account {
         final String name;
         int calls;
         long unsent;
@@ -65,29 +61,23 @@ public final class Quotas implements ServerInterceptor {
         this.nodes = nodes;
     }
 
-    @Override
-    public <Q, A> ServerCall.Listener<Q> interceptCall(
-            ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-        Caller caller = Caller.current();
+    /**
+ * Counts a call until {@link #leave}; null if it has no quota.
+ *
+ * @throws StatusException if the caller has too many calls
+ */
+@Nullable Account enter(Caller caller, MethodDescriptor<?, ?> method) throws StatusException {
         if (caller.local()
                 || caller.role().equals(Credentials.MANAGER_NAME)
-                || DispatcherGrpc.SERVICE_NAME.equals(call.getMethodDescriptor().getServiceName())) {
-            return next.startCall(call, headers);
+                || DispatcherGrpc.SERVICE_NAME.equals(method.getServiceName())) {
+            return null;
         }
         boolean toEngines =
-                caller.isClient() && EnginesGrpc.SERVICE_NAME.equals(call.getMethodDescriptor().getServiceName());
+                caller.isClient() && EnginesGrpc.SERVICE_NAME.equals(method.getServiceName());
         String name = name(caller) + (toEngines ? ", in its requests to engines," : "");
         int most = toEngines ? CLIENT_CALLS + CALLS_PER_ENGINE * nodes.getAsInt()
                 : caller.isClient() ? CLIENT_CALLS : NODE_CALLS;
-        Account account = open(name, most);
-        if (account == null) {
-            call.close(
-                    Status.RESOURCE_EXHAUSTED.withDescription(name + " has " + most
-                            + " calls in progress at this manager, which is the limit; end some of them first"),
-                    new Metadata());
-            return new ServerCall.Listener<>() {};
-        }
-        return new Counted<>(call, account).start(next, headers);
+        return open(name, most);
     }
 
     /** Callers without a certificate are told apart by their host. */
@@ -98,27 +88,33 @@ public final class Quotas implements ServerInterceptor {
                 : caller.nodeId();
     }
 
-    private synchronized @Nullable Account open(String name, int most) {
+    private synchronized Account open(String name, int most) throws StatusException {
         Account account = accounts.computeIfAbsent(name, Account::new);
         if (account.calls >= most) {
-            return null;
+throw Status.RESOURCE_EXHAUSTED.withDescription(name + " has " + most
++ " calls in progress at this manager, which is the limit; end some of them first").asException();
         }
         account.calls++;
         return account;
     }
 
-    private synchronized void leave(Account account) {
+    synchronized void leave(Account account) {
         if (--account.calls == 0) {
             accounts.remove(account.name);
         }
     }
 
-    /** The size of the next message does not count, so that a caller who reads can get an answer of any size. */
-    private synchronized boolean reserve(Account account, int bytes, Duration patience) {
-        long deadline = System.nanoTime() + (account.waiting < WAITING_BYTES ? patience.toNanos() : 0);
+    /**
+ * Counts an answer as unsent, unless the caller has too many. Its own size is no reason to refuse it, so that a caller who reads can
+ * get an answer of any size.
+ *
+ * @param pending the unsent bytes of the same call
+ */
+synchronized boolean reserve(Account account, long pending, int bytes, boolean mayWait) {
+        long deadline = System.nanoTime() + (mayWait && account.waiting < WAITING_BYTES ? PATIENCE.toNanos() : 0);
         account.waiting += bytes;
         try {
-            while (account.unsent >= CALLER_BYTES) {
+            while (pending + bytes > FREE_BYTES && account.unsent >= CALLER_BYTES) {
                 long left = deadline - System.nanoTime();
                 if (left <= 0) {
                     return false;
@@ -135,63 +131,12 @@ public final class Quotas implements ServerInterceptor {
         return true;
     }
 
-    private synchronized void count(Account account, long bytes) {
+    synchronized void count(Account account, long bytes) {
         account.unsent += bytes;
         if (bytes < 0) {
             notifyAll();
         }
     }
 
-    private final class Counted<Q, A> extends EndableCall<Q, A> {
-
-        private final Account account;
-
-        // guarded by this
-        private long pending;
-        private boolean finished;
-
-        Counted(ServerCall<Q, A> call, Account account) {
-            super(call, Context.current());
-            this.account = account;
-        }
-
-        @Override
-        public void sendMessage(A message) {
-            int size = CallMemory.size(message);
-            if (isFree(size)) {
-                count(account, size);
-            } else if (!reserve(account, size, isOnOwnThread() ? PATIENCE : Duration.ZERO)) {
-                end(Status.RESOURCE_EXHAUSTED.withDescription("the answer was dropped, because " + account.name
-                        + " has not read earlier ones; a change, if the call was one, has been made."
-                        + " Read the answers, or make fewer calls at a time"));
-                return;
-            }
-            synchronized (this) {
-                pending += size;
-                super.sendMessage(message);
-                drained();
-            }
-        }
-
-        private synchronized boolean isFree(int size) {
-            return pending + size <= FREE_BYTES;
-        }
-
-        @Override
-        protected synchronized void drained() {
-            if (finished || hasSentAll()) {
-                count(account, -pending);
-                pending = 0;
-            }
-        }
-
-        @Override
-        protected synchronized void finished() {
-            if (!finished) {
-                finished = true;
-                drained();
-                leave(account);
-            }
-        }
-    }
+    
 }

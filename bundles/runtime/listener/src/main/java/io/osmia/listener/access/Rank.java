@@ -1,6 +1,7 @@
 package io.osmia.listener.access;
 
 import io.osmia.roles.Credentials;
+import io.osmia.roles.memory.MemoryShare;
 import io.osmia.wire.ClientRole;
 
 /** The rights of a caller. Each rank has audit files of its own. */
@@ -30,7 +31,15 @@ public enum Rank {
         };
     }
 
-    public String file(String kind) {
+    public MemoryShare share() {
+return switch (this) {
+case NOBODY -> MemoryShare.ANONYMOUS;
+case VIEWER -> MemoryShare.VIEWERS;
+case MANAGER, OPERATOR, WORKER -> MemoryShare.OPERATORS;
+};
+}
+
+public String file(String kind) {
         return "audit/" + kind + suffix + ".jsonl";
     }
 }

@@ -93,7 +93,7 @@ public final class DockerPort implements SocketHandler {
 
     @Override
     public MemoryShare share(Peer peer) {
-        return user(peer).subject("OU").equals(Credentials.VIEWER_NAME) ? MemoryShare.VIEWERS : MemoryShare.OPERATORS;
+        return endpoints.shareOf(user(peer));
     }
 
     @Override

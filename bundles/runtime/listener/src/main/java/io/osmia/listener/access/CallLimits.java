@@ -7,6 +7,9 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
+import io.grpc.Status;
+import io.grpc.StatusException;
+import io.osmia.listener.access.Quotas.Account;
 import io.osmia.listener.calls.EndableCall;
 import io.osmia.listener.calls.RequestMemory;
 import io.osmia.roles.memory.MemoryBudget;
@@ -17,13 +20,15 @@ import io.osmia.transport.Caller;
 import io.osmia.wire.MethodEffects;
 import io.osmia.wire.osmia.MethodEffect;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the requests and the unsent answers of calls over connections from the {@link MemoryBudget} (rule 7.9.7).
+ * Counts each call and its unsent answers for its caller's quota. A call over a connection also takes its requests and unsent answers
+ * from the {@link MemoryBudget} (rule 7.9.7).
  *
  * @param ranks the rights of a connection's peer
  */
-public record CallMemory(Function<Attributes, Rank> ranks) implements ServerInterceptor {
+public record CallLimits(Function<Attributes, Rank> ranks, Quotas quotas) implements ServerInterceptor {
 
     /** Unsent answers are outside the heap, so one at a time may have any size. */
     private static final long LARGEST_ANSWER = MemoryBudget.PROCESS.capacity() / 2;
@@ -31,30 +36,39 @@ public record CallMemory(Function<Attributes, Rank> ranks) implements ServerInte
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-        RequestMemory requests = RequestMemory.current();
-        if (requests == null) {
-            return next.startCall(call, headers);
-        }
         Caller caller = Caller.current();
-        MemoryShare share = switch (caller.forwarded() ? Rank.of(caller.role()) : ranks.apply(call.getAttributes())) {
-            case NOBODY -> MemoryShare.ANONYMOUS;
-            case VIEWER -> MemoryShare.VIEWERS;
-            case MANAGER, OPERATOR, WORKER -> MemoryShare.OPERATORS;
-        };
-        Counted<Q, A> counted = new Counted<>(call, share);
-        requests.countIn(counted.arriving, counted.requests, counted::end);
+RequestMemory requests = RequestMemory.current();
+MemoryShare share = (caller.forwarded() || requests == null ? Rank.of(caller.role()) : ranks.apply(call.getAttributes())).share();
+Account account;
+try {
+account = quotas.enter(caller, call.getMethodDescriptor());
+} catch (StatusException refusal) {
+call.close(refusal.getStatus(), new Metadata());
+return new ServerCall.Listener<>() {};
+}
+if (requests == null && account == null) {
+return next.startCall(call, headers);
+}
+Counted<Q, A> counted = new Counted<>(call, quotas, account, share, requests == null);
+if (requests != null) {
+requests.countIn(counted.arriving, counted.requests, counted::end);
+}
         return counted.start(next, headers);
     }
 
     /** Forwarded calls have bytes as messages. */
-    static int size(Object message) {
+    private static int size(Object message) {
         return message instanceof MessageLite parsed ? parsed.getSerializedSize()
                 : message instanceof byte[] raw ? raw.length : 0;
     }
 
     private static final class Counted<Q, A> extends EndableCall<Q, A> {
 
-        private final MemoryLease arriving;
+        private final Quotas quotas;
+private final @Nullable Account account;
+/** A front counts the memory of its calls itself. */
+private final boolean inProcess;
+private final MemoryLease arriving;
         private final MemoryLease requests;
         private final MemoryLease answers;
 
@@ -64,8 +78,15 @@ public record CallMemory(Function<Attributes, Rank> ranks) implements ServerInte
         /** The memory of the requests that the handler keeps until the end; negative before the first one. */
         private long kept = -1;
 
-        Counted(ServerCall<Q, A> call, MemoryShare share) {
-            super(call, Context.current());
+// both written with this object's lock
+private volatile long unsent;
+private boolean finished;
+
+        Counted(ServerCall<Q, A> call, Quotas quotas, @Nullable Account account, MemoryShare share, boolean inProcess) {
+super(call, Context.current());
+this.quotas = quotas;
+this.account = account;
+this.inProcess = inProcess;
             arriving = MemoryBudget.PROCESS.lease(share);
             requests = MemoryBudget.PROCESS.lease(share);
             answers = MemoryBudget.PROCESS.lease(share);
@@ -83,7 +104,22 @@ public record CallMemory(Function<Attributes, Rank> ranks) implements ServerInte
 
         @Override
         public void sendMessage(A message) {
-            long size = session ? 0 : Math.min(size(message), LARGEST_ANSWER);
+            int size = size(message);
+if (account != null && !quotas.reserve(account, unsent, size, isOnOwnThread())) {
+end(Status.RESOURCE_EXHAUSTED.withDescription("the answer was dropped, because " + account.name
++ " has not read earlier ones; a change, if the call was one, has been made."
++ " Read the answers, or make fewer calls at a time"));
+return;
+}
+leaseOrEnd(session || inProcess ? 0 : Math.min(size, LARGEST_ANSWER));
+synchronized (this) {
+unsent += size;
+super.sendMessage(message);
+drained();
+}
+}
+
+private void leaseOrEnd(long size) {
             try {
                 if (isOnOwnThread() && size > MemoryBudget.SMALL) {
                     answers.await(size);
@@ -93,21 +129,27 @@ public record CallMemory(Function<Attributes, Rank> ranks) implements ServerInte
             } catch (MemoryRefusal refusal) {
                 end(refusal.getStatus().withDescription(
                         "the answer was dropped; a change, if the call was one, has been made: " + refusal.reason()));
-                return;
+}
+}
+
+        @Override
+        protected synchronized void drained() {
+if (finished || hasSentAll()) {
+answers.releaseAll();
+if (account != null) {
+quotas.count(account, -unsent);
+}
+unsent = 0;
             }
-            super.sendMessage(message);
-            drained();
         }
 
         @Override
-        protected void drained() {
-            if (hasSentAll()) {
-                answers.releaseAll();
-            }
-        }
-
-        @Override
-        protected void finished() {
+        protected synchronized void finished() {
+if (!finished && account != null) {
+quotas.leave(account);
+}
+finished = true;
+drained();
             arriving.close();
             requests.close();
             answers.close();
