@@ -6,7 +6,6 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static io.osmia.itests.architecture.OsmiaClasses.moduleOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
-
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import java.util.List;
@@ -233,13 +232,13 @@ class LayersTest {
     }
 
     @Test
-void schedulerDispatcherAndNetworksDoNotAskForContainersOfDockerRun() {
-noClasses().that().resideInAnyPackage("io.osmia.scheduler..", "io.osmia.dispatcher..", "io.osmia.network..")
-.should().accessClassesThat().belongToAnyOf(io.osmia.model.ContainerTasks.class)
-.check(OsmiaClasses.ALL);
-}
+    void schedulerDispatcherAndNetworksDoNotAskForContainersOfDockerRun() {
+        noClasses().that().resideInAnyPackage("io.osmia.scheduler..", "io.osmia.dispatcher..", "io.osmia.network..")
+                .should().accessClassesThat().belongToAnyOf(io.osmia.model.ContainerTasks.class)
+                .check(OsmiaClasses.ALL);
+    }
 
-@Test
+    @Test
     void onlyRaftKnowsRatis() {
         noClasses().that().resideOutsideOfPackage("io.osmia.raft..")
                 .should().dependOnClassesThat().resideInAPackage("org.apache.ratis..")

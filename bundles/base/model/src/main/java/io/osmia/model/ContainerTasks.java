@@ -53,7 +53,7 @@ public final class ContainerTasks {
 
     private static final int SHORT_ID = 12;
 
-private ContainerTasks() {}
+    private ContainerTasks() {}
 
     public static boolean is(TaskSpec spec) {
         return spec.hasGeneric() && spec.getGeneric().getKind().equals(KIND);
@@ -89,8 +89,8 @@ private ContainerTasks() {}
     }
 
     static String shortId(Task task) {
-return Ascii.truncate(containerId(task), SHORT_ID, "");
-}
+        return Ascii.truncate(containerId(task), SHORT_ID, "");
+    }
 
     public static boolean isRefusal(EngineOutcome outcome) {
         return outcome.getStatus() >= 400;

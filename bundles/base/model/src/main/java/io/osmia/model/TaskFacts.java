@@ -43,11 +43,11 @@ public final class TaskFacts {
     }
 
     /** Whether an agent gets the task and reports its state. The containers of {@code docker run} follow their engines instead. */
-public static boolean isForAgent(Task task) {
-return !ContainerTasks.is(task);
-}
+    public static boolean isForAgent(Task task) {
+        return !ContainerTasks.is(task);
+    }
 
-/** Whether the task should run, or complete if it belongs to a job. Other tasks are kept as history. */
+    /** Whether the task should run, or complete if it belongs to a job. Other tasks are kept as history. */
     public static boolean isWanted(Task task) {
         return task.getDesiredStateValue() <= TaskState.COMPLETE_VALUE;
     }

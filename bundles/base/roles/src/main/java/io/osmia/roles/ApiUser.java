@@ -40,11 +40,11 @@ public sealed interface ApiUser {
         }
 
         /** The parts of the subject of the user's certificate by their types, such as {@code CN}. */
-public Map<String, String> subject() {
-Map<String, String> parts = new HashMap<>();
-try {
+        public Map<String, String> subject() {
+            Map<String, String> parts = new HashMap<>();
+            try {
                 for (Rdn part : new LdapName(chain.getFirst().getSubjectX500Principal().getName()).getRdns()) {
-                    if ( part.getValue() instanceof String value) {
+                    if (part.getValue() instanceof String value) {
                         parts.putIfAbsent(part.getType(), value);
                     }
                 }

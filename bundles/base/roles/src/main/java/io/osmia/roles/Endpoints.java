@@ -24,7 +24,7 @@ public interface Endpoints {
     }
 
     /** The part of the memory budget for this user's present rights, which end with a revocation. */
-MemoryShare shareOf(ApiUser user);
+    MemoryShare shareOf(ApiUser user);
 
-AuditTrail audit();
+    AuditTrail audit();
 }

@@ -43,12 +43,12 @@ public final class DashboardPort implements SocketHandler {
     private static final Set<String> LOOPBACK_NAMES = Set.of("localhost", "127.0.0.1", "::1");
 
     private final Endpoints endpoints;
-private final Clock clock;
+    private final Clock clock;
     private final HostPort wanted;
     private final String linkHost;
     private final @Nullable MachineTls tls;
-/** Created when the port is bound. */
-private volatile @Nullable Dashboard dashboard;
+    /** Created when the port is bound. */
+    private volatile @Nullable Dashboard dashboard;
 
     // all below: guarded by this
     private @Nullable HttpListener listener;
@@ -63,7 +63,7 @@ private volatile @Nullable Dashboard dashboard;
             @Reference ServerCertificates certificates,
             @Reference Clock clock) {
         this.endpoints = endpoints;
-this.clock = clock;
+        this.clock = clock;
         if (settings.listenDashboard().isEmpty()) {
             wanted = USUAL;
             linkHost = USUAL.host();
@@ -94,7 +94,7 @@ this.clock = clock;
             ServerSocketChannel socket = bind();
             bound = (InetSocketAddress) socket.getLocalAddress();
             dashboard = new Dashboard(endpoints, clock);
-listener = HttpListener.start(socket, tls, this);
+            listener = HttpListener.start(socket, tls, this);
             LOG.info("dashboard on {}", wanted.withPort(bound.getPort()));
         }
         return bound;

@@ -35,7 +35,8 @@ record Session(String cookie, String key, ApiUser caller, Instant end) {
     ClientRole role() {
         return switch (caller) {
             case ApiUser.Administrator _ -> ClientRole.OPERATOR;
-            case ApiUser.Certified user -> ClientRole.ofCertificate(user.subject().getOrDefault("OU", "")).orElse(ClientRole.OPERATOR);
+            case ApiUser.Certified user ->
+                ClientRole.ofCertificate(user.subject().getOrDefault("OU", "")).orElse(ClientRole.OPERATOR);
             case ApiUser.Named user -> user.role();
         };
     }

@@ -19,7 +19,8 @@ import java.util.concurrent.Executor;
  * @param calls runs the callbacks of clients in this process
  */
 record BoundEndpoints(
-        String remoteAddress, String selfAddress, String inProcess, Callers callers, Authorization authorization, Executor calls, AuditTrail audit)
+        String remoteAddress, String selfAddress, String inProcess, Callers callers, Authorization authorization,
+        Executor calls, AuditTrail audit)
         implements Endpoints {
 
     /** The name of the in-process listener that offers the services of the control socket, or those of the TCP port. */
@@ -28,11 +29,11 @@ record BoundEndpoints(
     }
 
     @Override
-public MemoryShare shareOf(ApiUser user) {
-return authorization.rank(callers.of(user)).share();
-}
+    public MemoryShare shareOf(ApiUser user) {
+        return authorization.rank(callers.of(user)).share();
+    }
 
-@Override
+    @Override
     public ManagedChannel openAs(ApiUser user) {
         ListenerKind reach = user instanceof ApiUser.Administrator ? ListenerKind.LOCAL : ListenerKind.REMOTE;
         return InProcessChannelBuilder.forName(inProcess(reach))

@@ -67,7 +67,7 @@ final class Listeners {
     private final Credentials credentials;
     private final Services services;
     private final Callers callers;
-private final Authorization authorization;
+    private final Authorization authorization;
     private final List<ServerInterceptor> interceptors;
     private final UnaryCalls unaryCalls = new UnaryCalls();
     private final OpenCalls openCalls = new OpenCalls();
@@ -107,7 +107,7 @@ private final Authorization authorization;
                 new AnswerFilter(NonNullable::fill),
                 authorization,
                 new CallLimits(authorization::rank,
-                new Quotas(() -> services.store().map(store -> store.view().count(Table.NODES)).orElse(0))));
+                        new Quotas(() -> services.store().map(store -> store.view().count(Table.NODES)).orElse(0))));
         this.leaders = new LeaderFinder(services, credentials.nodeId(), LONGEST_WAIT, System::nanoTime);
         this.health = new HealthServices.Standard(services);
         this.socket = new LocalSocket(settings.listenControlApi());

@@ -2,7 +2,6 @@ package io.osmia.listener;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import io.grpc.Channel;
 import io.grpc.Status;
 import io.osmia.listener.access.Quotas;
@@ -79,15 +78,15 @@ class InProcessCallersTest extends TwoManagers {
     }
 
     @Test
-void aRevokedOperatorHasTheMemoryOfAnAnonymousCaller() throws Exception {
-ApiUser olaf = leader.holder("olaf", Credentials.OPERATOR_NAME);
-assertThat(leader.bound().shareOf(olaf)).isEqualTo(MemoryShare.OPERATORS);
+    void aRevokedOperatorHasTheMemoryOfAnAnonymousCaller() throws Exception {
+        ApiUser olaf = leader.holder("olaf", Credentials.OPERATOR_NAME);
+        assertThat(leader.bound().shareOf(olaf)).isEqualTo(MemoryShare.OPERATORS);
 
-leader.services.addStore(new BlacklistingStore("olaf"));
-assertThat(leader.bound().shareOf(olaf)).isEqualTo(MemoryShare.ANONYMOUS);
-}
+        leader.services.addStore(new BlacklistingStore("olaf"));
+        assertThat(leader.bound().shareOf(olaf)).isEqualTo(MemoryShare.ANONYMOUS);
+    }
 
-@Test
+    @Test
     void anOpenCallEndsWhenTheCertificateExpires() throws Exception {
         HeldWatches watches = new HeldWatches();
         leader.offer(watches);

@@ -84,7 +84,8 @@ public final class Exchange implements HttpExchange {
         this.opening = opening;
         this.bodyMemory = inbound.memory().newLease();
         this.answers =
-                new CountedAnswers(inbound.memory().newLease(), answer -> Math.min(answer.getSerializedSize(), LONGEST_LIST));
+                new CountedAnswers(inbound.memory().newLease(),
+                        answer -> Math.min(answer.getSerializedSize(), LONGEST_LIST));
         this.keepAlive = isChunkable() && HttpUtil.isKeepAlive(request);
     }
 

@@ -28,25 +28,23 @@ final class Inbound extends SimpleChannelInboundHandler<Object> {
 
     private static final int MOST_WAITING = 16;
 
-    
-
     sealed interface Part {
-/** In bytes of input. */
-default long length() {
-return 0;
-}
-}
+        /** In bytes of input. */
+        default long length() {
+            return 0;
+        }
+    }
 
     record Head(HttpRequest request, long length) implements Part {}
 
     /** @param last whether the body ends with these bytes */
     @SuppressWarnings("ArrayRecordComponent")
     record Data(byte[] bytes, boolean last) implements Part {
-@Override
-public long length() {
-return bytes.length;
-}
-}
+        @Override
+        public long length() {
+            return bytes.length;
+        }
+    }
 
     /** The client has ended its output. */
     record End() implements Part {}
@@ -59,28 +57,26 @@ return bytes.length;
 
     private volatile boolean raw;
 
-    
-
     Inbound(Channel channel, MemoryShare share) {
         this.channel = channel;
         this.memory = new InputMemory(share, refusal -> add(new Malformed(refusal)));
-}
+    }
 
-InputMemory memory() {
-return memory;
-}
+    InputMemory memory() {
+        return memory;
+    }
 
-private void addCounted(Part part) {
-if (memory.admit(part)) {
-add(part);
-}
-}
+    private void addCounted(Part part) {
+        if (memory.admit(part)) {
+            add(part);
+        }
+    }
 
-private static long length(HttpRequest request) {
-return request.uri().length() + request.headers().entries().stream()
-.mapToLong(header -> header.getKey().length() + header.getValue().length() + ":\r\n".length())
-.sum();
-}
+    private static long length(HttpRequest request) {
+        return request.uri().length() + request.headers().entries().stream()
+                .mapToLong(header -> header.getKey().length() + header.getValue().length() + ":\r\n".length())
+                .sum();
+    }
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, Object message) {

@@ -15,75 +15,76 @@ import java.util.function.Consumer;
  */
 final class InputMemory extends ChannelInboundHandlerAdapter {
 
-/** Bytes of heap for a byte of the request line or the headers: short headers and JSON in the query become objects. */
-private static final int HEAD_BYTE = 24;
+    /** Bytes of heap for a byte of the request line or the headers: short headers and JSON in the query become objects. */
+    private static final int HEAD_BYTE = 24;
 
-private final MemoryShare share;
-private final Consumer<MemoryRefusal> onRefusal;
-private final MemoryLease waiting;
-/** For the longest head so far, because the decoder keeps its buffer. */
-private final MemoryLease head;
+    private final MemoryShare share;
+    private final Consumer<MemoryRefusal> onRefusal;
+    private final MemoryLease waiting;
+    /** For the longest head so far, because the decoder keeps its buffer. */
+    private final MemoryLease head;
 
-// all below: only used by the event loop
-private long decoded;
-private long undecoded;
-private boolean refused;
+    // all below: only used by the event loop
+    private long decoded;
+    private long undecoded;
+    private boolean refused;
 
-InputMemory(MemoryShare share, Consumer<MemoryRefusal> onRefusal) {
-this.share = share;
-this.onRefusal = onRefusal;
-this.waiting = newLease();
-this.head = newLease();
-}
+    InputMemory(MemoryShare share, Consumer<MemoryRefusal> onRefusal) {
+        this.share = share;
+        this.onRefusal = onRefusal;
+        this.waiting = newLease();
+        this.head = newLease();
+    }
 
-/** A lease in the share of this connection's client. */
-MemoryLease newLease() {
-return MemoryBudget.PROCESS.lease(share);
-}
+    /** A lease in the share of this connection's client. */
+    MemoryLease newLease() {
+        return MemoryBudget.PROCESS.lease(share);
+    }
 
-@Override
-public void channelRead(ChannelHandlerContext context, Object input) {
-ByteBuf bytes = (ByteBuf) input;
-if (refused) {
-bytes.release();
-return;
-}
-int length = bytes.readableBytes();
-decoded = 0;
-context.fireChannelRead(bytes);
-undecoded = decoded > 0 ? Math.max(0, length - decoded) : undecoded + length;
-reserve(head, head.missing(HEAD_BYTE * undecoded));
-}
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object input) {
+        ByteBuf bytes = (ByteBuf) input;
+        if (refused) {
+            bytes.release();
+            return;
+        }
+        int length = bytes.readableBytes();
+        decoded = 0;
+        context.fireChannelRead(bytes);
+        undecoded = decoded > 0 ? Math.max(0, length - decoded) : undecoded + length;
+        reserve(head, head.missing(HEAD_BYTE * undecoded));
+    }
 
-/** Counts a decoded part until it is {@link #taken}; false if there is no room for it. */
-boolean admit(Inbound.Part part) {
-decoded += part.length();
-return reserve(head, part instanceof Inbound.Head ? head.missing(size(part)) : 0) && reserve(waiting, size(part));
-}
+    /** Counts a decoded part until it is {@link #taken}; false if there is no room for it. */
+    boolean admit(Inbound.Part part) {
+        decoded += part.length();
+        return reserve(head, part instanceof Inbound.Head ? head.missing(size(part)) : 0)
+                && reserve(waiting, size(part));
+    }
 
-void taken(Inbound.Part part) {
-waiting.release(size(part));
-}
+    void taken(Inbound.Part part) {
+        waiting.release(size(part));
+    }
 
-private static long size(Inbound.Part part) {
-return part instanceof Inbound.Head ? HEAD_BYTE * part.length() : part.length();
-}
+    private static long size(Inbound.Part part) {
+        return part instanceof Inbound.Head ? HEAD_BYTE * part.length() : part.length();
+    }
 
-private boolean reserve(MemoryLease lease, long bytes) {
-if (!refused) {
-try {
-lease.add(bytes);
-} catch (MemoryRefusal refusal) {
-refused = true;
-onRefusal.accept(refusal);
-}
-}
-return !refused;
-}
+    private boolean reserve(MemoryLease lease, long bytes) {
+        if (!refused) {
+            try {
+                lease.add(bytes);
+            } catch (MemoryRefusal refusal) {
+                refused = true;
+                onRefusal.accept(refusal);
+            }
+        }
+        return !refused;
+    }
 
-/** Returns the memory, at the end of the connection. */
-void release() {
-waiting.close();
-head.close();
-}
+    /** Returns the memory, at the end of the connection. */
+    void release() {
+        waiting.close();
+        head.close();
+    }
 }

@@ -3,7 +3,6 @@ package io.osmia.http.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-
 import io.grpc.Channel;
 import io.osmia.http.HttpException;
 import io.osmia.http.HttpExchange;
@@ -171,23 +170,24 @@ class HttpListenerTest {
     }
 
     @Test
-void aLargeAnswerWaitsForRoomInTheBudget() throws IOException {
-CompletableFuture<Thread> writer = new CompletableFuture<>();
-serve(exchange -> {
-writer.complete(Thread.currentThread());
-exchange.respond(200, "text/plain", new byte[2 * MemoryBudget.SMALL]);
-});
-SocketChannel client;
-try (MemoryLease others = MemoryBudget.PROCESS.lease(MemoryShare.OPERATORS)) {
-others.await(MemoryBudget.PROCESS.capacity() - MemoryBudget.SMALL);
-client = send("GET /" + LAST);
-await().forever().until(() -> writer.join().getState() == Thread.State.TIMED_WAITING || !writer.join().isAlive());
-}
+    void aLargeAnswerWaitsForRoomInTheBudget() throws IOException {
+        CompletableFuture<Thread> writer = new CompletableFuture<>();
+        serve(exchange -> {
+            writer.complete(Thread.currentThread());
+            exchange.respond(200, "text/plain", new byte[2 * MemoryBudget.SMALL]);
+        });
+        SocketChannel client;
+        try (MemoryLease others = MemoryBudget.PROCESS.lease(MemoryShare.OPERATORS)) {
+            others.await(MemoryBudget.PROCESS.capacity() - MemoryBudget.SMALL);
+            client = send("GET /" + LAST);
+            await().forever()
+                    .until(() -> writer.join().getState() == Thread.State.TIMED_WAITING || !writer.join().isAlive());
+        }
 
-assertThat(Channels.newInputStream(client)).asString(UTF_8).startsWith("HTTP/1.1 200 ");
-}
+        assertThat(Channels.newInputStream(client)).asString(UTF_8).startsWith("HTTP/1.1 200 ");
+    }
 
-@Test
+    @Test
     void connectionsBeyondTheLimitAreRefused() throws IOException {
         serve(exchange -> exchange.respond(204));
         for (int i = 0; i < HttpConnections.MOST; i++) {

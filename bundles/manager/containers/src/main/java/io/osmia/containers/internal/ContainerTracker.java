@@ -38,8 +38,6 @@ import org.jspecify.annotations.Nullable;
 /** Writes the reports of the nodes to the store, sends the nodes their tasks, and wakes the calls that wait for a task. */
 final class ContainerTracker implements Reactor, AutoCloseable {
 
-    
-
     /** The node has just answered a request, so only a busy engine takes seconds. A stale list would fail the next command. */
     private static final Duration REFRESH_LIMIT = Duration.ofSeconds(10);
 
@@ -47,7 +45,6 @@ final class ContainerTracker implements Reactor, AutoCloseable {
     private final StoreLoop loop;
     private final NodeCalls<ReportingNode> nodes = new NodeCalls<>();
     private final Map<String, TaskWait> waits = new ConcurrentHashMap<>();
-    
 
     /** The nodes with new reports or changed tasks. Only used by the loop's thread. */
     private final Set<String> changed = new HashSet<>();
@@ -59,10 +56,10 @@ final class ContainerTracker implements Reactor, AutoCloseable {
 
     /** Accepts the call of a node, in place of its former one. */
     StreamObserver<ContainerReport> register(StreamObserver<ContainerOrders> orders) {
-ReportingNode node = nodes.add(new ReportingNode(orders, nodeId -> loop.post(() -> changed.add(nodeId))));
-node.send(ContainerOrders.getDefaultInstance());
-return node;
-}
+        ReportingNode node = nodes.add(new ReportingNode(orders, nodeId -> loop.post(() -> changed.add(nodeId))));
+        node.send(ContainerOrders.getDefaultInstance());
+        return node;
+    }
 
     /** The containers of a node by their ids; empty while the node is DOWN or does not report. */
     Optional<Map<String, EngineContainer>> containers(@Nullable Node node) {
@@ -157,7 +154,7 @@ return node;
     @Override
     public void close() {
         nodes.close(NodeCalls.NOT_LEADING);
-loop.close();
+        loop.close();
         waits.values().forEach(TaskWait::wake);
     }
 }

@@ -1,7 +1,6 @@
 package io.osmia.containers.internal;
 
 import static io.osmia.wire.RefusalCode.NODE_FAILED;
-
 import io.grpc.BindableService;
 import io.grpc.Status;
 import io.grpc.StatusException;
@@ -42,10 +41,10 @@ public final class EnginesService extends EnginesGrpc.EnginesImplBase implements
     private final Rendezvous<EngineInput, EngineOutput> rendezvous;
 
     @Activate
-public EnginesService(@Reference Leadership leadership, @Reference Store store, @Reference Ids ids) {
-state = store::view;
-rendezvous = new Rendezvous<>(this, state, ids::next);
-}
+    public EnginesService(@Reference Leadership leadership, @Reference Store store, @Reference Ids ids) {
+        state = store::view;
+        rendezvous = new Rendezvous<>(this, state, ids::next);
+    }
 
     @Override
     public StreamObserver<EngineInput> send(StreamObserver<EngineOutput> client) {
@@ -135,7 +134,7 @@ rendezvous = new Rendezvous<>(this, state, ids::next);
     }
 
     @Deactivate
-public void stop() {
+    public void stop() {
         rendezvous.close(Status.UNAVAILABLE.withDescription("the cluster's leader has changed; try again"));
     }
 }

@@ -39,18 +39,18 @@ final class ReportingNode extends NodeCall<ContainerReport, ContainerOrders> {
     private Map<String, Task> sent = Map.of();
     private long lastRefresh;
     private long refreshed;
-    
-/** @param onReport gets the id of the node after each report */
-ReportingNode(StreamObserver<ContainerOrders> orders, Consumer<String> onReport) {
-super(orders);
-this.onReport = onReport;
-}
 
-@Override
-public void onNext(ContainerReport report) {
-take(report);
-onReport.accept(nodeId());
-}
+    /** @param onReport gets the id of the node after each report */
+    ReportingNode(StreamObserver<ContainerOrders> orders, Consumer<String> onReport) {
+        super(orders);
+        this.onReport = onReport;
+    }
+
+    @Override
+    public void onNext(ContainerReport report) {
+        take(report);
+        onReport.accept(nodeId());
+    }
 
     private synchronized void take(ContainerReport report) {
         report.getChangedList().forEach(container -> containers.put(container.getId(), container));
@@ -101,7 +101,7 @@ onReport.accept(nodeId());
     }
 
     @Override
-protected synchronized void ended(Status why) {
+    protected synchronized void ended(Status why) {
         refreshes.values().forEach(refresh -> refresh.complete(false));
     }
 }

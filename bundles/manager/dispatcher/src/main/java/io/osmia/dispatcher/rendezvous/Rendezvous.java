@@ -70,7 +70,7 @@ public final class Rendezvous<I, O> {
     }
 
     private void announce(String nodeId, String callId) {
-nodes.of(nodeId).ifPresent(node -> node.send(WaitingExec.newBuilder().setCallId(callId).build()));
+        nodes.of(nodeId).ifPresent(node -> node.send(WaitingExec.newBuilder().setCallId(callId).build()));
     }
 
     /** Serves the call of a client. */

@@ -2,7 +2,6 @@ package io.osmia.drivers.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import com.google.gson.JsonParser;
 import io.osmia.drivers.DriverException;
 import io.osmia.drivers.SecretDrivers.Value;
@@ -181,12 +180,12 @@ class PluginSecretsTest {
         plugin.says(GET, "HTTP/1.0 200 OK\r\nContent-Length: 99\r\n\r\n{}");
         assertThatThrownBy(this::get).hasMessageContaining("its answer is not complete HTTP");
         plugin.says(GET, "HTTP/1.1 200 OK\r\n" + "A: b\r\n".repeat(20_000));
-assertThatThrownBy(this::get).hasMessageContaining("the headers of its answer are too long");
+        assertThatThrownBy(this::get).hasMessageContaining("the headers of its answer are too long");
 
-plugin.says(GET, "HTTP/1.1 200 OK\r\nContent-Length: many\r\n\r\n");
-assertThatThrownBy(this::get).hasMessageContaining("its answer is not HTTP");
+        plugin.says(GET, "HTTP/1.1 200 OK\r\nContent-Length: many\r\n\r\n");
+        assertThatThrownBy(this::get).hasMessageContaining("its answer is not HTTP");
 
-plugin.says("Plugin.Activate", FakePlugin.SILENCE);
+        plugin.says("Plugin.Activate", FakePlugin.SILENCE);
         secrets = new PluginSecrets(List.of(folder), folder.resolve("engine"), Duration.ofMillis(50));
         assertThatThrownBy(this::get).hasMessageContaining("no answer within 50 ms");
     }

@@ -37,22 +37,24 @@ public record CallLimits(Function<Attributes, Rank> ranks, Quotas quotas) implem
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         Caller caller = Caller.current();
-RequestMemory requests = RequestMemory.current();
-MemoryShare share = (caller.forwarded() || requests == null ? Rank.of(caller.role()) : ranks.apply(call.getAttributes())).share();
-Account account;
-try {
-account = quotas.enter(caller, call.getMethodDescriptor());
-} catch (StatusException refusal) {
-call.close(refusal.getStatus(), new Metadata());
-return new ServerCall.Listener<>() {};
-}
-if (requests == null && account == null) {
-return next.startCall(call, headers);
-}
-Counted<Q, A> counted = new Counted<>(call, quotas, account, share, requests == null);
-if (requests != null) {
-requests.countIn(counted.arriving, counted.requests, counted::end);
-}
+        RequestMemory requests = RequestMemory.current();
+        MemoryShare share =
+                (caller.forwarded() || requests == null ? Rank.of(caller.role()) : ranks.apply(call.getAttributes()))
+                        .share();
+        Account account;
+        try {
+            account = quotas.enter(caller, call.getMethodDescriptor());
+        } catch (StatusException refusal) {
+            call.close(refusal.getStatus(), new Metadata());
+            return new ServerCall.Listener<>() {};
+        }
+        if (requests == null && account == null) {
+            return next.startCall(call, headers);
+        }
+        Counted<Q, A> counted = new Counted<>(call, quotas, account, share, requests == null);
+        if (requests != null) {
+            requests.countIn(counted.arriving, counted.requests, counted::end);
+        }
         return counted.start(next, headers);
     }
 
@@ -65,10 +67,10 @@ requests.countIn(counted.arriving, counted.requests, counted::end);
     private static final class Counted<Q, A> extends EndableCall<Q, A> {
 
         private final Quotas quotas;
-private final @Nullable Account account;
-/** A front counts the memory of its calls itself. */
-private final boolean inProcess;
-private final MemoryLease arriving;
+        private final @Nullable Account account;
+        /** A front counts the memory of its calls itself. */
+        private final boolean inProcess;
+        private final MemoryLease arriving;
         private final MemoryLease requests;
         private final MemoryLease answers;
 
@@ -78,15 +80,15 @@ private final MemoryLease arriving;
         /** The memory of the requests that the handler keeps until the end; negative before the first one. */
         private long kept = -1;
 
-// both written with this object's lock
-private volatile long unsent;
-private boolean finished;
+        // both written with this object's lock
+        private volatile long unsent;
+        private boolean finished;
 
         Counted(ServerCall<Q, A> call, Quotas quotas, @Nullable Account account, MemoryShare share, boolean inProcess) {
-super(call, Context.current());
-this.quotas = quotas;
-this.account = account;
-this.inProcess = inProcess;
+            super(call, Context.current());
+            this.quotas = quotas;
+            this.account = account;
+            this.inProcess = inProcess;
             arriving = MemoryBudget.PROCESS.lease(share);
             requests = MemoryBudget.PROCESS.lease(share);
             answers = MemoryBudget.PROCESS.lease(share);
@@ -105,21 +107,21 @@ this.inProcess = inProcess;
         @Override
         public void sendMessage(A message) {
             int size = size(message);
-if (account != null && !quotas.reserve(account, unsent, size, isOnOwnThread())) {
-end(Status.RESOURCE_EXHAUSTED.withDescription("the answer was dropped, because " + account.name
-+ " has not read earlier ones; a change, if the call was one, has been made."
-+ " Read the answers, or make fewer calls at a time"));
-return;
-}
-leaseOrEnd(session || inProcess ? 0 : Math.min(size, LARGEST_ANSWER));
-synchronized (this) {
-unsent += size;
-super.sendMessage(message);
-drained();
-}
-}
+            if (account != null && !quotas.reserve(account, unsent, size, isOnOwnThread())) {
+                end(Status.RESOURCE_EXHAUSTED.withDescription("the answer was dropped, because " + account.name
+                        + " has not read earlier ones; a change, if the call was one, has been made."
+                        + " Read the answers, or make fewer calls at a time"));
+                return;
+            }
+            leaseOrEnd(session || inProcess ? 0 : Math.min(size, LARGEST_ANSWER));
+            synchronized (this) {
+                unsent += size;
+                super.sendMessage(message);
+                drained();
+            }
+        }
 
-private void leaseOrEnd(long size) {
+        private void leaseOrEnd(long size) {
             try {
                 if (isOnOwnThread() && size > MemoryBudget.SMALL) {
                     answers.await(size);
@@ -129,27 +131,27 @@ private void leaseOrEnd(long size) {
             } catch (MemoryRefusal refusal) {
                 end(refusal.getStatus().withDescription(
                         "the answer was dropped; a change, if the call was one, has been made: " + refusal.reason()));
-}
-}
+            }
+        }
 
         @Override
         protected synchronized void drained() {
-if (finished || hasSentAll()) {
-answers.releaseAll();
-if (account != null) {
-quotas.count(account, -unsent);
-}
-unsent = 0;
+            if (finished || hasSentAll()) {
+                answers.releaseAll();
+                if (account != null) {
+                    quotas.count(account, -unsent);
+                }
+                unsent = 0;
             }
         }
 
         @Override
         protected synchronized void finished() {
-if (!finished && account != null) {
-quotas.leave(account);
-}
-finished = true;
-drained();
+            if (!finished && account != null) {
+                quotas.leave(account);
+            }
+            finished = true;
+            drained();
             arriving.close();
             requests.close();
             answers.close();

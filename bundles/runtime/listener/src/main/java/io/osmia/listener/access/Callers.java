@@ -134,7 +134,8 @@ public final class Callers {
     private Caller holder(ApiUser.Certified user) {
         boolean early = clock.now().isBefore(user.chain().getFirst().getNotBefore().toInstant());
         Map<String, String> subject = user.subject();
-return new Caller(subject.getOrDefault("CN", ""), subject.getOrDefault("OU", ""), subject.getOrDefault("O", ""), user.address(), false, early,
+        return new Caller(subject.getOrDefault("CN", ""), subject.getOrDefault("OU", ""), subject.getOrDefault("O", ""),
+                user.address(), false, early,
                 false);
     }
 

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Limits for each caller the calls in progress, and the bytes of answers that it has not read, which take direct memory
  * (rule 7.9.7). Managers, the local socket and the sessions of agents have no quota.
  */
-public final class Quotas  {
+public final class Quotas {
 
     public static final int CLIENT_CALLS = 256;
 
@@ -62,11 +62,12 @@ public final class Quotas  {
     }
 
     /**
- * Counts a call until {@link #leave}; null if it has no quota.
- *
- * @throws StatusException if the caller has too many calls
- */
-@Nullable Account enter(Caller caller, MethodDescriptor<?, ?> method) throws StatusException {
+    * Counts a call until {@link #leave}; null if it has no quota.
+    *
+    * @throws StatusException if the caller has too many calls
+    */
+    @Nullable
+    Account enter(Caller caller, MethodDescriptor<?, ?> method) throws StatusException {
         if (caller.local()
                 || caller.role().equals(Credentials.MANAGER_NAME)
                 || DispatcherGrpc.SERVICE_NAME.equals(method.getServiceName())) {
@@ -91,8 +92,8 @@ public final class Quotas  {
     private synchronized Account open(String name, int most) throws StatusException {
         Account account = accounts.computeIfAbsent(name, Account::new);
         if (account.calls >= most) {
-throw Status.RESOURCE_EXHAUSTED.withDescription(name + " has " + most
-+ " calls in progress at this manager, which is the limit; end some of them first").asException();
+            throw Status.RESOURCE_EXHAUSTED.withDescription(name + " has " + most
+                    + " calls in progress at this manager, which is the limit; end some of them first").asException();
         }
         account.calls++;
         return account;
@@ -105,12 +106,12 @@ throw Status.RESOURCE_EXHAUSTED.withDescription(name + " has " + most
     }
 
     /**
- * Counts an answer as unsent, unless the caller has too many. Its own size is no reason to refuse it, so that a caller who reads can
- * get an answer of any size.
- *
- * @param pending the unsent bytes of the same call
- */
-synchronized boolean reserve(Account account, long pending, int bytes, boolean mayWait) {
+    * Counts an answer as unsent, unless the caller has too many. Its own size is no reason to refuse it, so that a caller who reads can
+    * get an answer of any size.
+    *
+    * @param pending the unsent bytes of the same call
+    */
+    synchronized boolean reserve(Account account, long pending, int bytes, boolean mayWait) {
         long deadline = System.nanoTime() + (mayWait && account.waiting < WAITING_BYTES ? PATIENCE.toNanos() : 0);
         account.waiting += bytes;
         try {
@@ -138,5 +139,4 @@ synchronized boolean reserve(Account account, long pending, int bytes, boolean m
         }
     }
 
-    
 }

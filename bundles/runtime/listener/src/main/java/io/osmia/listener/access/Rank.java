@@ -32,14 +32,14 @@ public enum Rank {
     }
 
     public MemoryShare share() {
-return switch (this) {
-case NOBODY -> MemoryShare.ANONYMOUS;
-case VIEWER -> MemoryShare.VIEWERS;
-case MANAGER, OPERATOR, WORKER -> MemoryShare.OPERATORS;
-};
-}
+        return switch (this) {
+            case NOBODY -> MemoryShare.ANONYMOUS;
+            case VIEWER -> MemoryShare.VIEWERS;
+            case MANAGER, OPERATOR, WORKER -> MemoryShare.OPERATORS;
+        };
+    }
 
-public String file(String kind) {
+    public String file(String kind) {
         return "audit/" + kind + suffix + ".jsonl";
     }
 }

@@ -58,8 +58,6 @@ final class ContainerWork {
                 throws IOException, StatusException, NoSuchObjectException, ExecutorException, InterruptedException;
     }
 
-    
-
     private final NodeEngine engine;
 
     /** For the latest order of each task, a latch that ends its attempts. */
@@ -244,8 +242,6 @@ final class ContainerWork {
             throws IOException, StatusException, NoSuchObjectException {
         return node.engine().ask(admit(node, request));
     }
-
-    
 
     private static Done done(String containerId, Reply answer) {
         JsonElement body = answer.body().startsWith("{") ? answer.json() : new JsonObject();

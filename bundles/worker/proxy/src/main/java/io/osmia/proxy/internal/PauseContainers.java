@@ -1,7 +1,6 @@
 package io.osmia.proxy.internal;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -85,7 +84,8 @@ record PauseContainers(NodeEngine.Current node) {
         if (node.engine().get("/images/" + PauseImage.NAME + "/json").isEmpty()) {
             importImage();
         }
-        node.engine().send(LocalEngine.request("POST", "/containers/create", "name", name(task.getId())).setJson(pause.toString()));
+        node.engine().send(LocalEngine.request("POST", "/containers/create", "name", name(task.getId()))
+                .setJson(pause.toString()));
     }
 
     /** Points the host name in {@code /etc/hosts} to the present address, which changes when a client connects anew. */
@@ -120,7 +120,8 @@ record PauseContainers(NodeEngine.Current node) {
         String architecture = System.getProperty("os.arch");
         byte[] archive = PauseImage.archive(architecture)
                 .orElseThrow(() -> new IOException("networks are not supported on processors of type " + architecture));
-        node.engine().send(LocalEngine.request("POST", "/images/create", "fromSrc", "-", "repo", PauseImage.NAME), archive);
+        node.engine().send(LocalEngine.request("POST", "/images/create", "fromSrc", "-", "repo", PauseImage.NAME),
+                archive);
     }
 
     /** Starts it unless it runs, and returns the id of its process. */
@@ -172,5 +173,4 @@ record PauseContainers(NodeEngine.Current node) {
         return array;
     }
 
-    
 }

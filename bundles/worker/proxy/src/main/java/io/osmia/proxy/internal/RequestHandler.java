@@ -1,7 +1,6 @@
 package io.osmia.proxy.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
@@ -104,7 +103,8 @@ final class RequestHandler {
                 .start(() -> feed(connection, admitted.route().has(Trait.ARCHIVE)));
         try (connection) {
             EngineAnswer.Builder answer = EngineAnswer.newBuilder().setStatus(connection.status());
-connection.headers().forEach(header -> answer.addHeadersBuilder().setName(header.getKey()).setValue(header.getValue()));
+            connection.headers()
+                    .forEach(header -> answer.addHeadersBuilder().setName(header.getKey()).setValue(header.getValue()));
             upgraded.complete(answer.getStatus() == 101);
             boolean ok = answer.getStatus() < 300;
             EngineOutput.Builder head = EngineOutput.newBuilder()

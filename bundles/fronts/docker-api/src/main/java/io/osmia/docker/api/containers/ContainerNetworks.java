@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 public final class ContainerNetworks {
 
     private static final String BRIDGE = "bridge";
-    
+
     /** Podman's further modes; a network of the cluster with such a name comes first. */
     private static final Pattern PODMAN_MODE = Pattern.compile("private|(slirp4netns|pasta)(:.*)?");
 

@@ -34,10 +34,10 @@ public final class TaskExecsService extends TaskExecsGrpc.TaskExecsImplBase impl
     private final Rendezvous<ExecInput, ExecOutput> rendezvous;
 
     @Activate
-public TaskExecsService(@Reference Leadership leadership, @Reference Store store, @Reference Ids ids) {
-state = store::view;
-rendezvous = new Rendezvous<>(this, state, ids::next);
-}
+    public TaskExecsService(@Reference Leadership leadership, @Reference Store store, @Reference Ids ids) {
+        state = store::view;
+        rendezvous = new Rendezvous<>(this, state, ids::next);
+    }
 
     @Override
     public void attend(AttendExecsRequest request, StreamObserver<WaitingExec> node) {
@@ -110,7 +110,7 @@ rendezvous = new Rendezvous<>(this, state, ids::next);
     }
 
     @Deactivate
-public void stop() {
+    public void stop() {
         rendezvous.close(Status.UNAVAILABLE
                 .withDescription("this manager does not lead any more; the program has ended; try again"));
     }

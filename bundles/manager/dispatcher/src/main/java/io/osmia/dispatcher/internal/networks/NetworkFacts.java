@@ -1,7 +1,6 @@
 package io.osmia.dispatcher.internal.networks;
 
 import static io.osmia.store.ServiceRecords.STAGED_UPDATE;
-
 import io.osmia.model.Rejections;
 import io.osmia.model.Subnet;
 import io.osmia.model.TaskNetworking;
@@ -253,8 +252,6 @@ final class NetworkFacts {
                         .addAllNames(service.getNamesList().stream().map(PREVIEW::concat).toList())
                         .build());
     }
-
-    
 
     /** Whether nodes send new connections to the task. */
     static boolean serves(View view, Task task) {

@@ -18,9 +18,9 @@ final class ReportingNode extends NodeCall<UsageReport, UsageQuery> {
 
     private long lastId; // guarded by this
 
-ReportingNode(StreamObserver<UsageQuery> queries) {
-super(queries);
-}
+    ReportingNode(StreamObserver<UsageQuery> queries) {
+        super(queries);
+    }
 
     /** The report; an empty one after the time limit or the end of the call. */
     synchronized CompletableFuture<UsageReport> ask(UsageQuery.Builder query, Duration timeLimit) {
@@ -28,8 +28,8 @@ super(queries);
         CompletableFuture<UsageReport> report = new CompletableFuture<>();
         open.put(id, report);
         if (!send(query.setId(id).build())) {
-report.complete(UsageReport.getDefaultInstance());
-}
+            report.complete(UsageReport.getDefaultInstance());
+        }
         return report.completeOnTimeout(UsageReport.getDefaultInstance(), timeLimit.toMillis(), TimeUnit.MILLISECONDS)
                 .whenComplete((_, _) -> open.remove(id));
     }

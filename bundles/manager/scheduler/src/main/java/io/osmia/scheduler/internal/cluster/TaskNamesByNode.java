@@ -14,8 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class TaskNamesByNode {
 
-    
-
     private final Collection<Task> placed;
     /** By node id; null before the first query. */
     private @Nullable Map<String, Names> nodes;
@@ -52,14 +50,12 @@ final class TaskNamesByNode {
         names.services.add(task.getServiceAnnotations().getName(), sign);
         names.images.add(task.getSpec().getContainer().getImage(), sign);
         TaskPlacement.affinityNames(task).forEach(name -> names.containers.add(name, sign));
-TaskPlacement.affinityLabels(task).forEach(label -> names.labels.add(label, sign));
+        TaskPlacement.affinityLabels(task).forEach(label -> names.labels.add(label, sign));
         names.tasks = null;
         if (names.services.isEmpty()) {
             nodes.remove(task.getNodeId());
         }
     }
-
-    
 
     /** The service names and images of the node's active tasks. */
     NodeTasks of(String nodeId) {

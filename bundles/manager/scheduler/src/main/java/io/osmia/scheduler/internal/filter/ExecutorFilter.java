@@ -24,11 +24,12 @@ record ExecutorFilter(String what, ExecutorNeed need) implements Filter {
 
     static Optional<Filter> of(Task task, ExecutorNeed need) {
         TaskSpec spec = task.getSpec();
-        return TaskPlacement.enginePermissions(task).<Filter>map(EngineFilter::new).or(() -> switch (spec.getRuntimeCase()) {
-            case CONTAINER -> Optional.of(new ExecutorFilter(spec.getContainer().getImage(), need));
-            case GENERIC -> Optional.of(new ExecutorFilter(spec.getGeneric().getKind(), need));
-            case ATTACHMENT, RUNTIME_NOT_SET -> Optional.empty();
-});
+        return TaskPlacement.enginePermissions(task).<Filter>map(EngineFilter::new)
+                .or(() -> switch (spec.getRuntimeCase()) {
+                    case CONTAINER -> Optional.of(new ExecutorFilter(spec.getContainer().getImage(), need));
+                    case GENERIC -> Optional.of(new ExecutorFilter(spec.getGeneric().getKind(), need));
+                    case ATTACHMENT, RUNTIME_NOT_SET -> Optional.empty();
+                });
     }
 
     @Override

@@ -27,7 +27,6 @@ final class ConnectedNode extends NodeCall<PluginReport, PluginOrder> {
         void failed(Status why);
     }
 
-    
     // guarded by this
     private final Map<Long, Waiting> waiting = new HashMap<>();
     private long last;
@@ -36,8 +35,8 @@ final class ConnectedNode extends NodeCall<PluginReport, PluginOrder> {
     private @Nullable Status gone;
 
     ConnectedNode(StreamObserver<PluginOrder> orders) {
-super(orders);
-}
+        super(orders);
+    }
 
     /** Sends the cluster's plugin rules, unless the node already has them. */
     synchronized void rules(PluginRules now) {
@@ -60,8 +59,6 @@ super(orders);
         return last;
     }
 
-    
-
     /** Cancels an order that has not been answered. */
     synchronized void drop(long order) {
         if (waiting.remove(order) != null) {
@@ -70,7 +67,7 @@ super(orders);
     }
 
     @Override
-public void onNext(PluginReport report) {
+    public void onNext(PluginReport report) {
         Waiting order;
         synchronized (this) {
             order = waiting.remove(report.getId());
@@ -81,7 +78,7 @@ public void onNext(PluginReport report) {
     }
 
     @Override
-protected void ready() {
+    protected void ready() {
         List<Waiting> all;
         synchronized (this) {
             all = List.copyOf(waiting.values());
@@ -95,16 +92,17 @@ protected void ready() {
     }
 
     @Override
-protected void ended(Status why) {
-boolean left = why.getCode() == Status.Code.CANCELLED;
-List<Waiting> all;
-synchronized (this) {
-gone = left ? away(nodeId()) : why;
-all = List.copyOf(waiting.values());
-waiting.clear();
-}
-Status disconnected = Status.ABORTED.withDescription("node " + nodeId() + " disconnected before it reported the result;"
-+ " 'osmia plugin ls --node " + nodeId() + "' shows it when it is back");
-all.forEach(order -> order.failed(left ? disconnected : why));
-}
+    protected void ended(Status why) {
+        boolean left = why.getCode() == Status.Code.CANCELLED;
+        List<Waiting> all;
+        synchronized (this) {
+            gone = left ? away(nodeId()) : why;
+            all = List.copyOf(waiting.values());
+            waiting.clear();
+        }
+        Status disconnected =
+                Status.ABORTED.withDescription("node " + nodeId() + " disconnected before it reported the result;"
+                        + " 'osmia plugin ls --node " + nodeId() + "' shows it when it is back");
+        all.forEach(order -> order.failed(left ? disconnected : why));
+    }
 }

@@ -38,7 +38,7 @@ final class JarFinder {
     /** A piece of a jar; empty when no node has it. */
     Optional<ReadPluginResponse> read(ReadPluginRequest request) throws InterruptedException {
         List<ConnectedNode> asked = new ArrayList<>(nodes.get());
-        asked.sort((one, other) -> Boolean.compare(other.id().equals(holder), one.id().equals(holder)));
+        asked.sort((one, other) -> Boolean.compare(other.nodeId().equals(holder), one.nodeId().equals(holder)));
         for (ConnectedNode node : asked) {
             try {
                 PluginReport report = LeaderOrder.give(

@@ -27,9 +27,8 @@ final class NodePluginsService extends NodePluginsGrpc.NodePluginsImplBase imple
     private final Duration coming;
     private final long gathered;
     private final NodeCalls<ConnectedNode> nodes = new NodeCalls<>();
-private final JarFinder jars = new JarFinder(nodes::all);
+    private final JarFinder jars = new JarFinder(nodes::all);
     private final Rollouts rollouts;
-    
 
     /**
      * @param rules supplies the cluster's plugin rules
@@ -50,17 +49,15 @@ private final JarFinder jars = new JarFinder(nodes::all);
         nodes.all().forEach(node -> node.rules(now));
     }
 
-    
-
     @Override
     public StreamObserver<PluginReport> attend(StreamObserver<PluginOrder> orders) {
         ConnectedNode node = nodes.add(new ConnectedNode(orders));
-LOG.debug("node {} has opened its order stream for plugins", node.nodeId());
-if (!nodes.isClosed()) {
-node.rules(rules.get());
-}
-return node;
-}
+        LOG.debug("node {} has opened its order stream for plugins", node.nodeId());
+        if (!nodes.isClosed()) {
+            node.rules(rules.get());
+        }
+        return node;
+    }
 
     @Override
     public StreamObserver<PluginOrder> order(StreamObserver<PluginReport> observer) {
@@ -95,13 +92,13 @@ return node;
 
     /** Waits briefly for the node to connect, and sends it the current rules before any order. */
     private ConnectedNode find(String nodeId) throws StatusException {
-        ConnectedNode found = nodes.await(nodeId, Duration.ofNanos(Math.max(gathered - System.nanoTime(), coming.toNanos())))
-.orElseThrow(() -> (nodes.isClosed() ? ConnectedNodes.leadershipLost() : ConnectedNode.away(nodeId)).asException());
+        ConnectedNode found = nodes
+                .await(nodeId, Duration.ofNanos(Math.max(gathered - System.nanoTime(), coming.toNanos())))
+                .orElseThrow(() -> (nodes.isClosed() ? ConnectedNodes.leadershipLost() : ConnectedNode.away(nodeId))
+                        .asException());
         found.rules(rules.get());
         return found;
     }
-
-    
 
     /** Ends all streams, so that nodes connect to the next leader. Unanswered orders fail. */
     @Override

@@ -1,7 +1,6 @@
 package io.osmia.agent.internal.execs;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import com.google.protobuf.ByteString;
 import io.grpc.Context;
 import io.grpc.Contexts;

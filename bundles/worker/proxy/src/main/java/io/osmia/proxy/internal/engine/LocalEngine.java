@@ -32,12 +32,13 @@ public record LocalEngine(Path socket, EngineVersions versions) {
     /** Asks the engine for its versions. */
     public static LocalEngine at(Path socket) throws IOException {
         try (HttpCall ping = new HttpCall(socket).within(BOUND).send("GET /_ping", "")) {
-String newest = ping.headers().stream()
-.filter(header -> header.getKey().equalsIgnoreCase("Api-Version"))
-.map(Map.Entry::getValue).findFirst().orElse("");
-return new LocalEngine(socket, EngineVersions.of(newest, () -> Reply.of(new HttpCall(socket).within(BOUND).send("GET /version", "")).body()));
-}
-}
+            String newest = ping.headers().stream()
+                    .filter(header -> header.getKey().equalsIgnoreCase("Api-Version"))
+                    .map(Map.Entry::getValue).findFirst().orElse("");
+            return new LocalEngine(socket, EngineVersions.of(newest,
+                    () -> Reply.of(new HttpCall(socket).within(BOUND).send("GET /version", "")).body()));
+        }
+    }
 
     /** @param query names and values in turn; a parameter with an empty value is left out */
     public static EngineRequest.Builder request(String method, String path, String... query) {
@@ -70,46 +71,47 @@ return new LocalEngine(socket, EngineVersions.of(newest, () -> Reply.of(new Http
 
     private Optional<String> text(String path) throws IOException {
         Reply reply = Reply.of(open(request("GET", path).build()).within(BOUND));
-if (!reply.isOk() && reply.status() != 404) {
-throw new IOException("it answers with " + reply.status() + " " + reply.body().strip());
-}
-return reply.isOk() ? Optional.of(reply.body()) : Optional.empty();
-}
+        if (!reply.isOk() && reply.status() != 404) {
+            throw new IOException("it answers with " + reply.status() + " " + reply.body().strip());
+        }
+        return reply.isOk() ? Optional.of(reply.body()) : Optional.empty();
+    }
 
-/** Sends a request and reads its whole answer. An archive consists of these parts. */
-public Reply ask(EngineRequest request, byte[]... archive) throws IOException {
-try (HttpCall call = open(request)) {
-if (EngineRoute.has(request, Trait.ARCHIVE)) {
-for (byte[] part : archive) {
-call.writeChunk(part);
-}
-call.writeChunk(new byte[0]);
-}
-return Reply.of(call);
-}
-}
+    /** Sends a request and reads its whole answer. An archive consists of these parts. */
+    public Reply ask(EngineRequest request, byte[]... archive) throws IOException {
+        try (HttpCall call = open(request)) {
+            if (EngineRoute.has(request, Trait.ARCHIVE)) {
+                for (byte[] part : archive) {
+                    call.writeChunk(part);
+                }
+                call.writeChunk(new byte[0]);
+            }
+            return Reply.of(call);
+        }
+    }
 
-/** As {@link #ask}, but a refusal is thrown. */
-public void send(EngineRequest.Builder request, byte[]... archive) throws IOException {
-ask(request.build(), archive).requireSuccess();
-}
+    /** As {@link #ask}, but a refusal is thrown. */
+    public void send(EngineRequest.Builder request, byte[]... archive) throws IOException {
+        ask(request.build(), archive).requireSuccess();
+    }
 
     /** Sends a request with its JSON; an archive has to follow in chunks. The path must be that of an {@link EngineRoute}. */
     public HttpCall open(EngineRequest request) throws IOException {
         String protocol = EngineRoute.has(request, Trait.TUNNEL) ? "h2c" : "tcp";
-List<String> headers = new ArrayList<>(List.of("Host: docker"));
-headers.addAll(request.getUpgrade() ? List.of("Connection: Upgrade", "Upgrade: " + protocol) : List.of("Connection: close"));
-request.getHeadersList().stream()
-.filter(header -> EngineRoute.HEADERS.stream().anyMatch(header.getName()::equalsIgnoreCase))
-.forEach(header -> headers.add(header.getName() + ": " + PRINTABLE.retainFrom(header.getValue())));
-String line = request.getMethod() + " " + target(request);
-// The type is never the client's: the engine would read parameters from a form.
-if (EngineRoute.has(request, Trait.ARCHIVE)) {
-headers.addAll(List.of("Content-Type: application/x-tar", "Transfer-Encoding: chunked"));
-return new HttpCall(socket).begin(line + " HTTP/1.1", headers, new byte[0]);
-}
-return new HttpCall(socket).send(line, headers, EngineRoute.has(request, Trait.JSON) ? request.getJson() : "");
-}
+        List<String> headers = new ArrayList<>(List.of("Host: docker"));
+        headers.addAll(request.getUpgrade() ? List.of("Connection: Upgrade", "Upgrade: " + protocol)
+                : List.of("Connection: close"));
+        request.getHeadersList().stream()
+                .filter(header -> EngineRoute.HEADERS.stream().anyMatch(header.getName()::equalsIgnoreCase))
+                .forEach(header -> headers.add(header.getName() + ": " + PRINTABLE.retainFrom(header.getValue())));
+        String line = request.getMethod() + " " + target(request);
+        // The type is never the client's: the engine would read parameters from a form.
+        if (EngineRoute.has(request, Trait.ARCHIVE)) {
+            headers.addAll(List.of("Content-Type: application/x-tar", "Transfer-Encoding: chunked"));
+            return new HttpCall(socket).begin(line + " HTTP/1.1", headers, new byte[0]);
+        }
+        return new HttpCall(socket).send(line, headers, EngineRoute.has(request, Trait.JSON) ? request.getJson() : "");
+    }
 
     private String target(EngineRequest request) {
         String query = request.getQueryList().stream()
@@ -122,5 +124,4 @@ return new HttpCall(socket).send(line, headers, EngineRoute.has(request, Trait.J
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 
-    
 }

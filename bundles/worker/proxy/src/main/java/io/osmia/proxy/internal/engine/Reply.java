@@ -16,22 +16,22 @@ public record Reply(int status, String body) {
     }
 
     /** Reads the answer, and closes the call. */
-public static Reply of(HttpCall call) throws IOException {
-try (call) {
-return new Reply(call.status(), call.text());
-}
-}
+    public static Reply of(HttpCall call) throws IOException {
+        try (call) {
+            return new Reply(call.status(), call.text());
+        }
+    }
 
-/** The text of a refusal. */
-public String message() {
-return body.startsWith("{") ? GoJson.text(json(), "message") : body.strip();
-}
+    /** The text of a refusal. */
+    public String message() {
+        return body.startsWith("{") ? GoJson.text(json(), "message") : body.strip();
+    }
 
-public void requireSuccess() throws IOException {
-if (status >= 400) {
-throw new IOException(message());
-}
-}
+    public void requireSuccess() throws IOException {
+        if (status >= 400) {
+            throw new IOException(message());
+        }
+    }
 
     public boolean isOk() {
         return status == 200;

@@ -1,7 +1,6 @@
 package io.osmia.proxy.internal.sockets;
 
 import static io.osmia.proxy.internal.engine.LocalEngine.encoded;
-
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
@@ -37,12 +36,10 @@ import java.util.stream.Stream;
  */
 record ClusterMembers(Exchange exchange, HttpFront front, TaskEngine engine, DockerSockets.Node node, boolean manager) {
 
-    
-
     /** Whether the new container of this request names a network of the cluster. */
     boolean createsMember() throws IOException {
         Set<String> names = new TreeSet<>(RequestedNetworks.of(body()).keySet());
-names.removeIf(RequestedNetworks::isEngineMode);
+        names.removeIf(RequestedNetworks::isEngineMode);
         List<String> ofCluster = new ArrayList<>();
         for (String name : names) {
             if (isOfCluster(name)) {

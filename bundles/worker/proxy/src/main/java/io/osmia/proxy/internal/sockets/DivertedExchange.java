@@ -27,11 +27,12 @@ final class DivertedExchange implements HttpExchange {
     private final boolean fromTask;
 
     /** The front's answer to a request. A refusal is thrown. */
-static Reply answer(HttpFront front, HttpExchange request, boolean fromTask) throws IOException, InterruptedException {
-ByteArrayOutputStream body = new ByteArrayOutputStream();
-front.handle(new DivertedExchange(request, fromTask, () -> body));
-return new Reply(200, body.toString(StandardCharsets.UTF_8));
-}
+    static Reply answer(HttpFront front, HttpExchange request, boolean fromTask)
+            throws IOException, InterruptedException {
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        front.handle(new DivertedExchange(request, fromTask, () -> body));
+        return new Reply(200, body.toString(StandardCharsets.UTF_8));
+    }
 
     DivertedExchange(HttpExchange request, boolean fromTask, Destination destination) {
         this.request = request;

@@ -1,7 +1,6 @@
 package io.osmia.proxy.internal.sockets;
 
 import static io.osmia.proxy.internal.engine.LocalEngine.encoded;
-
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -125,7 +124,7 @@ final class MergedEvents {
     private void copy(HttpCall local) {
         try {
             BufferedReader lines = new BufferedReader(new InputStreamReader(local.body(), StandardCharsets.UTF_8));
-for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 send((line + "\n").getBytes(StandardCharsets.UTF_8));
             }
         } catch (IOException e) {

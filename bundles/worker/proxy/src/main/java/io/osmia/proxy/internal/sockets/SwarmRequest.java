@@ -1,7 +1,6 @@
 package io.osmia.proxy.internal.sockets;
 
 import static io.osmia.proxy.internal.engine.LocalEngine.encoded;
-
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;

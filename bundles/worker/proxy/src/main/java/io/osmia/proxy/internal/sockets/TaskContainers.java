@@ -2,7 +2,6 @@ package io.osmia.proxy.internal.sockets;
 
 import static io.osmia.proxy.internal.engine.LocalEngine.encoded;
 import static io.osmia.wire.engine.EngineLabels.TASK_ID;
-
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -24,8 +23,6 @@ import java.util.stream.Collectors;
  * pause container for each task with networks.
  */
 final class TaskContainers {
-
-    
 
     /** Label of a pause container: the id of its task. */
     private static final String PAUSES_FOR = "io.osmia.network.task";
@@ -106,7 +103,4 @@ final class TaskContainers {
                 : "";
     }
 
-    
-
-    
 }
