@@ -22,7 +22,7 @@ import java.util.Map;
 public record DockerHost(Path socket) {
 
     /** Debian's command, unless the property names another one. */
-    static final String COMMAND = System.getProperty("osmia.docker.command", "/usr/bin/docker");
+    public static final String COMMAND = System.getProperty("osmia.docker.command", "/usr/bin/docker");
 
     /** A folder with plugins for that command, such as buildx; empty for those of this machine. */
     private static final String PLUGINS = System.getProperty("osmia.docker.plugins", "");

@@ -30,8 +30,10 @@ record OneHost(HostCluster cluster, Path dir, List<PrivateEngine> engines) {
         PrivateDocker docker = cluster.own(PrivateDocker.startOn(cluster.hosts().node(DOCKER)));
         PrivatePodman podman = cluster.own(PrivatePodman.startOn(cluster.hosts().node(PODMAN)));
         cluster.with(DOCKER, "io.osmia.executor.docker.cfg", "host = " + docker.host() + "\npull = never\n")
+                .withoutPodman(DOCKER)
                 .with(DOCKER, "io.osmia.node.cfg", "listen.docker = 0.0.0.0:2376\n")
                 .with(PODMAN, "io.osmia.executor.podman.cfg", "socket = " + podman.socket() + "\nallow = ipc\n")
+                .withoutDocker(PODMAN)
                 .with(PODMAN, "io.osmia.node.cfg", "executor = podman\n")
                 .start(JoinTokens::getWorker);
         // A node that a test stops must not become DOWN, however slow the machine is.

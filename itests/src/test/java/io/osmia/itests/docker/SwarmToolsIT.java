@@ -128,6 +128,7 @@ class SwarmToolsIT {
         images.build("localhost/prometheus", images.with("prometheus", "prometheus"), "prometheus",
                 "--config.file=/prometheus.yml", "--storage.tsdb.path=/tmp/data");
         cluster.with("io.osmia.executor.docker.cfg", "host = " + engine.host() + "\npull = never\n")
+                .withoutPodman(1, 2, 3)
                 .start(JoinTokens::getWorker);
         cluster.osmia("cluster", "update", "--heartbeat-period", "40s");
         Files.writeString(dir.resolve("stack.yml"), STACK);
@@ -179,7 +180,8 @@ class SwarmToolsIT {
     }
 
     private static void deploy(String version) throws Exception {
-        run(version, "docker", "stack", "deploy", "--resolve-image", "never", "-c", dir.resolve("stack.yml").toString(),
+        run(version, DockerHost.COMMAND, "stack", "deploy", "--resolve-image", "never", "-c",
+                dir.resolve("stack.yml").toString(),
                 "shop");
     }
 

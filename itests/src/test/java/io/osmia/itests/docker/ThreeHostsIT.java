@@ -90,6 +90,7 @@ class ThreeHostsIT {
         secondEngine = docker(2);
         PrivatePodman podman = cluster.own(PrivatePodman.startOn(cluster.hosts().node(3)));
         cluster.with(3, "io.osmia.executor.podman.cfg", "socket = " + podman.socket() + "\n")
+                .withoutDocker(3)
                 .with(3, "io.osmia.node.cfg", "executor = podman\n")
                 .start(JoinTokens::getWorker);
         cluster.osmia("cluster", "update", "--heartbeat-period", "40s");
@@ -106,7 +107,8 @@ class ThreeHostsIT {
 
     private static PrivateDocker docker(int host) throws Exception {
         PrivateDocker engine = cluster.own(PrivateDocker.startOn(cluster.hosts().node(host)));
-        cluster.with(host, "io.osmia.executor.docker.cfg", "host = " + engine.host() + "\npull = never\n");
+        cluster.with(host, "io.osmia.executor.docker.cfg", "host = " + engine.host() + "\npull = never\n")
+                .withoutPodman(host);
         return engine;
     }
 
@@ -133,8 +135,8 @@ class ThreeHostsIT {
     }
 
     private static String atTerminal(String command) throws Exception {
-        String program = System.getProperty("osmia.docker.command", "/usr/bin/docker");
-        return docker.sh("script -qec '" + command.replaceFirst("docker", program) + "' /dev/null </dev/null");
+        return docker
+                .sh("script -qec '" + command.replaceFirst("docker", DockerHost.COMMAND) + "' /dev/null </dev/null");
     }
 
     @ParameterizedTest

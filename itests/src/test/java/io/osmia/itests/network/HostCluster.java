@@ -59,6 +59,20 @@ public final class HostCluster implements AutoCloseable {
         return this;
     }
 
+    /** Turns a node's executor off, and keeps it from the default socket, where it would still look for its former tasks. */
+    public HostCluster withoutDocker(int host) throws IOException {
+        return with(host, "io.osmia.executor.docker.cfg",
+                "enabled = false\nhost = unix://" + dir.resolve("none") + "\n");
+    }
+
+    /** See {@link #withoutDocker}. */
+    public HostCluster withoutPodman(int... numbers) throws IOException {
+        for (int host : numbers) {
+            with(host, "io.osmia.executor.podman.cfg", "enabled = false\nsocket = " + dir.resolve("none") + "\n");
+        }
+        return this;
+    }
+
     /** Takes over an engine on one of the machines, to end it after the nodes and before the machines. */
     public <T extends PrivateEngine> T own(T engine) {
         engines.add(engine);

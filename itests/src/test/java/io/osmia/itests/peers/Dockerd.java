@@ -2,6 +2,7 @@ package io.osmia.itests.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.engines.BusyboxRoot;
+import io.osmia.engines.Programs;
 import io.osmia.itests.harness.Ports;
 import io.osmia.itests.harness.Wanted;
 import java.io.IOException;
@@ -96,9 +97,9 @@ public final class Dockerd implements AutoCloseable {
         return run(Files.createDirectories(dir), command);
     }
 
-    /** Starts a daemon without a cluster on a test machine, with the default settings and this host name. */
+    /** Starts the daemon of {@link Programs} without a cluster on a test machine, with the default settings and this host name. */
     static Dockerd on(List<String> machine, String hostName, Path dir) throws Exception {
-        List<String> command = new ArrayList<>(machine);
+        List<String> command = new ArrayList<>(Programs.on(machine));
         command.addAll(List.of("unshare", "--uts", "sh", "-c", "hostname $0 && exec \"$@\"", hostName));
         command.addAll(command(dir, List.of()));
         return run(Files.createDirectories(dir), command);

@@ -2,6 +2,7 @@ package io.osmia.itests.peers;
 
 import static io.osmia.itests.network.HostCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.itests.docker.DockerHost;
 import io.osmia.itests.harness.Closing;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.NodeLogs;
@@ -97,7 +98,7 @@ class LiveSwarmIT {
             docker(1, "run -d --name shop_port -p 9091:80 localhost/busybox:1 httpd -f");
         }
         cluster.with("io.osmia.registries.cfg", "resolve = false\n")
-                .with("io.osmia.executor.podman.cfg", "enabled = false\n")
+                .withoutPodman(1, 2)
                 .start(JoinTokens::getWorker);
     }
 
@@ -168,7 +169,7 @@ class LiveSwarmIT {
     }
 
     private String docker(int host, String words) throws Exception {
-        return run(List.of("/usr/bin/docker", "-H", socket(host)), words);
+        return run(List.of(DockerHost.COMMAND, "-H", socket(host)), words);
     }
 
     private static String run(List<String> prefix, String words) throws Exception {

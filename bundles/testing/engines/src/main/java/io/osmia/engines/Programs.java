@@ -13,25 +13,32 @@ import java.util.stream.Stream;
 public final class Programs {
 
     private static final String ROOT = System.getProperty("osmia.engines.root", "");
+    private static final String BINDS = "for d in etc usr; do mount --rbind '" + ROOT + "'/$d /$d || exit 1; done; ";
 
     private Programs() {}
 
     /** The command of a process that holds an engine's namespaces. It prints {@code up} when it is in them. */
     static List<String> holder(List<String> machine) {
-        String binds =
-                ROOT.isEmpty() ? "" : "for d in etc usr; do mount --rbind '" + ROOT + "'/$d /$d || exit 1; done; ";
-        String hold = binds + "echo up; exec sleep 100000";
-        if (machine.isEmpty()) {
-            return ROOT.isEmpty() ? List.of("unshare", "--net", "sh", "-c", "ip link set lo up; " + hold)
-                    : List.of("unshare", "--net", "--mount", "sh", "-c", "ip link set lo up; " + hold);
+        String hold = "echo up; exec sleep 100000";
+        if (!machine.isEmpty()) {
+            return Stream.concat(on(machine).stream(), Stream.of("sh", "-c", hold)).toList();
         }
-        // An engine and the node on its test host have to see each other's mounts, except for those two.
-        String sharing = ROOT.isEmpty() ? "exec \"$@\""
-                : "mount --bind /etc/resolv.conf '" + ROOT
-                        + "/etc/resolv.conf'; mount --rbind /etc /etc; mount --rbind /usr /usr;"
-                        + " mount --make-rshared /; mount --make-rprivate /etc; mount --make-rprivate /usr;"
-                        + " exec unshare --mount --propagation unchanged \"$@\"";
-        return Stream.concat(machine.stream(), Stream.of("sh", "-ec", sharing, "sh", "sh", "-c", hold)).toList();
+        return ROOT.isEmpty() ? List.of("unshare", "--net", "sh", "-c", "ip link set lo up; " + hold)
+                : List.of("unshare", "--net", "--mount", "sh", "-c", "ip link set lo up; " + BINDS + hold);
+    }
+
+    /** The command prefix that runs an engine on the test host with this prefix. */
+    public static List<String> on(List<String> machine) {
+        if (ROOT.isEmpty()) {
+            return machine;
+        }
+        // An engine and the node on its test host have to see each other's mounts, except for /etc and /usr.
+        String sharing = "mount --bind /etc/resolv.conf '" + ROOT + "/etc/resolv.conf';"
+                + " mount --rbind /etc /etc; mount --rbind /usr /usr;"
+                + " mount --make-rshared /; mount --make-rprivate /etc; mount --make-rprivate /usr;"
+                + " exec unshare --mount --propagation unchanged \"$@\"";
+        return Stream.concat(machine.stream(),
+                Stream.of("sh", "-ec", sharing, "sh", "sh", "-c", BINDS + "exec \"$@\"", "sh")).toList();
     }
 
     /** The command prefix that runs a program in the namespaces of this holder. */
