@@ -42,10 +42,17 @@ final class EngineBridge {
         boolean needed = record.getBridge().getValue() || holdsPorts || task.getNetworksList().stream()
                 .anyMatch(attachment -> !attachment.getNetwork().getSpec().getInternal());
         if (record.hasBridge() && possible && needed != endpoints(holder.getAsJsonObject()).has(NAME)) {
-            node.engine().send(LocalEngine
-                    .request("POST", "/networks/" + (node.isPodman() ? PODMAN_NAME : NAME)
-                            + (needed ? "/connect" : "/disconnect"))
-                    .setJson("{\"Container\":\"" + GoJson.text(holder, "Id") + "\"}"));
+            try {
+                node.engine().send(LocalEngine
+                        .request("POST", "/networks/" + (node.isPodman() ? PODMAN_NAME : NAME)
+                                + (needed ? "/connect" : "/disconnect"))
+                        .setJson("{\"Container\":\"" + GoJson.text(holder, "Id") + "\"}"));
+            } catch (IOException e) {
+                // Podman 5 still shows the bridge for a stopped container that has left it.
+                if (needed || !String.valueOf(e.getMessage()).contains("is not connected to network")) {
+                    throw e;
+                }
+            }
         }
     }
 
