@@ -12,10 +12,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -24,6 +27,7 @@ import java.util.stream.Stream;
 final class Comparison {
 
     private static final Pattern ID = Pattern.compile("\\b([0-9a-z]{25}|[0-9a-f]{64})\\b");
+    private static final Pattern ID_OF = Pattern.compile("\\$ID\\((.*?)\\)");
     private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+(Z|[+-][\\d:]+)");
     /** Values that depend on the history of a cluster, its keys or its folders; only their presence is compared. */
     private static final Pattern INCIDENTAL = Pattern.compile(
@@ -47,8 +51,9 @@ final class Comparison {
             List<String> lines = entry.replaceAll("\n +(?![ ~])", "").lines().toList();
             Map<String, String> differences = differences(ask(dockerd, lines.getFirst()), ask(osmia, lines.getFirst()));
             for (String listed : lines.subList(1, lines.size())) {
-                String paths = listed.strip().substring("~ ".length()).split(": ", 2)[0];
-                if (!differences.keySet().removeIf(path -> path.matches(paths)) && exact) {
+                String[] words = listed.strip().split(" ", 2);
+                String paths = words[1].split(": ", 2)[0];
+                if (!differences.keySet().removeIf(path -> path.matches(paths)) && exact && words[0].equals("~")) {
                     surprises.add(title(lines) + " does not differ in " + paths);
                 }
             }
@@ -72,6 +77,11 @@ final class Comparison {
         if (body.equals("$SPEC")) {
             body = member(host, path.substring(0, path.indexOf("/update")), "Spec").toString();
         }
+        for (MatchResult reference : ID_OF.matcher(body).results().toList()) {
+            String object = reference.group(1);
+            body = body.replace(reference.group(),
+                    member(host, object, object.startsWith("/containers/") ? "Id" : "ID").getAsString());
+        }
         DockerHost.Answer answer = host.call(parts[0], path, body);
         Map<String, String> values = new TreeMap<>(Map.of("status", Integer.toString(answer.status())));
         flatten("", answer.body().matches("(?s)[\\[{].*") ? answer.json() : new JsonPrimitive(answer.body()), values);
@@ -92,7 +102,8 @@ final class Comparison {
     }
 
     private static JsonElement member(DockerHost host, String path, String key) throws IOException {
-        return host.call("GET", path, "").json().getAsJsonObject().get(key);
+        DockerHost.Answer answer = host.call("GET", path, "");
+        return Objects.requireNonNull(answer.json().getAsJsonObject().get(key), host.socket() + ": " + answer.body());
     }
 
     private static void flatten(String path, JsonElement json, Map<String, String> values) {
@@ -101,8 +112,13 @@ final class Comparison {
             case JsonObject object when !object.isEmpty() ->
                 object.asMap()
                         .forEach((key, value) -> flatten(prefix + ID.matcher(key).replaceAll("ID"), value, values));
-            case JsonArray array when !array.isEmpty() ->
+            case JsonArray array when !array.isEmpty() -> {
+                if (path.matches("(\\d+\\.)?Mounts")) { // an engine lists them in the order of a hash
+                    array.asList().sort(
+                            Comparator.comparing(mount -> mount.getAsJsonObject().get("Destination").getAsString()));
+                }
                 IntStream.range(0, array.size()).forEach(i -> flatten(prefix + i, array.get(i), values));
+            }
             case JsonPrimitive value -> values.put(path, INCIDENTAL.matcher(path).matches() ? "any"
                     : value.isNumber() ? value.getAsBigDecimal().stripTrailingZeros().toPlainString()
                             : ID.matcher(TIME.matcher(value.getAsString()).replaceAll("TIME")).replaceAll("ID"));

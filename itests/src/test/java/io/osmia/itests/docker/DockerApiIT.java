@@ -50,9 +50,9 @@ class DockerApiIT {
                     "redis-server", "--protected-mode", "no", "--save", "");
         }
         cluster.with("io.osmia.registries.cfg", "resolve = false\n")
-                .with(1, "io.osmia.executor.docker.cfg", "host = " + docker.host() + "\npull = never\n")
-                .with(1, "io.osmia.executor.podman.cfg", "enabled = false\n")
-                .with(2, "io.osmia.executor.docker.cfg", "enabled = false\n")
+                .with(1, "io.osmia.executor.docker.cfg", "host = " + docker.host() + "\npull = never\nallow = *\n")
+                .withoutPodman(1)
+                .withoutDocker(2)
                 .with(2, "io.osmia.executor.podman.cfg", "socket = " + podman.socket() + "\n")
                 .start(JoinTokens::getWorker);
         cluster.osmia("cluster", "update", "--heartbeat-period", "40s");

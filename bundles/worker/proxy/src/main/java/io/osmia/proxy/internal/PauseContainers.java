@@ -149,8 +149,8 @@ record PauseContainers(NodeEngine.Current node) {
         JsonObject network = GoJson.object(container, "NetworkSettings");
         JsonObject pauseNetwork = GoJson.object(pause, "NetworkSettings");
         HOST_SETTINGS.forEach(key -> host.add(key, GoJson.member(GoJson.member(pause, "HostConfig"), key)));
-        GoJson.object(container, "Config").add("ExposedPorts",
-                GoJson.member(GoJson.member(pause, "Config"), "ExposedPorts"));
+        List.of("ExposedPorts", "Hostname").forEach(
+                key -> GoJson.object(container, "Config").add(key, GoJson.member(GoJson.member(pause, "Config"), key)));
         host.addProperty("NetworkMode", task.getNetworksCount() == 0 ? "none"
                 : task.getNetworks(0).getNetwork().getSpec().getAnnotations().getName());
         host.add("Dns", array(TaskNetworking.dns(task).getNameserversList()));

@@ -10,6 +10,7 @@ import io.osmia.settings.HostAccessRequest;
 import io.osmia.wire.engine.EngineLabels;
 import io.osmia.wire.engine.GoJson;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Shows a container as its client has made it, since tools replace one that differs. The cluster changes some settings on their
@@ -30,6 +31,9 @@ final class RequestedSettings {
         for (JsonElement host : HostAccessRequest.hostConfigs(body)) {
             KEPT.stream().filter(key -> !GoJson.member(host, key).isJsonNull())
                     .forEach(key -> kept.add(key, GoJson.member(host, key)));
+            if (GoJson.text(host, "IpcMode").startsWith("container:")) { // otherwise the engine shows it, or its default
+                kept.add("IpcMode", GoJson.member(host, "IpcMode"));
+            }
         }
         if (GoJson.text(kept, "NetworkMode").isEmpty()) {
             kept.addProperty("NetworkMode", "default");
@@ -43,6 +47,13 @@ final class RequestedSettings {
         if (!GoJson.text(body, "StopSignal").isEmpty()) {
             GoJson.object(label, "Config").add("StopSignal", GoJson.member(body, "StopSignal"));
         }
+        if (GoJson.member(GoJson.member(body, "NetworkingConfig"), "EndpointsConfig") instanceof JsonObject endpoints) {
+            endpoints.asMap().forEach((network, endpoint) -> {
+                if (!GoJson.list(endpoint, "Links").isEmpty()) {
+                    GoJson.object(label, "Links").add(network, GoJson.member(endpoint, "Links"));
+                }
+            });
+        }
         return label.toString();
     }
 
@@ -54,8 +65,16 @@ final class RequestedSettings {
             KEPT.forEach(key -> host.asMap().computeIfPresent(key, (_, shown) -> unset(shown)));
             List.of("HostConfig", "Config")
                     .forEach(part -> GoJson.object(inspection, part).asMap().putAll(GoJson.object(kept, part).asMap()));
+            restoreLinks(inspection, GoJson.object(kept, "Links"));
         }
         labels.keySet().removeIf(RequestedSettings::isInternalLabel);
+    }
+
+    /** @param links by the name or id of a network */
+    private static void restoreLinks(JsonObject inspection, JsonObject links) {
+        GoJson.object(GoJson.object(inspection, "NetworkSettings"), "Networks").asMap()
+                .forEach((name, endpoint) -> Stream.of(name, GoJson.text(endpoint, "NetworkID")).filter(links::has)
+                        .forEach(network -> endpoint.getAsJsonObject().add("Links", links.get(network))));
     }
 
     /** Go's zero value of the same type. */
