@@ -71,6 +71,7 @@ abstract class ImageCases {
                 ; docker tag old:idle old:idle2; docker tag old:used old:used2
                 docker service create -d --no-resolve-image --replicas 0 --name rolled old:former
                 docker service update -d --no-resolve-image --image old:next rolled
+                docker service update -d --no-resolve-image --image old:last rolled
                 """);
         host.engine(OneHost.PODMAN).sh("docker create --name unshared old:used true");
 

@@ -4,13 +4,21 @@ import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Maps;
 import com.google.gson.JsonElement;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.osmia.client.OsmiaClient;
 import io.osmia.client.engine.EngineCall;
 import io.osmia.client.engine.EngineReply;
 import io.osmia.client.engine.NodeEngines;
 import io.osmia.docker.api.Filters;
 import io.osmia.docker.api.Request;
 import io.osmia.wire.engine.GoJson;
+import io.osmia.wire.osmia.ListRevisionsRequest;
+import io.osmia.wire.osmia.RevisionsGrpc;
+import io.osmia.wire.osmia.ServiceRevision;
 import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.ServiceSpec;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Comparator;
@@ -68,8 +76,10 @@ final class ImagePrune {
         BiPredicate<Map<String, String>, Instant> pruned = filters.pruned();
         List<DiskUsage> nodes = DiskUsage.of(engines,
                 EngineCall.request("", "GET", "/system/df").addQuery(EngineCall.pair("type", "image")));
-        Predicate<JsonElement> needed = ImageNames.anyOf(request.client().linearizable().services().list().stream()
-                .flatMap(service -> Stream.of(service.getSpec(), service.getPreviousSpec()))
+        OsmiaClient client = request.client();
+        Predicate<JsonElement> needed = ImageNames.anyOf(client.linearizable().services().list().stream()
+                .flatMap(service -> Stream.concat(Stream.of(service.getSpec(), service.getPreviousSpec()),
+                        revisions(client, service)))
                 .map(spec -> spec.getTask().getContainer().getImage()).toList());
         return nodes.stream()
                 .flatMap(usage -> usage.images().stream()
@@ -79,6 +89,20 @@ final class ImagePrune {
                         .map(image -> new Unused(usage.node(), image)))
                 .sorted(Comparator.comparing((Unused one) -> created(one.image())).reversed())
                 .toList();
+    }
+
+    /** The targets of {@code rollback --to}. None if the service has just been removed, or if the leader is too old to keep them. */
+    private static Stream<ServiceSpec> revisions(OsmiaClient client, Service service) {
+        try {
+            return RevisionsGrpc.newBlockingStub(client.channel()).withDeadlineAfter(OsmiaClient.CALL_TIMEOUT)
+                    .listRevisions(ListRevisionsRequest.newBuilder().setServiceId(service.getId()).build())
+                    .getRevisionsList().stream().map(ServiceRevision::getSpec);
+        } catch (StatusRuntimeException e) {
+            if (Set.of(Status.Code.NOT_FOUND, Status.Code.UNIMPLEMENTED).contains(e.getStatus().getCode())) {
+                return Stream.empty();
+            }
+            throw e;
+        }
     }
 
     /** An image goes with its last tag. Without force, Docker refuses the id of one that has several names. */
