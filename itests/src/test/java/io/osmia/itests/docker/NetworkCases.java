@@ -3,6 +3,8 @@ package io.osmia.itests.docker;
 import static io.osmia.itests.network.HostCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.itests.network.Hosts;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -139,6 +141,21 @@ abstract class NetworkCases {
         assertThat(networksOf(name)).isEqualTo("bridge " + name);
         assertThat(docker.sh("docker exec " + name + " ip route")).contains("default via");
         docker.sh("docker rm -f " + name + "; docker network rm " + name);
+    }
+
+    @Test
+    void unusedVolumesArePrunedOnlyByTheirLabel() throws Exception {
+        host.engine(OneHost.PODMAN)
+                .sh("docker volume create --label run=1 idle; docker volume create --label run=2 other");
+        docker.sh("docker volume create --label run=1 unplaced; docker volume create --label run=1 held;"
+                + " docker create --name holder --network none -v held:/data " + OneHost.IMAGE + " true");
+        String prune = "/volumes/prune?filters=" + URLEncoder.encode("{\"label\":[\"run=1\"]}", StandardCharsets.UTF_8);
+
+        assertThat(docker.failure("docker volume prune -f")).contains("--filter label=KEY");
+        assertThat(docker.call("POST", "/v1.42" + prune, "").body()).contains("\"VolumesDeleted\":[]");
+        assertThat(docker.call("POST", "/v1.41" + prune, "").body()).contains("idle", "unplaced");
+        assertThat(docker.sh("docker rm holder; docker volume rm held other")).isEqualTo("holder\nheld\nother");
+        assertThat(docker.sh("docker volume ls -q --filter label=run")).isEmpty();
     }
 
     @Test

@@ -84,7 +84,7 @@ public final class Hosts implements AutoCloseable {
     }
 
     /** Runs commands on the machine that have to succeed; returns their output. */
-    String sh(int host, String script) throws IOException, InterruptedException {
+    public String sh(int host, String script) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(node(host));
         command.addAll(List.of("sh", "-ec", script));
         Distribution.Result result = Distribution.run(Map.of(), command);

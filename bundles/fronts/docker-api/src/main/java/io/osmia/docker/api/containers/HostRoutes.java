@@ -16,7 +16,6 @@ public final class HostRoutes {
         ImageTransfers.addTo(routes);
         BuildKitRoutes.addTo(routes);
         routes.add("GET /system/df", DiskUsage::answer);
-        routes.add("POST /volumes/prune", Routes.refusal(501, "this would delete the volumes of stopped tasks on every"
-                + " node; remove volumes by name, as 'docker volume ls --filter dangling=true' lists them"));
+        routes.add("POST /volumes/prune", request -> new LocalVolumes(request).prune(request));
     }
 }

@@ -2,6 +2,7 @@ package io.osmia.docker.api.containers;
 
 import com.google.common.collect.Maps;
 import com.google.common.util.concurrent.Striped;
+import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
@@ -17,9 +18,11 @@ import io.osmia.wire.osmia.EngineRequest;
 import io.osmia.wire.swarmkit.Node;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.Lock;
@@ -133,9 +136,12 @@ public final class LocalVolumes {
         Predicate<String> names = filters.pattern("name");
         return shown.stream().filter(volume -> names.test(GoJson.text(volume, "Name"))
                 && filters.matches("driver", GoJson.text(volume, "Driver")::equals)
-                && filters.matchesLabels("label",
-                        Maps.transformValues(GoJson.object(volume, "Labels").asMap(), JsonElement::getAsString)))
+                && filters.matchesLabels("label", labels(volume)))
                 .toList();
+    }
+
+    private static Map<String, String> labels(JsonObject volume) {
+        return Maps.transformValues(GoJson.object(volume, "Labels").asMap(), JsonElement::getAsString);
     }
 
     /** @param reference {@code NAME} or {@code NODE/NAME} */
@@ -211,6 +217,31 @@ public final class LocalVolumes {
         }
         removePlaceholders(listing, copies.getFirst().name());
         return true;
+    }
+
+    /**
+    * Prunes only by label, as Testcontainers does. Like Docker, it spares volumes with a plugin or options, and from API 1.42 on
+    * named ones, unless the filter {@code all} is set.
+    */
+    void prune(Request request) throws IOException {
+        Filters filters = request.filters("label", "label!", "all");
+        if (filters.get("label").isEmpty()) {
+            throw new HttpException(501,
+                    "this would delete the volumes of stopped tasks on every node; add --filter label=KEY, or"
+                            + " remove volumes by name, as 'docker volume ls --filter dangling=true' lists them");
+        }
+        boolean named = request.version() < 42 || !filters.matchesFlag("all", false);
+        JsonArray deleted = new JsonArray();
+        for (Copy copy : listing("true", Duration.ofMinutes(1)).copies()) {
+            JsonObject volume = copy.shown();
+            if (filters.pruned().test(labels(volume), Instant.EPOCH)
+                    && (named || labels(volume).containsKey("com.docker.volume.anonymous"))
+                    && GoJson.text(volume, "Driver").equals("local") && GoJson.object(volume, "Options").isEmpty()
+                    && remove(copy).stream().anyMatch(EngineReply::isOk)) {
+                deleted.add(copy.name());
+            }
+        }
+        request.response().json("{\"VolumesDeleted\":" + deleted + ",\"SpaceReclaimed\":0}");
     }
 
     void removePlaceholders(Listing listing, String name) throws IOException {
