@@ -121,6 +121,7 @@ class ThreeHostsIT {
     void aDatabaseItsClientAndATaskAreReachedAsOnOneEngine() throws Exception {
         docker.sh("docker node update --label-add storage=ssd n2; docker network create backend");
         docker.sh("docker service create -d --no-resolve-image --name web --replicas 3 --network backend"
+                + " --cap-add NET_RAW" // for ping; Podman 5 does not grant it by default
                 + " --hostname 'web-{{.Task.Slot}}' --stop-signal KILL " + BUSYBOX + " sleep 100000");
         docker.sh("docker run -d --name db --network backend -e constraint:storage==ssd -m 100m " + REDIS
                 + " redis-server --protected-mode no");

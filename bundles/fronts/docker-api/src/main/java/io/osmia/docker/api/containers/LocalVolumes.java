@@ -220,9 +220,9 @@ public final class LocalVolumes {
     }
 
     /**
-    * Prunes only by label, as Testcontainers does. Like Docker, it spares volumes with a plugin or options, and from API 1.42 on
-    * named ones, unless the filter {@code all} is set.
-    */
+     * Prunes only by label, as Testcontainers does. Like Docker, it spares volumes with a plugin or options, and from API 1.42 on
+     * named ones, unless the filter {@code all} is set.
+     */
     void prune(Request request) throws IOException {
         Filters filters = request.filters("label", "label!", "all");
         if (filters.get("label").isEmpty()) {
