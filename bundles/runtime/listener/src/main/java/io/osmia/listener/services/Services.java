@@ -78,7 +78,7 @@ public final class Services {
         store.comes(present);
     }
 
-    void removeStore(Store gone) {
+    public void removeStore(Store gone) {
         store.goes(gone);
     }
 
@@ -110,7 +110,7 @@ public final class Services {
     }
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
-    void addBarrier(ReadBarrier present) {
+    public void addBarrier(ReadBarrier present) {
         barrier.comes(present);
         catchingUp.begin(present);
     }
