@@ -8,16 +8,15 @@ import io.osmia.api.executor.TaskController.Status;
 import io.osmia.api.executor.TaskExit;
 import io.osmia.executor.shared.ContainerLabels;
 import io.osmia.executor.shared.HealthOutput;
-import java.time.DateTimeException;
+import io.osmia.executor.shared.engine.EngineFormats;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * The state of a container as the engine reports it.
@@ -37,7 +36,7 @@ import java.util.OptionalLong;
  * @param tty whether it has a terminal
  * @param memoryLimit memory limit in bytes; 0 for no limit
  * @param labels its labels
- * @param published its published ports: port in the container, port on the host and protocol
+ * @param published its ports on the host, by {@code port/protocol}
  */
 record Container(
         String id,
@@ -54,7 +53,7 @@ record Container(
         boolean tty,
         long memoryLimit,
         Map<String, String> labels,
-        List<Port> published) {
+        Map<String, Set<Integer>> published) {
 
     /** The default number of consecutive failures that make a container unhealthy. */
     private static final int RETRIES = 3;
@@ -74,8 +73,8 @@ record Container(
                 inspected.path("Name").asText().replaceFirst("^/", ""),
                 state.path("Status").asText(),
                 state.path("Pid").asLong(),
-                instant(state.path("StartedAt").asText()),
-                instant(state.path("FinishedAt").asText()),
+                EngineFormats.instant(state.path("StartedAt").asText()),
+                EngineFormats.instant(state.path("FinishedAt").asText()),
                 state.path("ExitCode").asInt(),
                 state.path("Error").asText(),
                 state.path("OOMKilled").asBoolean(),
@@ -129,33 +128,15 @@ record Container(
         return Health.STARTING;
     }
 
-    /** The engine uses the year 1 for "never". */
-    static Instant instant(String text) {
-        try {
-            Instant instant = OffsetDateTime.parse(text).toInstant();
-            return instant.isBefore(Instant.EPOCH) ? Instant.EPOCH : instant;
-        } catch (DateTimeException e) {
-            return Instant.EPOCH;
-        }
-    }
-
-    private static List<Port> ports(JsonNode node) {
-        List<Port> ports = new ArrayList<>();
-        node.properties().forEach(entry -> {
-            String[] inside = entry.getKey().split("/", 2);
-            Port.Protocol protocol = switch (inside.length > 1 ? inside[1].toLowerCase(Locale.ROOT) : "tcp") {
-                case "udp" -> Port.Protocol.UDP;
-                case "sctp" -> Port.Protocol.SCTP;
-                default -> Port.Protocol.TCP;
-            };
-            for (JsonNode binding : entry.getValue()) {
-                Port port = new Port(
-                        "", protocol, Integer.parseInt(inside[0]), binding.path("HostPort").asInt());
-                if (!ports.contains(port)) { // the same port is listed for IPv4 and IPv6
-                    ports.add(port);
-                }
+    /** The engine lists the same port for IPv4 and IPv6. */
+    private static Map<String, Set<Integer>> ports(JsonNode node) {
+        Map<String, Set<Integer>> ports = new HashMap<>();
+        for (Map.Entry<String, JsonNode> port : node.properties()) {
+            for (JsonNode binding : port.getValue()) {
+                ports.computeIfAbsent(port.getKey(), key -> new LinkedHashSet<>())
+                        .add(binding.path("HostPort").asInt());
             }
-        });
+        }
         return ports;
     }
 
@@ -240,21 +221,7 @@ record Container(
 
     /** The status for users, with the ports in the order of the task's spec. */
     Status status(List<Port> asked) {
-        List<Port> actual = new ArrayList<>();
-        if (running()) {
-            List<Port> left = new ArrayList<>(published);
-            for (Port port : asked) {
-                left.stream()
-                        .filter(candidate -> candidate.target() == port.target()
-                                && candidate.protocol() == port.protocol()
-                                && (port.published() == 0 || port.published() == candidate.published()))
-                        .findFirst()
-                        .ifPresent(found -> {
-                            left.remove(found);
-                            actual.add(port.publishedAt(found.published()));
-                        });
-            }
-        }
+        List<Port> actual = running() ? EngineFormats.published(asked, published) : List.of();
         return new Status(id, pid > 0 ? OptionalLong.of(pid) : OptionalLong.empty(), startedAt, health, actual);
     }
 }

@@ -7,6 +7,8 @@ import io.osmia.api.executor.TaskOutput.OutputLine;
 import io.osmia.api.executor.TaskOutput.OutputRequest;
 import io.osmia.api.executor.TaskOutput.Sink;
 import io.osmia.executor.shared.Tail;
+import io.osmia.executor.shared.engine.ContainerEvents;
+import io.osmia.executor.shared.engine.EngineFormats;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -44,15 +46,14 @@ final class ContainerLogs {
                 follow(name, taskId, request, position, sink, listener);
             }
         } catch (EngineException e) {
-            throw EngineFailures.of(taskId, "read the output of container " + name, e);
+            throw e.ofTask(taskId, "read the output of container " + name);
         }
     }
 
     /** Reads until the container has ended and all of its output was read. */
     private void follow(
             String name, String taskId, OutputRequest request, Position position, Sink sink,
-            ContainerEvents.Listener listener)
-            throws ExecutorException, EngineException, InterruptedException {
+            ContainerEvents.Listener listener) throws ExecutorException, InterruptedException {
         while (true) {
             Container container = look(name, taskId);
             if (container.created()) {
@@ -70,8 +71,7 @@ final class ContainerLogs {
         }
     }
 
-    private Container look(String name, String taskId)
-            throws ExecutorException, EngineException, InterruptedException {
+    private Container look(String name, String taskId) throws ExecutorException, InterruptedException {
         return host.containers()
                 .inspect(name)
                 .filter(container -> container.isOf(taskId))
@@ -89,10 +89,10 @@ final class ContainerLogs {
                 .append("/logs?stdout=1&stderr=1&timestamps=1&follow=")
                 .append(follow ? 1 : 0);
         if (since.isAfter(Instant.EPOCH)) {
-            path.append("&since=").append(Query.seconds(since));
+            path.append("&since=").append(EngineFormats.seconds(since));
         }
         if (request.until().isBefore(Instant.MAX)) {
-            path.append("&until=").append(Query.seconds(request.until()));
+            path.append("&until=").append(EngineFormats.seconds(request.until()));
         }
         Duration bound = host.engine().settings().call();
         Response response =

@@ -9,10 +9,10 @@ import io.osmia.api.executor.HealthCheck;
 import io.osmia.api.executor.Port;
 import io.osmia.api.executor.Privileges;
 import io.osmia.api.executor.Workload;
+import io.osmia.executor.shared.engine.EngineFormats;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -82,7 +82,7 @@ record ContainerRequest(String name, String image, ObjectNode body, ApiVersion n
             }
         }
         for (String line : workload.hosts()) {
-            if (line.strip().split("\\s+").length < 2) {
+            if (EngineFormats.hosts(line).isEmpty()) {
                 throw refused(task, "hosts entry '" + line + "' is not an address followed by names");
             }
         }
@@ -186,7 +186,7 @@ record ContainerRequest(String name, String image, ObjectNode body, ApiVersion n
         ObjectNode exposed = body.putObject("ExposedPorts");
         ObjectNode bindings = host.putObject("PortBindings");
         for (Port port : ports) {
-            String inside = port.target() + "/" + port.protocol().name().toLowerCase(Locale.ROOT);
+            String inside = EngineFormats.portKey(port);
             exposed.putObject(inside);
             ArrayNode list =
                     bindings.get(inside) instanceof ArrayNode already ? already : bindings.putArray(inside);
@@ -195,18 +195,9 @@ record ContainerRequest(String name, String image, ObjectNode body, ApiVersion n
         }
     }
 
-    /** Converts lines of a hosts file to {@code name:address}. */
     static void extraHosts(ObjectNode host, ExecutorTask task) {
-        if (task.workload().hosts().isEmpty()) {
-            return;
-        }
-        ArrayNode hosts = host.putArray("ExtraHosts");
-        for (String line : task.workload().hosts()) {
-            String[] words = line.strip().split("\\s+");
-            for (int i = 1; i < words.length; i++) {
-                hosts.add(words[i] + ":" + words[0]);
-            }
-        }
+        strings(host, "ExtraHosts",
+                task.workload().hosts().stream().flatMap(line -> EngineFormats.hosts(line).stream()).toList());
     }
 
     private static void privileges(ObjectNode host, ExecutorTask task) throws ExecutorException {
@@ -225,14 +216,7 @@ record ContainerRequest(String name, String image, ObjectNode body, ApiVersion n
                 // The engine's default applies.
             }
         }
-        Privileges.SeLinux seLinux = privileges.seLinux();
-        if (seLinux.disable()) {
-            options.add("label=disable");
-        }
-        label(options, "user", seLinux.user());
-        label(options, "role", seLinux.role());
-        label(options, "type", seLinux.type());
-        label(options, "level", seLinux.level());
+        EngineFormats.seLinux(privileges.seLinux()).forEach(option -> options.add("label=" + option));
         Privileges.CredentialSpec credentials = privileges.credentialSpec();
         if (!credentials.config().isEmpty()) {
             throw refused(task, "a credential spec in a config is not supported; use a file or the registry");
@@ -245,12 +229,6 @@ record ContainerRequest(String name, String image, ObjectNode body, ApiVersion n
         }
         if (!options.isEmpty()) {
             host.set("SecurityOpt", options);
-        }
-    }
-
-    private static void label(ArrayNode options, String part, String value) {
-        if (!value.isEmpty()) {
-            options.add("label=" + part + ":" + value);
         }
     }
 
@@ -279,7 +257,7 @@ record ContainerRequest(String name, String image, ObjectNode body, ApiVersion n
         }
     }
 
-    private static void flag(ObjectNode node, String field, boolean value) {
+    static void flag(ObjectNode node, String field, boolean value) {
         if (value) {
             node.put(field, true);
         }

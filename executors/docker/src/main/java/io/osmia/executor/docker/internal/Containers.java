@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.osmia.api.executor.OtherContainers;
 import io.osmia.executor.shared.ContainerLabels;
 import io.osmia.executor.shared.Pause;
+import io.osmia.executor.shared.engine.EngineFormats;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashSet;
@@ -50,14 +51,7 @@ final class Containers {
     }
 
     private Optional<JsonNode> look(String name) throws EngineException, InterruptedException {
-        try {
-            return Optional.of(engine.get(path(name, "/json"), "inspect container " + name));
-        } catch (EngineException e) {
-            if (e.notFound()) {
-                return Optional.empty();
-            }
-            throw e;
-        }
+        return engine.lookUp(path(name, "/json"), "inspect container " + name);
     }
 
     /**
@@ -85,9 +79,9 @@ final class Containers {
      * there, the engine would wait for more events.
      */
     private boolean sawEnd(Container ended) throws EngineException, InterruptedException {
-        Instant now = Container.instant(engine.get("/info", "tell its time").path("SystemTime").asText());
+        Instant now = EngineFormats.instant(engine.get("/info", "tell its time").path("SystemTime").asText());
         String filters = Query.filters(Map.of("container", List.of(ended.id()), "event", List.of("die")));
-        String path = "/events?since=1&until=" + Query.seconds(now) + "&filters=" + filters;
+        String path = "/events?since=1&until=" + EngineFormats.seconds(now) + "&filters=" + filters;
         return engine.get(path, "tell how " + ended.name() + " ended").isObject();
     }
 
@@ -183,18 +177,6 @@ final class Containers {
     void createVolume(ObjectNode body) throws EngineException, InterruptedException {
         engine.post("/volumes/create", body, engine.settings().work(),
                 "create volume " + body.path("Name").asText());
-    }
-
-    boolean imageExists(String reference) throws EngineException, InterruptedException {
-        try {
-            engine.get("/images/" + reference + "/json", "inspect image " + reference);
-            return true;
-        } catch (EngineException e) {
-            if (e.notFound()) {
-                return false;
-            }
-            throw e;
-        }
     }
 
     private static String path(String name, String verb) {

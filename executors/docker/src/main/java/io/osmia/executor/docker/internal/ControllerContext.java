@@ -4,6 +4,7 @@ import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExecutorTask;
 import io.osmia.api.executor.Mount;
 import io.osmia.executor.shared.MountedFiles;
+import io.osmia.executor.shared.engine.ContainerEvents;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.List;
  *
  * @param engine the engine
  * @param containers its containers
- * @param pulls image pulls in progress
+ * @param images its images
  * @param watch monitors whether the engine is available
  * @param containerEvents events of the containers
  * @param tracker known states of the containers
@@ -22,8 +23,8 @@ import java.util.List;
 record ControllerContext(
         Engine engine,
         Containers containers,
-        Pulls pulls,
-        EngineWatch watch,
+        Images images,
+        DockerWatch watch,
         ContainerEvents containerEvents,
         ContainerTracker tracker,
         MountedFiles files) {
@@ -32,7 +33,7 @@ record ControllerContext(
 
     /** Writes the secrets and configs of the task that do not exist yet. */
     void writeFiles(ExecutorTask task) throws ExecutorException, InterruptedException {
-        files.write(watch.state().facts().files().withOwners(task));
+        files.write(watch.facts().files().withOwners(task));
     }
 
     /** Adds to the request what SELinux needs for the files that the node writes for the task. */
@@ -41,7 +42,7 @@ record ControllerContext(
         if (!task.network().isNone()) {
             sources.add(task.network().resolvConf());
         }
-        watch.state().facts().files().label(request.body(), sources);
+        watch.facts().files().label(request.body(), sources);
     }
 
     /**

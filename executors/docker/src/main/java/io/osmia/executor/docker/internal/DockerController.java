@@ -8,9 +8,10 @@ import io.osmia.api.executor.OwnNamespace;
 import io.osmia.api.executor.TaskController;
 import io.osmia.api.executor.TaskExit;
 import io.osmia.executor.docker.internal.ContainerTracker.Entry;
-import io.osmia.executor.docker.internal.Settings.PullPolicy;
 import io.osmia.executor.shared.HealthOutput;
 import io.osmia.executor.shared.Pause;
+import io.osmia.executor.shared.engine.ContainerEvents;
+import io.osmia.executor.shared.engine.Pulls;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -59,15 +60,15 @@ final class DockerController implements TaskController, OwnNamespace {
             for (ObjectNode volume : Mounts.toCreate(task)) {
                 host.containers().createVolume(volume);
             }
-            Optional<Pulls.Failure> notPulled = pull(request.image());
+            Optional<Pulls.Failure> notPulled = host.images().pull(request.image(), task.workload().registryAuth());
             host.writeFiles(task);
             create(request, notPulled);
         } catch (EngineException e) {
-            throw EngineFailures.of(id, "prepare container " + name, e);
+            throw e.ofTask(id, "prepare container " + name);
         }
     }
 
-    private void check(ContainerRequest request) throws ExecutorException, EngineException, InterruptedException {
+    private void check(ContainerRequest request) throws ExecutorException, InterruptedException {
         ApiVersion api = host.engine().api();
         if (api.compareTo(request.needs()) < 0) {
             throw ContainerRequest.refused(
@@ -75,16 +76,8 @@ final class DockerController implements TaskController, OwnNamespace {
         }
     }
 
-    /** If the pull fails, an existing image is used (rule 6.15.5). */
-    private Optional<Pulls.Failure> pull(String image) throws EngineException, InterruptedException {
-        PullPolicy policy = host.engine().settings().pull();
-        boolean asIs = policy == PullPolicy.NEVER
-                || ((policy == PullPolicy.MISSING || image.contains("@")) && host.containers().imageExists(image));
-        return asIs ? Optional.empty() : host.pulls().pull(image, task.workload().registryAuth());
-    }
-
     private void create(ContainerRequest request, Optional<Pulls.Failure> notPulled)
-            throws ExecutorException, EngineException, InterruptedException {
+            throws ExecutorException, InterruptedException {
         long end = System.nanoTime() + host.engine().settings().work().toNanos();
         while (true) {
             try {
@@ -118,7 +111,7 @@ final class DockerController implements TaskController, OwnNamespace {
     /**
      * @throws ExecutorException when another container has this name
      */
-    private boolean exists() throws ExecutorException, EngineException, InterruptedException {
+    private boolean exists() throws ExecutorException, InterruptedException {
         Optional<Container> container = host.containers().inspect(name);
         if (container.isPresent() && !container.get().isOf(id)) {
             throw ContainerRequest.refused(
@@ -132,7 +125,7 @@ final class DockerController implements TaskController, OwnNamespace {
         try {
             return pause.hold(task, specDigest);
         } catch (EngineException e) {
-            throw EngineFailures.of(id, "make a network namespace with container " + pause.name(), e);
+            throw e.ofTask(id, "make a network namespace with container " + pause.name());
         }
     }
 
@@ -152,7 +145,7 @@ final class DockerController implements TaskController, OwnNamespace {
                 throw new ExecutorException("docker: task " + id + ": container " + pause.name()
                         + ", which holds its network namespace, does not run", true, e);
             }
-            throw EngineFailures.of(id, "start container " + name, e);
+            throw e.ofTask(id, "start container " + name);
         }
     }
 
@@ -160,7 +153,7 @@ final class DockerController implements TaskController, OwnNamespace {
      * Starts the container unless it was started before. Returns whether it runs; the exit of a container that has
      * ended is reported by {@link #await}.
      */
-    private boolean startOnce() throws ExecutorException, EngineException, InterruptedException {
+    private boolean startOnce() throws ExecutorException, InterruptedException {
         Entry entry = host.tracker().of(name);
         int stops = entry.stops();
         entry.starting.lockInterruptibly();
@@ -226,8 +219,7 @@ final class DockerController implements TaskController, OwnNamespace {
     }
 
     /** Rule 6.15.6. */
-    private void awaitHealthy(ContainerEvents.Listener listener)
-            throws ExecutorException, EngineException, InterruptedException {
+    private void awaitHealthy(ContainerEvents.Listener listener) throws ExecutorException, InterruptedException {
         boolean checked = false;
         while (true) {
             Container container = look();
@@ -265,7 +257,7 @@ final class DockerController implements TaskController, OwnNamespace {
                 } catch (EngineException e) {
                     // An error of the engine does not mean that the container has ended.
                     if (e.kind() == EngineException.Kind.DETACHED) {
-                        throw EngineFailures.of(id, "wait for container " + name, e);
+                        throw e.ofTask(id, "wait for container " + name);
                     }
                 }
                 listener.await(told && host.watch().state().available() ? LISTEN : AWAY);
@@ -274,7 +266,7 @@ final class DockerController implements TaskController, OwnNamespace {
     }
 
     /** The exit of the container; empty while it runs. */
-    private Optional<TaskExit> exit() throws ExecutorException, EngineException, InterruptedException {
+    private Optional<TaskExit> exit() throws ExecutorException, InterruptedException {
         Container container = look();
         if (container.ended()) {
             return Optional.of(host.containers().settled(container).exit());
@@ -315,7 +307,7 @@ final class DockerController implements TaskController, OwnNamespace {
                 listener.await(Duration.ofMillis(200));
             }
         } catch (EngineException e) {
-            throw EngineFailures.of(id, "stop container " + name, e);
+            throw e.ofTask(id, "stop container " + name);
         }
     }
 
@@ -375,11 +367,11 @@ final class DockerController implements TaskController, OwnNamespace {
                 listener.await(Duration.ofMillis(200));
             }
         } catch (EngineException e) {
-            throw EngineFailures.of(id, "remove container " + container, e);
+            throw e.ofTask(id, "remove container " + container);
         }
     }
 
-    private Container look() throws ExecutorException, EngineException, InterruptedException {
+    private Container look() throws ExecutorException, InterruptedException {
         Container container = own().orElseThrow(() -> ExecutorException.permanent(DESTROYED + " " + name));
         host.tracker().of(name).know(container);
         return container;

@@ -16,8 +16,10 @@ import io.osmia.api.executor.TaskStatistics;
 import io.osmia.executor.docker.internal.Settings.PullPolicy;
 import io.osmia.executor.shared.ContainerFields;
 import io.osmia.executor.shared.MountedFiles;
+import io.osmia.executor.shared.engine.ContainerEvents;
+import io.osmia.executor.shared.engine.ContainerHandles;
+import io.osmia.executor.shared.engine.EngineWatch;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -39,7 +41,7 @@ public final class DockerExecutor
         implements Executor, TaskOutput, TaskStatistics, TaskExec, TaskSignals, OtherContainers, EngineSocket {
 
     static final String KIND = "docker";
-    static final int HANDLE_VERSION = 1;
+    private static final ContainerHandles HANDLES = new ContainerHandles(KIND, ContainerRequest::isName);
 
     /** How long a call waits for the first connection to the engine, and how long the constructor does. */
     private static final Duration FIRST = Duration.ofSeconds(2);
@@ -109,21 +111,12 @@ public final class DockerExecutor
         Engine engine = new Engine(settings);
         ContainerEvents containerEvents = new ContainerEvents();
         ContainerTracker tracker = new ContainerTracker();
-        EngineWatch watch = new EngineWatch(engine, containerEvents, tracker::changed, Duration.ofSeconds(1),
+        DockerWatch watch = new DockerWatch(engine, containerEvents, tracker::changed, Duration.ofSeconds(1),
                 Duration.ofSeconds(5));
-        this.host = new ControllerContext(engine, new Containers(engine), new Pulls(engine), watch, containerEvents,
+        this.host = new ControllerContext(engine, new Containers(engine), new Images(engine), watch, containerEvents,
                 tracker, files);
         this.logs = new ContainerLogs(host);
-        begin();
-    }
-
-    /** Waits a moment, so that a running engine is reported as available from the beginning. */
-    private void begin() {
-        try {
-            host.watch().awaitFirst(BEGIN);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        host.watch().awaitFirst(BEGIN); // so that a running engine is available from the beginning
     }
 
     private static Settings settings(Config config) {
@@ -149,51 +142,34 @@ public final class DockerExecutor
                 settings.enabled() ? state.why() : off,
                 Set.of("*"),
                 Set.of(),
-                state.facts().cdi() ? ContainerFields.withCdi(honoured) : honoured,
-                Set.of(HANDLE_VERSION),
-                state.facts().labels(),
-                state.facts().version(),
+                host.watch().facts().cdi() ? ContainerFields.withCdi(honoured) : honoured,
+                Set.of(ContainerHandles.VERSION),
+                host.watch().facts().labels(),
+                host.watch().facts().version(),
                 host.watch().plugins());
     }
 
     @Override
     public TaskHandle handle(ExecutorTask task, String specDigest) throws ExecutorException {
         ContainerRequest request = ContainerRequest.of(task, specDigest);
-        return handle(task.id(), specDigest, request.name());
-    }
-
-    private static TaskHandle handle(String taskId, String specDigest, String name) {
-        return new TaskHandle(taskId, specDigest, KIND, HANDLE_VERSION, name.getBytes(StandardCharsets.UTF_8));
-    }
-
-    /** Name of the container. */
-    private static String name(TaskHandle handle) throws ExecutorException {
-        String name = new String(handle.data(), StandardCharsets.UTF_8);
-        if (!handle.executorKind().equals(KIND)
-                || handle.version() != HANDLE_VERSION
-                || !ContainerRequest.isName(name)) {
-            throw ExecutorException
-                    .permanent("docker: task " + handle.taskId() + ": its handle (" + handle.executorKind()
-                            + ", version " + handle.version() + ") does not belong to this executor");
-        }
-        return name;
+        return HANDLES.of(task.id(), specDigest, request.name());
     }
 
     @Override
     public TaskController controller(ExecutorTask task, TaskHandle handle) throws ExecutorException {
-        return new DockerController(host, task, name(handle), handle.specDigest());
+        return new DockerController(host, task, HANDLES.container(handle), handle.specDigest());
     }
 
     @Override
     public Recovery recover(TaskHandle handle) {
         try {
-            String name = name(handle);
+            String name = HANDLES.container(handle);
             host.watch().awaitFirst(FIRST);
             Optional<Container> container = host.containers().inspect(name);
             container.ifPresent(seen -> host.tracker().of(name).know(seen));
             Optional<Container> own = container.filter(found -> found.isOf(handle.taskId()));
             return own.isPresent() ? host.containers().settled(own.get()).recovery() : new Recovery.Gone();
-        } catch (ExecutorException | EngineException e) {
+        } catch (ExecutorException e) {
             return new Recovery.Unknown(String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -206,7 +182,7 @@ public final class DockerExecutor
         host.watch().awaitFirst(FIRST);
         try {
             return host.containers().list(nodeId).stream()
-                    .map(found -> handle(found.taskId(), found.specDigest(), found.name()))
+                    .map(found -> HANDLES.of(found.taskId(), found.specDigest(), found.name()))
                     .toList();
         } catch (EngineException e) {
             throw new ExecutorException("docker: cannot list containers: " + e.getMessage(), true, e);
@@ -216,38 +192,38 @@ public final class DockerExecutor
     @Override
     public void read(TaskHandle handle, OutputRequest request, Sink sink)
             throws ExecutorException, InterruptedException {
-        logs.read(name(handle), handle.taskId(), request, sink);
+        logs.read(HANDLES.container(handle), handle.taskId(), request, sink);
     }
 
     @Override
     public Usage usage(TaskHandle handle) throws ExecutorException, InterruptedException {
-        String name = name(handle);
+        String name = HANDLES.container(handle);
         try {
             Container container = running(handle, name);
             return Statistics.usage(host.containers().statistics(name, STATISTICS), container.memoryLimit());
         } catch (EngineException e) {
-            throw EngineFailures.of(handle.taskId(), "tell what container " + name + " uses", e);
+            throw e.ofTask(handle.taskId(), "tell what container " + name + " uses");
         }
     }
 
     @Override
     public Session exec(TaskHandle handle, ExecRequest request) throws ExecutorException, InterruptedException {
-        String name = name(handle);
+        String name = HANDLES.container(handle);
         try {
-            return ExecSession.start(host.engine(), running(handle, name), request);
+            return DockerExec.start(host.engine(), running(handle, name), request);
         } catch (EngineException e) {
-            throw EngineFailures.of(handle.taskId(), "run a program in container " + name, e);
+            throw e.ofTask(handle.taskId(), "run a program in container " + name);
         }
     }
 
     @Override
     public void signal(TaskHandle handle, String signal) throws ExecutorException, InterruptedException {
-        String name = name(handle);
+        String name = HANDLES.container(handle);
         try {
             Container container = running(handle, name);
             host.containers().signal(container.name(), signal);
         } catch (EngineException e) {
-            throw EngineFailures.of(handle.taskId(), "signal container " + name, e);
+            throw e.ofTask(handle.taskId(), "signal container " + name);
         }
     }
 
@@ -270,8 +246,7 @@ public final class DockerExecutor
         }
     }
 
-    private Container running(TaskHandle handle, String name)
-            throws ExecutorException, EngineException, InterruptedException {
+    private Container running(TaskHandle handle, String name) throws ExecutorException, InterruptedException {
         return host.containers()
                 .inspect(name)
                 .filter(found -> found.isOf(handle.taskId()) && found.running())
@@ -282,7 +257,6 @@ public final class DockerExecutor
     @Override
     @Deactivate
     public void detach() {
-        host.engine().close();
         host.watch().close();
     }
 }

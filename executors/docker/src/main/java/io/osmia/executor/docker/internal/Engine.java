@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -63,10 +64,6 @@ final class Engine implements AutoCloseable {
 
     Settings settings() {
         return settings;
-    }
-
-    boolean closed() {
-        return closed;
     }
 
     /** The API version in use; negotiates it first if necessary. */
@@ -125,6 +122,18 @@ final class Engine implements AutoCloseable {
 
     JsonNode get(String path, Duration bound, String what) throws EngineException, InterruptedException {
         return send(Request.Method.GET, path, null, bound, what).body();
+    }
+
+    /** The object at the path; empty if it does not exist. */
+    Optional<JsonNode> lookUp(String path, String what) throws EngineException, InterruptedException {
+        try {
+            return Optional.of(get(path, what));
+        } catch (EngineException e) {
+            if (e.notFound()) {
+                return Optional.empty();
+            }
+            throw e;
+        }
     }
 
     Answer post(String path, @Nullable JsonNode body, Duration bound, String what)

@@ -1,13 +1,30 @@
 package io.osmia.executor.docker.internal;
 
+import io.osmia.api.executor.ExecutorException;
 import java.io.Serial;
+import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** A call of the engine has failed. */
-final class EngineException extends Exception {
+final class EngineException extends ExecutorException {
 
     @Serial
     private static final long serialVersionUID = 1L;
+
+    /** Error messages that are due to the engine's current state, not to the task. */
+    private static final List<String> PASSING = List.of(
+            "no space left",
+            "shutting down",
+            "is starting up",
+            "containerd.sock",
+            "transport is closing",
+            "client connection is closing",
+            "context canceled",
+            "context deadline exceeded",
+            "deadline exceeded",
+            "too many open files",
+            "resource temporarily unavailable");
 
     /** The kind of failure. */
     enum Kind {
@@ -25,7 +42,8 @@ final class EngineException extends Exception {
     private final int status;
 
     private EngineException(Kind kind, int status, String message, @Nullable Throwable cause) {
-        super(message, cause);
+        super(message, kind != Kind.REFUSED || passes(status, message.toLowerCase(Locale.ROOT)));
+        initCause(cause);
         this.kind = kind;
         this.status = status;
     }
@@ -44,6 +62,21 @@ final class EngineException extends Exception {
 
     static EngineException refused(int status, String message) {
         return new EngineException(Kind.REFUSED, status, message, null);
+    }
+
+    /** Whether the same request may succeed later. */
+    private static boolean passes(int status, String text) {
+        if (status == 400 && text.startsWith("client version")) {
+            return true; // the engine was replaced by one with another API version
+        }
+        // A port that is in use is a permanent failure of this task: its replacement may get a node where the port is free.
+        return status == 503 || status == 429 || (status >= 500 && PASSING.stream().anyMatch(text::contains));
+    }
+
+    /** This failure, with the task and the step in its message. */
+    ExecutorException ofTask(String taskId, String doing) {
+        return new ExecutorException("docker: task " + taskId + ": cannot " + doing + ": " + getMessage(), temporary(),
+                this);
     }
 
     Kind kind() {

@@ -1,6 +1,7 @@
 package io.osmia.executor.docker.internal;
 
 import com.github.dockerjava.transport.DockerHttpClient.Response;
+import io.osmia.executor.shared.engine.Frames;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;

@@ -66,24 +66,18 @@ final class Mounts {
         if (!bind.propagation().equals(Mount.Bind.DEFAULT.propagation())) {
             options.put("Propagation", bind.propagation());
         }
-        option(options, "NonRecursive", bind.nonRecursive());
-        option(options, "CreateMountpoint", bind.createMountpoint());
-        option(options, "ReadOnlyNonRecursive", bind.readOnlyNonRecursive());
-        option(options, "ReadOnlyForceRecursive", bind.readOnlyForceRecursive());
+        ContainerRequest.flag(options, "NonRecursive", bind.nonRecursive());
+        ContainerRequest.flag(options, "CreateMountpoint", bind.createMountpoint());
+        ContainerRequest.flag(options, "ReadOnlyNonRecursive", bind.readOnlyNonRecursive());
+        ContainerRequest.flag(options, "ReadOnlyForceRecursive", bind.readOnlyForceRecursive());
         return node;
-    }
-
-    private static void option(ObjectNode options, String name, boolean value) {
-        if (value) {
-            options.put(name, true);
-        }
     }
 
     private static ObjectNode volume(Mount mount) {
         ObjectNode node = common(mount);
         Mount.Volume volume = mount.volume();
         ObjectNode options = Engine.JSON.createObjectNode();
-        option(options, "NoCopy", volume.noCopy());
+        ContainerRequest.flag(options, "NoCopy", volume.noCopy());
         ContainerRequest.strings(options, "Labels", volume.labels());
         if (!volume.driver().equals(Driver.NONE)) {
             ObjectNode driver = options.putObject("DriverConfig").put("Name", volume.driver().name());

@@ -47,7 +47,7 @@ final class PauseContainer {
     }
 
     /** Starts the container unless it runs, and returns the id of its process. */
-    long hold(ExecutorTask task, String specDigest) throws ExecutorException, EngineException, InterruptedException {
+    long hold(ExecutorTask task, String specDigest) throws ExecutorException, InterruptedException {
         if (task.network().isNone()) {
             throw ContainerRequest.refused(task, "it has no network");
         }
@@ -72,7 +72,7 @@ final class PauseContainer {
     }
 
     private void start(Container holder, ExecutorTask task, String specDigest)
-            throws ExecutorException, EngineException, InterruptedException {
+            throws ExecutorException, InterruptedException {
         try {
             host.containers().start(name);
         } catch (EngineException e) {
@@ -86,8 +86,7 @@ final class PauseContainer {
     }
 
     /** The container, which is created if there is none. */
-    private Container get(ExecutorTask task, String specDigest)
-            throws ExecutorException, EngineException, InterruptedException {
+    private Container get(ExecutorTask task, String specDigest) throws ExecutorException, InterruptedException {
         Optional<Container> found = host.containers().inspect(name);
         if (found.isEmpty()) {
             create(task, specDigest);
@@ -102,8 +101,7 @@ final class PauseContainer {
         return holder;
     }
 
-    private void create(ExecutorTask task, String specDigest)
-            throws ExecutorException, EngineException, InterruptedException {
+    private void create(ExecutorTask task, String specDigest) throws ExecutorException, InterruptedException {
         ObjectNode request = request(task, specDigest);
         try {
             host.containers().create(name, request);
@@ -117,7 +115,7 @@ final class PauseContainer {
         }
     }
 
-    private void importImage(ExecutorTask task) throws ExecutorException, EngineException, InterruptedException {
+    private void importImage(ExecutorTask task) throws ExecutorException, InterruptedException {
         // The engine runs on this machine: otherwise the node could not reach the namespace.
         String architecture = System.getProperty("os.arch");
         byte[] archive = PauseImage.archive(architecture)

@@ -23,25 +23,16 @@ import javax.net.ssl.SSLSocket;
 /**
  * A connection to the engine that carries the input and output of an exec program. docker-java's transport cannot be
  * used, because it never closes the program's input, and most programs that read input wait for its end.
+ *
+ * @param output the program's output; closing it closes the socket
+ * @param end closes only the input
  */
-final class ProgramConnection implements AutoCloseable {
+record ProgramConnection(Closeable socket, InputStream output, OutputStream input, Closeable end)
+        implements AutoCloseable {
 
     private static final int LARGEST_HEAD = 64 << 10;
     private static final Pattern STATUS = Pattern.compile("HTTP/1\\.. (\\d{3})");
     private static final Pattern LENGTH = Pattern.compile("(?im)^content-length: *(\\d{1,5})\\r?$");
-
-    private final Closeable socket;
-    private final InputStream output;
-    private final OutputStream input;
-    private final Closeable end;
-
-    /** @param end closes only the input */
-    private ProgramConnection(Closeable socket, InputStream output, OutputStream input, Closeable end) {
-        this.socket = socket;
-        this.output = output;
-        this.input = input;
-        this.end = end;
-    }
 
     /** Sends the request, and waits for the head of the response. */
     static ProgramConnection open(Settings settings, String path, JsonNode body) throws EngineException, IOException {
@@ -119,40 +110,6 @@ final class ProgramConnection implements AutoCloseable {
             head.append((char) next);
         }
         return head.toString();
-    }
-
-    /** The program's output. */
-    InputStream output() {
-        return output;
-    }
-
-    /** The program's input; closing it leaves the output open. */
-    OutputStream input() {
-        return new OutputStream() {
-            @Override
-            public void write(int value) throws IOException {
-                write(new byte[] {(byte) value}, 0, 1);
-            }
-
-            @Override
-            public void write(byte[] data, int from, int length) throws IOException {
-                try {
-                    input.write(data, from, length);
-                    input.flush();
-                } catch (IOException e) {
-                    throw new IOException("the program's input is closed", e);
-                }
-            }
-
-            @Override
-            public void close() {
-                try {
-                    end.close();
-                } catch (IOException e) {
-                    // The program has ended.
-                }
-            }
-        };
     }
 
     @Override

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
@@ -16,11 +15,6 @@ final class Query {
 
     static String encode(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
-    }
-
-    /** A time in the engine's format, without loss of precision. */
-    static String seconds(Instant instant) {
-        return String.format("%d.%09d", instant.getEpochSecond(), instant.getNano());
     }
 
     /**

@@ -50,10 +50,6 @@ record Settings(
                 16);
     }
 
-    Settings with(PullPolicy other) {
-        return new Settings(enabled, host, certificates, call, work, pullSilence, other, parallel);
-    }
-
     Settings bounded(Duration calls, Duration works) {
         return new Settings(enabled, host, certificates, calls, works, pullSilence, pull, parallel);
     }

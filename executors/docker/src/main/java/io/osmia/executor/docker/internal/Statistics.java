@@ -2,6 +2,7 @@ package io.osmia.executor.docker.internal;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.osmia.api.executor.TaskStatistics.Usage;
+import io.osmia.executor.shared.engine.EngineFormats;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.OptionalLong;
@@ -23,7 +24,7 @@ final class Statistics {
     }
 
     private static Instant at(JsonNode stats) {
-        Instant read = Container.instant(stats.path("read").asText());
+        Instant read = EngineFormats.instant(stats.path("read").asText());
         return read.equals(Instant.EPOCH) ? Instant.now() : read;
     }
 

@@ -1,5 +1,6 @@
 package io.osmia.executor.docker.internal;
 
+import io.osmia.executor.shared.engine.Frames;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -16,6 +16,7 @@ import io.osmia.api.executor.TaskOutput.OutputRequest;
 import io.osmia.api.executor.TaskResources;
 import io.osmia.api.executor.Workload;
 import io.osmia.engines.InParallel;
+import io.osmia.executor.shared.engine.ContainerEvents;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -379,7 +380,7 @@ class EngineFaultsTest {
                 throw new IllegalStateException("half a certificate");
             }
             return Transport.connect(settings);
-        }); EngineWatch watch = new EngineWatch(checked, new ContainerEvents(), name -> {
+        }); DockerWatch watch = new DockerWatch(checked, new ContainerEvents(), name -> {
         }, Duration.ofMillis(50), Duration.ofSeconds(5))) {
             Awaitility.await().until(() -> watch.state().available());
             halfWritten.set(true);

@@ -10,6 +10,7 @@ import io.osmia.api.executor.Recovery;
 import io.osmia.api.executor.TaskController;
 import io.osmia.api.executor.TaskExit;
 import io.osmia.engines.InParallel;
+import io.osmia.executor.shared.engine.ContainerEvents;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -63,7 +64,7 @@ class LateNewsTest {
         engine.stickOnce(LISTED);
         Settings settings = Settings.of(engine.host()).bounded(Duration.ofSeconds(1), Duration.ofSeconds(20));
         try (Engine checked = new Engine(settings);
-                EngineWatch watch = new EngineWatch(checked, new ContainerEvents(), name -> {
+                DockerWatch watch = new DockerWatch(checked, new ContainerEvents(), name -> {
                 }, Duration.ofMillis(50), Duration.ofMillis(50))) {
             Awaitility.await().atMost(Duration.ofSeconds(20)).until(
                     () -> engine.requests.stream().filter(request -> request.startsWith(LISTED)).count() >= 3);
@@ -78,8 +79,8 @@ class LateNewsTest {
                 {"Name": "%s", "Enabled": %s, "Config": {"Interface": {"Types": ["docker.%s/1.0"]}}}""";
         engine.answer(LISTED, "[]").answer("GET /v1.41/plugins", "[]");
         try (Engine checked = new Engine(Settings.of(engine.host()));
-                EngineWatch watch =
-                        new EngineWatch(checked, new ContainerEvents(), name -> {}, Duration.ofMillis(50),
+                DockerWatch watch =
+                        new DockerWatch(checked, new ContainerEvents(), name -> {}, Duration.ofMillis(50),
                                 Duration.ofMillis(50))) {
             Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> watch.state().available());
             engine.answer("GET /v1.41/plugins", List.of(

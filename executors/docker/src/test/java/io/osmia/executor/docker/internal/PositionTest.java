@@ -3,6 +3,7 @@ package io.osmia.executor.docker.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.osmia.api.executor.ExecutorException;
+import io.osmia.executor.shared.engine.Frames;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -3,9 +3,6 @@ package io.osmia.executor.podman.internal;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
-import java.util.Optional;
 
 /**
  * A response of Podman.
@@ -18,15 +15,7 @@ record Answer(int status, JsonElement body) {
     static Answer of(int status, String text) {
         // Some responses have one JSON value per line; only the first is needed.
         String first = text.stripLeading().lines().findFirst().orElse("");
-        return new Answer(status, parsed(text).or(() -> parsed(first)).orElse(JsonNull.INSTANCE));
-    }
-
-    private static Optional<JsonElement> parsed(String text) {
-        try {
-            return text.isBlank() ? Optional.empty() : Optional.of(JsonParser.parseString(text));
-        } catch (JsonParseException e) {
-            return Optional.empty();
-        }
+        return new Answer(status, Json.parse(text).or(() -> Json.parse(first)).orElse(JsonNull.INSTANCE));
     }
 
     boolean ok() {

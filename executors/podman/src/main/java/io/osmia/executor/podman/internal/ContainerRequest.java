@@ -8,6 +8,7 @@ import io.osmia.api.executor.Port;
 import io.osmia.api.executor.Privileges;
 import io.osmia.api.executor.Workload;
 import io.osmia.executor.shared.SignalNumbers;
+import io.osmia.executor.shared.engine.EngineFormats;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -154,17 +155,14 @@ final class ContainerRequest {
         }
     }
 
-    /** Converts lines {@code IP name ...} to {@code name:IP}. */
     private static List<String> hosts(List<String> lines) throws ExecutorException {
         List<String> hosts = new ArrayList<>();
         for (String line : lines) {
-            String[] words = line.strip().split("\\s+");
-            if (words.length < 2) {
+            List<String> entries = EngineFormats.hosts(line);
+            if (entries.isEmpty()) {
                 throw Refusals.never("hosts line '" + line + "' is not an address and a name");
             }
-            for (int i = 1; i < words.length; i++) {
-                hosts.add(words[i] + ":" + words[0]);
-            }
+            hosts.addAll(entries);
         }
         return hosts;
     }
@@ -178,7 +176,7 @@ final class ContainerRequest {
         if (!privileges.credentialSpec().equals(Privileges.CredentialSpec.NONE)) {
             throw Refusals.never("a credential spec is only available on Windows");
         }
-        Json.addUnlessEmpty(request, "selinux_opts", seLinux(privileges.seLinux()));
+        Json.addUnlessEmpty(request, "selinux_opts", EngineFormats.seLinux(privileges.seLinux()));
         if (privileges.appArmor() == Privileges.AppArmor.DISABLED) {
             request.addProperty("apparmor_profile", "unconfined");
         }
@@ -189,24 +187,6 @@ final class ContainerRequest {
             case UNCONFINED -> request.addProperty("seccomp_profile_path", "unconfined");
             case CUSTOM -> throw Refusals.never("Podman takes a custom seccomp profile as a file of the node"
                     + " only; put it into its containers.conf, or use the Docker executor");
-        }
-    }
-
-    private static List<String> seLinux(Privileges.SeLinux label) {
-        List<String> options = new ArrayList<>();
-        if (label.disable()) {
-            options.add("disable");
-        }
-        addPart(options, "user", label.user());
-        addPart(options, "role", label.role());
-        addPart(options, "type", label.type());
-        addPart(options, "level", label.level());
-        return options;
-    }
-
-    private static void addPart(List<String> options, String name, String value) {
-        if (!value.isEmpty()) {
-            options.add(name + ":" + value);
         }
     }
 }

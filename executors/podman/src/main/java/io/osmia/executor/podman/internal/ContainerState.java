@@ -8,11 +8,10 @@ import io.osmia.api.executor.TaskExit;
 import io.osmia.executor.shared.ContainerLabels;
 import io.osmia.executor.shared.HealthOutput;
 import io.osmia.executor.shared.SignalNumbers;
+import io.osmia.executor.shared.engine.EngineFormats;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -230,30 +229,6 @@ record ContainerState(
 
     /** The task's ports with their current host ports. */
     List<Port> published(List<Port> wanted) {
-        List<Port> published = new ArrayList<>();
-        if (runs()) {
-            Map<String, List<Integer>> left = new TreeMap<>();
-            ports.forEach((port, hosts) -> left.put(port, new ArrayList<>(hosts)));
-            // First reserves the ports with a fixed number; the others get the remaining ones.
-            wanted.forEach(port -> left.getOrDefault(portKey(port), new ArrayList<>())
-                    .removeIf(host -> host == port.published() && isPublished(port)));
-            for (Port port : wanted) {
-                List<Integer> free = left.getOrDefault(portKey(port), List.of());
-                if (isPublished(port)) {
-                    published.add(port);
-                } else if (port.published() == 0 && !free.isEmpty()) {
-                    published.add(port.publishedAt(free.removeFirst()));
-                }
-            }
-        }
-        return published;
-    }
-
-    private boolean isPublished(Port port) {
-        return ports.getOrDefault(portKey(port), Set.of()).contains(port.published());
-    }
-
-    static String portKey(Port port) {
-        return port.target() + "/" + port.protocol().name().toLowerCase(Locale.ROOT);
+        return runs() ? EngineFormats.published(wanted, ports) : List.of();
     }
 }

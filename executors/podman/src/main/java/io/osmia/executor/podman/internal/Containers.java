@@ -5,6 +5,8 @@ import com.google.gson.JsonObject;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.OtherContainers;
 import io.osmia.executor.shared.ContainerLabels;
+import io.osmia.executor.shared.Pause;
+import io.osmia.executor.shared.engine.ContainerEvents;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -39,7 +41,7 @@ final class Containers {
     private static final Pattern ENDED = Pattern.compile("(improper:|in state) (stopped|exited)");
 
     private final PodmanApi api;
-    private final ContainerChanges changes;
+    private final ContainerEvents containerEvents;
     private final UnseenEnds unseenEnds;
     private final Map<String, CompletableFuture<Optional<Answer>>> starts = new ConcurrentHashMap<>();
 
@@ -55,9 +57,9 @@ final class Containers {
     /** Whether a client had Podman kill the container in the run that began at this time. */
     private record End(Instant startedAt, boolean killed) {}
 
-    Containers(PodmanApi api, ContainerChanges changes) {
+    Containers(PodmanApi api, ContainerEvents containerEvents) {
         this.api = api;
-        this.changes = changes;
+        this.containerEvents = containerEvents;
         this.unseenEnds = new UnseenEnds(api);
     }
 
@@ -186,7 +188,7 @@ final class Containers {
                         "podman: container " + name + ": its name is taken, but the container is not found: "
                                 + answer.complaint());
             }
-            ContainerChanges.await(changes.next(name), PAUSE);
+            Pause.sleep(PAUSE);
         }
     }
 
@@ -304,7 +306,7 @@ final class Containers {
                 throw ExecutorException.temporary(
                         "podman: container " + name + " cannot be removed yet: " + complaint);
             }
-            ContainerChanges.await(changes.next(name), PAUSE);
+            Pause.sleep(PAUSE);
             complaint = deleteOnce(name);
         }
         forget(name);
@@ -315,7 +317,7 @@ final class Containers {
         halted.remove(name);
         ends.remove(name);
         unseenEnds.forget(name);
-        changes.happened(name);
+        containerEvents.wake(name);
     }
 
     /** Tries to remove the container. Returns the reason when it still exists; empty on success. */

@@ -1,12 +1,13 @@
 package io.osmia.executor.podman.internal;
 
 import io.osmia.executor.shared.MountedFiles;
+import io.osmia.executor.shared.engine.ContainerEvents;
 
 /** The objects that the executor and its controllers share. */
 record ControllerContext(
         PodmanApi api,
-        EngineWatch watch,
-        ContainerChanges changes,
+        PodmanWatch watch,
+        ContainerEvents containerEvents,
         Containers containers,
         Images images,
         HealthChecks health,

@@ -3,19 +3,30 @@ package io.osmia.executor.podman.internal;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
-import java.time.DateTimeException;
+import io.osmia.executor.shared.engine.EngineFormats;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Reads and writes JSON trees. Values that are missing or have another type are read as empty. */
 final class Json {
 
     private Json() {}
+
+    /** Empty if the text is not JSON. */
+    static Optional<JsonElement> parse(String text) {
+        try {
+            return text.isBlank() ? Optional.empty() : Optional.of(JsonParser.parseString(text));
+        } catch (JsonParseException e) {
+            return Optional.empty();
+        }
+    }
 
     static JsonObject object(JsonObject parent, String name) {
         JsonElement child = parent.get(name);
@@ -52,15 +63,8 @@ final class Json {
         return child instanceof JsonPrimitive primitive && primitive.isBoolean() && primitive.getAsBoolean();
     }
 
-    /** A time; {@link Instant#EPOCH} when it is missing or Go's zero time. */
     static Instant time(JsonObject parent, String name) {
-        try {
-            String text = text(parent, name);
-            Instant time = text.isEmpty() ? Instant.EPOCH : OffsetDateTime.parse(text).toInstant();
-            return time.isBefore(Instant.EPOCH) ? Instant.EPOCH : time;
-        } catch (DateTimeException e) {
-            return Instant.EPOCH;
-        }
+        return EngineFormats.instant(text(parent, name));
     }
 
     static JsonArray array(Collection<String> texts) {

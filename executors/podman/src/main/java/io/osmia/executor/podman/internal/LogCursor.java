@@ -1,6 +1,7 @@
 package io.osmia.executor.podman.internal;
 
 import io.osmia.api.executor.ExecutorException;
+import io.osmia.executor.shared.engine.EngineFormats;
 import java.time.Instant;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -76,10 +77,6 @@ final class LogCursor {
         return floor.equals(Instant.MIN) ? null : floor;
     }
 
-    private static String seconds(Instant time) {
-        return "%d.%09d".formatted(time.getEpochSecond(), time.getNano());
-    }
-
     /** Records a piece of a line; false when it is older than the start of this pass. */
     boolean piece(int stream, Instant at) {
         long second = at.getEpochSecond();
@@ -118,6 +115,6 @@ final class LogCursor {
             sum[0] += counts[0];
             sum[1] += counts[1];
         }
-        return from + " " + sum[0] + " " + sum[1] + " " + seconds(since) + " " + latest;
+        return from + " " + sum[0] + " " + sum[1] + " " + EngineFormats.seconds(since) + " " + latest;
     }
 }

@@ -6,6 +6,8 @@ import io.osmia.api.executor.TaskOutput.OutputRequest;
 import io.osmia.api.executor.TaskOutput.Sink;
 import io.osmia.executor.podman.internal.ContainerState.Phase;
 import io.osmia.executor.shared.Tail;
+import io.osmia.executor.shared.engine.ContainerEvents;
+import io.osmia.executor.shared.engine.Frames;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -14,13 +16,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
-import java.util.concurrent.CompletableFuture;
 import okhttp3.HttpUrl;
 import okhttp3.Request;
 import okhttp3.Response;
 import okio.Buffer;
-import okio.BufferedSource;
-import okio.ByteString;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,9 +35,6 @@ final class LogReader {
     private static final Duration PAUSE = Duration.ofMillis(200);
 
     private static final int REST = 5;
-    private static final int HEADER = 8;
-    private static final int STDERR = 2;
-    private static final int ENGINE = 3;
     private static final long LONGEST_LINE = 1 << 20;
 
     private final ControllerContext host;
@@ -59,29 +55,30 @@ final class LogReader {
 
     void read() throws ExecutorException, InterruptedException {
         boolean tail = request.tail() >= 0 && position.isEmpty();
-        while (true) {
-            CompletableFuture<Void> change = host.changes().next(name);
-            ContainerState state = host.containers().inspect(name)
-                    .filter(found -> found.taskId().equals(taskId))
-                    .orElseThrow(() -> Refusals.never("container " + name + " does not exist"));
-            boolean last = state.ended() || !request.follow() || Instant.now().isAfter(request.until());
-            if (state.phase() == Phase.PREPARED) {
-                if (!request.follow()) {
-                    return;
+        try (ContainerEvents.Listener listener = host.containerEvents().listen(name)) {
+            while (true) {
+                ContainerState state = host.containers().inspect(name)
+                        .filter(found -> found.taskId().equals(taskId))
+                        .orElseThrow(() -> Refusals.never("container " + name + " does not exist"));
+                boolean last = state.ended() || !request.follow() || Instant.now().isAfter(request.until());
+                if (state.phase() == Phase.PREPARED) {
+                    if (!request.follow()) {
+                        return;
+                    }
+                    listener.await(Duration.ofSeconds(1));
+                } else if (tail) {
+                    tail = false;
+                    if (!lastLines(last) || last) {
+                        return;
+                    }
+                } else {
+                    long begun = System.nanoTime();
+                    if (!pass(state.ended(), sink) || last) {
+                        return;
+                    }
+                    Duration rest = Duration.ofNanos(System.nanoTime() - begun).multipliedBy(REST);
+                    listener.await(rest.compareTo(PAUSE) > 0 ? rest : PAUSE);
                 }
-                ContainerChanges.await(change, Duration.ofSeconds(1));
-            } else if (tail) {
-                tail = false;
-                if (!lastLines(last) || last) {
-                    return;
-                }
-            } else {
-                long begun = System.nanoTime();
-                if (!pass(state.ended(), sink) || last) {
-                    return;
-                }
-                Duration rest = Duration.ofNanos(System.nanoTime() - begun).multipliedBy(REST);
-                ContainerChanges.await(change, rest.compareTo(PAUSE) > 0 ? rest : PAUSE);
             }
         }
     }
@@ -104,16 +101,13 @@ final class LogReader {
                 throw Refusals.of(name, "read its output", answer);
             }
             Lines lines = new Lines(cursor, into);
-            BufferedSource source = response.body().source();
-            while (lines.wanted && source.request(HEADER)) {
-                int which = source.readByte();
-                source.skip(3);
-                ByteString frame = source.readByteString(source.readInt() & 0xffff_ffffL);
-                if (which == ENGINE) { // an error message; nothing follows it
-                    String why = frame.utf8().strip();
+            Frames frames = new Frames(response.body().byteStream());
+            while (lines.wanted && frames.next().orElse(null) instanceof Frames.Frame frame) {
+                if (frame.source() == Frames.Source.ENGINE) {
+                    String why = new String(frame.data(), StandardCharsets.UTF_8).strip();
                     throw Refusals.never("container " + name + ": cannot continue reading its output: " + why);
                 }
-                lines.frame(which == STDERR ? 1 : 0, frame.toByteArray());
+                lines.frame(frame.source() == Frames.Source.STDERR ? 1 : 0, frame.data());
             }
             if (lines.wanted && ended) {
                 lines.end(0);

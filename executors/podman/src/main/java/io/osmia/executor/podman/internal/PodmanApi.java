@@ -198,19 +198,7 @@ final class PodmanApi implements AutoCloseable {
      * #close} end it.
      */
     Stream stream(Request request) throws UnavailableException, InterruptedException {
-        return stream(client.newCall(request));
-    }
-
-    /**
-     * Like {@link #stream(Request)}, but with a timeout for each read, which ends with {@link
-     * java.net.SocketTimeoutException}. If the response does not even begin in time, that exception is the cause of the
-     * one thrown here.
-     */
-    Stream stream(Request request, Duration silence) throws UnavailableException, InterruptedException {
-        return stream(client.newBuilder().readTimeout(silence).build().newCall(request));
-    }
-
-    private Stream stream(Call call) throws UnavailableException, InterruptedException {
+        Call call = client.newCall(request);
         // Streams are tracked here, because OkHttp's own list of running calls does not contain a call whose response
         // headers have arrived.
         streams.add(call);

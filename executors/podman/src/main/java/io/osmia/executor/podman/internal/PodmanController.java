@@ -10,6 +10,7 @@ import io.osmia.api.executor.TaskExit;
 import io.osmia.executor.podman.internal.ContainerState.Phase;
 import io.osmia.executor.shared.HealthOutput;
 import io.osmia.executor.shared.SignalNumbers;
+import io.osmia.executor.shared.engine.ContainerEvents;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
 
 /** Controls one task's container. Podman has all of its state, so a new object can replace this one at any time. */
 final class PodmanController implements TaskController {
@@ -126,22 +126,24 @@ final class PodmanController implements TaskController {
             host.files().write(task);
         }
         host.containers().start(name, task.id());
-        while (true) {
-            CompletableFuture<Void> change = host.changes().next(name);
-            ContainerState state = look().orElseThrow(this::missing);
-            if (state.ended() && !state.healthy() && !state.unhealthy() && state.exitCode() != 0) {
-                throw Refusals.never(
-                        "container " + name + " ended with code " + state.exitCode() + " before it was healthy");
+        try (ContainerEvents.Listener listener = host.containerEvents().listen(name)) {
+            while (true) {
+                ContainerState state = look().orElseThrow(this::missing);
+                if (state.ended() && !state.healthy() && !state.unhealthy() && state.exitCode() != 0) {
+                    throw Refusals.never(
+                            "container " + name + " ended with code " + state.exitCode() + " before it was healthy");
+                }
+                if (host.health().unhealthy(name, state)) {
+                    stop(stopSignal(), task.workload().stopGracePeriod());
+                    throw Refusals.never(
+                            "container " + name + ": " + TaskExit.UNHEALTHY
+                                    + HealthOutput.suffix(state.healthOutput()));
+                }
+                if (state.ended() || (state.runs() && state.healthy())) {
+                    return;
+                }
+                awaitNews(listener, state);
             }
-            if (host.health().unhealthy(name, state)) {
-                stop(stopSignal(), task.workload().stopGracePeriod());
-                throw Refusals.never(
-                        "container " + name + ": " + TaskExit.UNHEALTHY + HealthOutput.suffix(state.healthOutput()));
-            }
-            if (state.ended() || (state.runs() && state.healthy())) {
-                return;
-            }
-            awaitNews(change, state);
         }
     }
 
@@ -150,34 +152,35 @@ final class PodmanController implements TaskController {
     }
 
     /** Waits for a change of the container, or until the next health check is due, and then runs that check. */
-    private void awaitNews(CompletableFuture<Void> change, ContainerState state)
+    private void awaitNews(ContainerEvents.Listener listener, ContainerState state)
             throws ExecutorException, InterruptedException {
-        Duration look = host.watch().engine().events() ? LOOK : LOOK_WITHOUT_EVENTS;
+        Duration look = host.watch().receivesEvents() ? LOOK : LOOK_WITHOUT_EVENTS;
         Duration due = host.health().untilDue(name, state);
-        ContainerChanges.await(change, due.compareTo(look) < 0 ? due : look);
+        listener.await(due.compareTo(look) < 0 ? due : look);
         host.health().runIfDue(name, state);
     }
 
     @Override
     public TaskExit await() throws ExecutorException, InterruptedException {
-        while (true) {
-            CompletableFuture<Void> change = host.changes().next(name);
-            try {
-                ContainerState state = look().orElseThrow(this::missing);
-                if (state.ended()) {
-                    return host.health().exit(name, state);
+        try (ContainerEvents.Listener listener = host.containerEvents().listen(name)) {
+            while (true) {
+                try {
+                    ContainerState state = look().orElseThrow(this::missing);
+                    if (state.ended()) {
+                        return host.health().exit(name, state);
+                    }
+                    if (host.health().unhealthy(name, state)) {
+                        stop(stopSignal(), task.workload().stopGracePeriod());
+                        return look().map(end -> host.health().exit(name, end)).orElseGet(
+                                () -> new TaskExit(OptionalInt.empty(), TaskExit.UNHEALTHY, Instant.now()));
+                    }
+                    awaitNews(listener, state);
+                } catch (UnavailableException e) {
+                    if (host.api().isClosed()) {
+                        throw e;
+                    }
+                    listener.await(LOOK_WITHOUT_EVENTS);
                 }
-                if (host.health().unhealthy(name, state)) {
-                    stop(stopSignal(), task.workload().stopGracePeriod());
-                    return look().map(end -> host.health().exit(name, end)).orElseGet(
-                            () -> new TaskExit(OptionalInt.empty(), TaskExit.UNHEALTHY, Instant.now()));
-                }
-                awaitNews(change, state);
-            } catch (UnavailableException e) {
-                if (host.api().isClosed()) {
-                    throw e;
-                }
-                ContainerChanges.await(change, LOOK_WITHOUT_EVENTS);
             }
         }
     }
@@ -205,28 +208,29 @@ final class PodmanController implements TaskController {
         boolean asked = false;
         Instant killAt = Instant.now().plus(grace);
         Instant giveUpAt = killAt.plus(KILL_BOUND);
-        while (true) {
-            CompletableFuture<Void> change = host.changes().next(name);
-            ContainerState state = look().orElse(null);
-            if (state == null || !state.runs()) {
-                return;
+        try (ContainerEvents.Listener listener = host.containerEvents().listen(name)) {
+            while (true) {
+                ContainerState state = look().orElse(null);
+                if (state == null || !state.runs()) {
+                    return;
+                }
+                if (state.phase() == Phase.PAUSED) {
+                    host.containers().unpause(name);
+                }
+                Instant now = Instant.now();
+                if (now.isAfter(giveUpAt)) {
+                    throw ExecutorException.temporary(
+                            "podman: container " + name + " has not ended after the kill signal; trying again");
+                }
+                boolean kill = asked && !now.isBefore(killAt);
+                int next = kill ? SignalNumbers.KILL : signal == 0 ? state.stopSignal() : signal;
+                if ((kill || !asked) && !host.containers().signal(name, next)) {
+                    return;
+                }
+                asked = true;
+                Duration left = Duration.between(Instant.now(), killAt);
+                listener.await(left.isPositive() && left.compareTo(KILL_AGAIN) < 0 ? left : KILL_AGAIN);
             }
-            if (state.phase() == Phase.PAUSED) {
-                host.containers().unpause(name);
-            }
-            Instant now = Instant.now();
-            if (now.isAfter(giveUpAt)) {
-                throw ExecutorException.temporary(
-                        "podman: container " + name + " has not ended after the kill signal; trying again");
-            }
-            boolean kill = asked && !now.isBefore(killAt);
-            int next = kill ? SignalNumbers.KILL : signal == 0 ? state.stopSignal() : signal;
-            if ((kill || !asked) && !host.containers().signal(name, next)) {
-                return;
-            }
-            asked = true;
-            Duration left = Duration.between(Instant.now(), killAt);
-            ContainerChanges.await(change, left.isPositive() && left.compareTo(KILL_AGAIN) < 0 ? left : KILL_AGAIN);
         }
     }
 

@@ -20,7 +20,9 @@ import io.osmia.executor.shared.ContainerFields;
 import io.osmia.executor.shared.ContainerLabels;
 import io.osmia.executor.shared.MountedFiles;
 import io.osmia.executor.shared.SignalNumbers;
-import java.nio.charset.StandardCharsets;
+import io.osmia.executor.shared.engine.ContainerEvents;
+import io.osmia.executor.shared.engine.ContainerHandles;
+import io.osmia.executor.shared.engine.EngineWatch;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,7 +49,7 @@ public final class PodmanExecutor
         implements Executor, TaskOutput, TaskStatistics, TaskSignals, TaskExec, OtherContainers, EngineSocket {
 
     static final String KIND = "podman";
-    private static final int HANDLE_VERSION = 1;
+    private static final ContainerHandles HANDLES = new ContainerHandles(KIND, ContainerRequest::isName);
 
     private static final String OFF = "Podman is off on this node (enabled in io.osmia.executor.podman.cfg)";
 
@@ -116,69 +118,52 @@ public final class PodmanExecutor
         this.version = version;
         this.socket = socket;
         PodmanApi api = new PodmanApi(socket);
-        ContainerChanges changes = new ContainerChanges();
-        Containers containers = new Containers(api, changes);
+        ContainerEvents containerEvents = new ContainerEvents();
+        Containers containers = new Containers(api, containerEvents);
         this.host = new ControllerContext(
                 api,
-                new EngineWatch(api, containers, changes),
-                changes,
+                new PodmanWatch(api, containers, containerEvents),
+                containerEvents,
                 containers,
                 new Images(api),
                 new HealthChecks(api),
                 network,
                 files);
-        host.watch().start(FIRST_WORD);
+        host.watch().awaitFirst(FIRST_WORD); // so that a running engine is available from the beginning
     }
 
     @Override
     public ExecutorDescription describe() {
-        EngineWatch.Engine engine = host.watch().engine();
+        EngineWatch.State engine = host.watch().state();
         return new ExecutorDescription(
                 KIND,
                 version,
                 enabled && engine.available(),
-                enabled ? engine.message() : OFF,
+                enabled ? engine.why() : OFF,
                 Set.of("*"),
                 Set.of(),
                 honoured,
-                Set.of(HANDLE_VERSION),
+                Set.of(ContainerHandles.VERSION),
                 Map.of(),
-                engine.version(),
-                engine.plugins());
+                host.watch().version(),
+                host.watch().plugins());
     }
 
     @Override
     public TaskHandle handle(ExecutorTask task, String specDigest) throws ExecutorException {
         ContainerRequest.check(task);
-        return handle(task.id(), specDigest, task.name());
-    }
-
-    private static TaskHandle handle(String taskId, String specDigest, String container) {
-        return new TaskHandle(
-                taskId, specDigest, KIND, HANDLE_VERSION, container.getBytes(StandardCharsets.UTF_8));
-    }
-
-    /** The name of the container. */
-    private static String container(TaskHandle handle) throws ExecutorException {
-        String name = new String(handle.data(), StandardCharsets.UTF_8);
-        if (!handle.executorKind().equals(KIND)
-                || handle.version() != HANDLE_VERSION
-                || !ContainerRequest.isName(name)) {
-            throw Refusals.never("the handle of task " + handle.taskId() + " (kind " + handle.executorKind()
-                    + ", version " + handle.version() + ") does not belong to this executor");
-        }
-        return name;
+        return HANDLES.of(task.id(), specDigest, task.name());
     }
 
     @Override
     public TaskController controller(ExecutorTask task, TaskHandle handle) throws ExecutorException {
-        return new PodmanController(host, task, container(handle), handle.specDigest());
+        return new PodmanController(host, task, HANDLES.container(handle), handle.specDigest());
     }
 
     @Override
     public Recovery recover(TaskHandle handle) {
         try {
-            String name = container(handle);
+            String name = HANDLES.container(handle);
             var found = host.containers().inspect(name).filter(any -> any.taskId().equals(handle.taskId()));
             if (found.isEmpty()) {
                 return new Recovery.Gone();
@@ -207,7 +192,7 @@ public final class PodmanExecutor
             List<String> names = Json.texts(container, "Names");
             // Other tools may use Docker's labels, but only this executor sets the digest.
             if (labels.has(Labels.SPEC_DIGEST) && !names.isEmpty()) {
-                handles.add(handle(
+                handles.add(HANDLES.of(
                         Json.text(labels, ContainerLabels.TASK_ID), Json.text(labels, Labels.SPEC_DIGEST),
                         names.getFirst()));
             }
@@ -218,12 +203,12 @@ public final class PodmanExecutor
     @Override
     public void read(TaskHandle handle, OutputRequest request, Sink sink)
             throws ExecutorException, InterruptedException {
-        new LogReader(host, container(handle), handle.taskId(), request, sink).read();
+        new LogReader(host, HANDLES.container(handle), handle.taskId(), request, sink).read();
     }
 
     @Override
     public Usage usage(TaskHandle handle) throws ExecutorException, InterruptedException {
-        String name = container(handle);
+        String name = HANDLES.container(handle);
         ContainerState state = running(handle, name);
         long limit = state.memoryLimit();
         Answer answer = host.api().get(
@@ -261,7 +246,7 @@ public final class PodmanExecutor
 
     @Override
     public void signal(TaskHandle handle, String signal) throws ExecutorException, InterruptedException {
-        String name = container(handle);
+        String name = HANDLES.container(handle);
         OptionalInt number = SignalNumbers.of(signal);
         if (number.isEmpty()) {
             throw Refusals.never("there is no signal '" + signal + "'");
@@ -284,12 +269,12 @@ public final class PodmanExecutor
 
     @Override
     public Session exec(TaskHandle handle, ExecRequest request) throws ExecutorException, InterruptedException {
-        String name = container(handle);
+        String name = HANDLES.container(handle);
         if (request.command().isEmpty()) {
             throw Refusals.never("container " + name + ": no program to run");
         }
         running(handle, name);
-        return ExecSession.start(host, name, request);
+        return PodmanExec.start(host.api(), name, request);
     }
 
     @Override
@@ -300,7 +285,6 @@ public final class PodmanExecutor
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        host.api().close();
         host.watch().close();
     }
 }

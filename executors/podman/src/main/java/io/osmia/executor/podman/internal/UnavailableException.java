@@ -9,20 +9,11 @@ final class UnavailableException extends ExecutorException {
     @Serial
     private static final long serialVersionUID = 1L;
 
-    private final String why;
-
     UnavailableException(String why) {
         super(why, true);
-        this.why = why;
     }
 
     UnavailableException(String why, Throwable cause) {
         super(why, true, cause);
-        this.why = why;
-    }
-
-    /** The message of this exception. */
-    String why() {
-        return why;
     }
 }

@@ -9,7 +9,7 @@ import java.net.SocketAddress;
 import java.net.SocketException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
-import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -60,48 +60,12 @@ final class UnixSocket extends Socket {
 
     @Override
     public InputStream getInputStream() throws IOException {
-        SocketChannel open = open();
-        return new InputStream() {
-            @Override
-            public int read() throws IOException {
-                byte[] one = new byte[1];
-                return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
-            }
-
-            @Override
-            public int read(byte[] into, int offset, int length) throws IOException {
-                return length == 0 ? 0 : open.read(ByteBuffer.wrap(into, offset, length));
-            }
-
-            @Override
-            public void close() throws IOException {
-                UnixSocket.this.close();
-            }
-        };
+        return Channels.newInputStream(open());
     }
 
     @Override
     public OutputStream getOutputStream() throws IOException {
-        SocketChannel open = open();
-        return new OutputStream() {
-            @Override
-            public void write(int b) throws IOException {
-                write(new byte[] {(byte) b}, 0, 1);
-            }
-
-            @Override
-            public void write(byte[] from, int offset, int length) throws IOException {
-                ByteBuffer left = ByteBuffer.wrap(from, offset, length);
-                while (left.hasRemaining()) {
-                    open.write(left);
-                }
-            }
-
-            @Override
-            public void close() throws IOException {
-                UnixSocket.this.close();
-            }
-        };
+        return Channels.newOutputStream(open());
     }
 
     @Override
@@ -139,7 +103,8 @@ final class UnixSocket extends Socket {
 
     @Override
     public boolean isClosed() {
-        return closed;
+        SocketChannel opened = channel;
+        return closed || (opened != null && !opened.isOpen());
     }
 
     @Override

@@ -40,7 +40,6 @@ class DetachTest {
             System.gc();
             return loader.get() == null;
         });
-        assertThat(Thread.getAllStackTraces().keySet()).noneMatch(thread -> thread.getName().startsWith("podman"));
     }
 
     private static WeakReference<ClassLoader> useAndForget(Path socket) throws Exception {

@@ -13,6 +13,8 @@ import io.osmia.api.executor.TaskHandle;
 import io.osmia.api.executor.TaskOutput.OutputRequest;
 import io.osmia.engines.InParallel;
 import io.osmia.executor.shared.ContainerLabels;
+import io.osmia.executor.shared.engine.ContainerEvents;
+import io.osmia.executor.shared.engine.ExecSession;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -181,7 +183,7 @@ class ScriptedPodmanTest {
                 });
             }
             Awaitility.await().until(() -> podman.requests.stream().filter(r -> r.contains("ill")).count() == 40);
-            Containers containers = new Containers(api, new ContainerChanges());
+            Containers containers = new Containers(api, new ContainerEvents());
             assertThat(InParallel.call(() -> containers.inspect(task.name())).get(15, TimeUnit.SECONDS)).isPresent();
         }
     }
@@ -326,8 +328,8 @@ class ScriptedPodmanTest {
 
     @Test
     void aProcessOutsideTheContainerIsNotTheProgram() throws Exception {
-        assertThat(ExecSession.inContainer(ProcessHandle.current().pid(), "5f".repeat(32))).isFalse();
-        assertThat(ExecSession.inContainer(ProcessHandle.current().pid(), "")).isFalse();
+        assertThat(ExecSession.inContainer(ProcessHandle.current().pid(), "5f".repeat(32))).isEmpty();
+        assertThat(ExecSession.inContainer(ProcessHandle.current().pid(), "")).isEmpty();
     }
 
     @Test

@@ -1,4 +1,4 @@
-package io.osmia.executor.docker.internal;
+package io.osmia.executor.shared.engine;
 
 import java.time.Duration;
 import java.util.Map;
@@ -11,12 +11,12 @@ import java.util.concurrent.TimeUnit;
  * Wakes threads that wait for an event of a container. They then ask the engine for the current state themselves, so
  * lost, duplicate or late events do no harm.
  */
-final class ContainerEvents {
+public final class ContainerEvents {
 
     private final Map<String, Set<Listener>> listeners = new ConcurrentHashMap<>();
 
     /** Registers a listener; it notices all events from now on. */
-    Listener listen(String container) {
+    public Listener listen(String container) {
         Listener listener = new Listener(container);
         listeners.compute(container, (name, listening) -> {
             Set<Listener> all = listening == null ? ConcurrentHashMap.newKeySet() : listening;
@@ -26,21 +26,21 @@ final class ContainerEvents {
         return listener;
     }
 
-    void wake(String container) {
+    public void wake(String container) {
         listeners.getOrDefault(container, Set.of()).forEach(listener -> listener.pending.release());
     }
 
-    void wakeAll() {
+    public void wakeAll() {
         listeners.keySet().forEach(this::wake);
     }
 
     /** The containers that have listeners. */
-    Set<String> listenedTo() {
+    public Set<String> listenedTo() {
         return Set.copyOf(listeners.keySet());
     }
 
     /** A listener for one container. */
-    final class Listener implements AutoCloseable {
+    public final class Listener implements AutoCloseable {
 
         private final String container;
         private final Semaphore pending = new Semaphore(0);
@@ -50,8 +50,8 @@ final class ContainerEvents {
         }
 
         /** Waits for an event since the last call, at most for this time. */
-        void await(Duration bound) throws InterruptedException {
-            if (pending.tryAcquire(bound.toMillis(), TimeUnit.MILLISECONDS)) {
+        public void await(Duration bound) throws InterruptedException {
+            if (pending.tryAcquire(Math.max(1, bound.toMillis()), TimeUnit.MILLISECONDS)) {
                 pending.drainPermits();
             }
         }

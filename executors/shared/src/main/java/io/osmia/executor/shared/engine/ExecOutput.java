@@ -1,4 +1,4 @@
-package io.osmia.executor.docker.internal;
+package io.osmia.executor.shared.engine;
 
 import java.io.InputStream;
 import java.util.concurrent.locks.Condition;
@@ -38,8 +38,9 @@ final class ExecOutput extends InputStream {
         }
     }
 
-    /** Signals the end of the output. */
-    void end() {
+    /** Ends the output, for the reader and the writer. What is in the buffer can still be read. */
+    @Override
+    public void close() {
         lock.lock();
         try {
             ended = true;
@@ -84,10 +85,5 @@ final class ExecOutput extends InputStream {
         } finally {
             lock.unlock();
         }
-    }
-
-    @Override
-    public void close() {
-        end();
     }
 }

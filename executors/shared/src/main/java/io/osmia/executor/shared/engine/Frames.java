@@ -1,4 +1,4 @@
-package io.osmia.executor.docker.internal;
+package io.osmia.executor.shared.engine;
 
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -7,18 +7,18 @@ import java.io.InputStream;
 import java.util.Optional;
 
 /** The engine's format for several streams over one connection: each frame has a header of 8 bytes (rule 6.15.11). */
-final class Frames {
+public final class Frames {
 
     private static final int LARGEST = 16 << 20;
 
     private final DataInputStream in;
 
-    Frames(InputStream in) {
+    public Frames(InputStream in) {
         this.in = new DataInputStream(in);
     }
 
     /** The stream of a frame. */
-    enum Source {
+    public enum Source {
         STDOUT,
         STDERR,
         /** An error message of the engine itself; nothing follows it. */
@@ -26,10 +26,10 @@ final class Frames {
     }
 
     /** A piece of one stream. */
-    record Frame(Source source, byte[] data) {}
+    public record Frame(Source source, byte[] data) {}
 
     /** The next frame; empty at the end. */
-    Optional<Frame> next() throws IOException {
+    public Optional<Frame> next() throws IOException {
         int stream = in.read();
         if (stream < 0) {
             return Optional.empty();
