@@ -2,29 +2,37 @@ package io.osmia.itests.bench;
 
 import io.osmia.itests.harness.Cluster;
 import io.osmia.itests.harness.Node;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 
-/** The cost of joins for a new manager, with native TLS and with the JDK's, in turns. */
+/** The processor time of joins for two new managers, with native TLS and with the JDK's. Short turns give both the same machine. */
 final class JoinBench {
 
-    private static final int WAVE = 500;
-    private static final int WAVES = 2;
+    private static final int ROUNDS = Integer.getInteger("osmia.bench.rounds", 4);
+    private static final int JOINS = 100;
+    private static final int TURN = 25;
 
     private JoinBench() {}
 
     static void run(Path dir) throws Exception {
-        for (String setting : List.of("auto", "never", "never", "auto")) {
-            try (Cluster cluster = Cluster.in(Files.createTempDirectory(dir, ""))) {
-                Node manager = cluster.add("m").environment("OSMIA_NODE_OPTS", "-Dosmia.tls.native=" + setting).start();
-                try (SimulatedAgents agents = SimulatedAgents.of(cluster)) {
-                    for (int wave = 1; wave <= WAVES; wave++) {
-                        Figures.cost("native TLS " + setting + ", a join of wave " + wave, manager, WAVE,
-                                () -> agents.join(WAVE));
+        try (Cluster first = Cluster.in(dir.resolve("a")); Cluster second = Cluster.in(dir.resolve("b"))) {
+            Node withNative = first.add("m").environment("OSMIA_NODE_OPTS", "-Dosmia.tls.native=always").start();
+            Node withJdk = second.add("m").environment("OSMIA_NODE_OPTS", "-Dosmia.tls.native=never").start();
+            try (SimulatedAgents ofNative = SimulatedAgents.of(first);
+                    SimulatedAgents ofJdk = SimulatedAgents.of(second)) {
+                double nativeBefore = Figures.processorSeconds(withNative);
+                double jdkBefore = Figures.processorSeconds(withJdk);
+                for (int round = 1; round <= ROUNDS; round++) {
+                    for (int joined = 0; joined < JOINS; joined += TURN) {
+                        ofNative.join(TURN);
+                        ofJdk.join(TURN);
                     }
-                    agents.requireAlive();
+                    Figures.print(round * JOINS + " joins, native TLS",
+                            Figures.processorSeconds(withNative) - nativeBefore, "s");
+                    Figures.print(round * JOINS + " joins, TLS of the JDK",
+                            Figures.processorSeconds(withJdk) - jdkBefore, "s");
                 }
+                ofNative.requireAlive();
+                ofJdk.requireAlive();
             }
         }
     }
