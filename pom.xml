@@ -285,6 +285,11 @@
           <version>3.1.0</version>
         </plugin>
         <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>exec-maven-plugin</artifactId>
+          <version>3.6.2</version>
+        </plugin>
+        <plugin>
           <groupId>org.vafer</groupId>
           <artifactId>jdeb</artifactId>
           <version>1.14</version>

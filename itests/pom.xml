@@ -145,6 +145,24 @@
         </executions>
       </plugin>
       <plugin>
+        <!-- This module is built last, so this is the last line of "package". -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>result</id>
+            <phase>package</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>echo</executable>
+              <arguments>
+                <argument>Built in distribution/target: osmia/bin/osmia, osmia-${project.version}.tar.gz and osmia.deb</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <!-- No other module is left to use the second processor. -->
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
