@@ -51,9 +51,10 @@ class PackageIT {
     }
 
     @Test
-    void itHasTheManualAndTheExamples() throws Exception {
+    void itHasTheManualTheExamplesAndTheLicences() throws Exception {
         assertThat(dpkg("--contents", PACKAGE.toString()))
-                .contains("usr/share/doc/osmia/doc/README.md", "usr/share/doc/osmia/examples/README.md");
+                .contains("usr/share/doc/osmia/doc/README.md", "usr/share/doc/osmia/examples/README.md")
+                .contains("usr/share/doc/osmia/NOTICE", "usr/share/doc/osmia/licenses/jline.txt");
     }
 
     @Test
