@@ -18,7 +18,6 @@
 
   <!-- Alphabetical inside each group; the groups follow the direction of the dependencies. -->
   <modules>
-    <module>bundles/lib/crypto</module>
     <module>bundles/lib/docker</module>
     <module>bundles/lib/grpc</module>
     <module>bundles/lib/okhttp</module>
@@ -105,12 +104,11 @@
     <osgi.promise.version>1.3.0</osgi.promise.version>
     <osgi.function.version>1.2.0</osgi.function.version>
 
-    <!-- Wire. 1.83.0 is the newest gRPC whose generator for Java can be had; netty, tcnative, guava and
+    <!-- Wire. 1.83.0 is the newest gRPC whose generator for Java can be had; netty, guava and
          perfmark are the ones that belong to it. -->
     <grpc.version>1.83.0</grpc.version>
     <netty.version>4.2.15.Final</netty.version>
     <netty.package.version>4.2.15</netty.package.version>
-    <tcnative.version>2.0.77.Final</tcnative.version>
     <protobuf.version>4.36.2</protobuf.version>
     <common-protos.version>2.64.1</common-protos.version>
     <guava.version>33.6.0</guava.version>
@@ -120,7 +118,6 @@
 
     <!-- Other libraries. The three Bouncy Castle jars always move together. -->
     <bouncycastle.version>1.86</bouncycastle.version>
-    <corretto.version>2.5.0</corretto.version>
     <docker-java.version>3.7.1</docker-java.version>
     <htm.version>3.1.1</htm.version>
     <jline.version>3.30.16</jline.version>

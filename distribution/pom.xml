@@ -41,7 +41,6 @@
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcutil-jdk18on</artifactId></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
-    <dependency><groupId>io.osmia</groupId><artifactId>osmia-lib-crypto</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-lib-docker</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-lib-grpc</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-lib-okhttp</artifactId></dependency>

@@ -17,6 +17,5 @@
   <dependencies>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-roles</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-wire</artifactId></dependency>
-    <dependency><groupId>io.osmia</groupId><artifactId>osmia-lib-crypto</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -46,7 +46,6 @@
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-importer</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-junit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-karaf</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.osmia</groupId><artifactId>osmia-lib-crypto</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-lib-docker</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-lib-grpc</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.osmia</groupId><artifactId>osmia-lib-okhttp</artifactId><version>${project.version}</version></dependency>

@@ -25,6 +25,5 @@
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcutil-jdk18on</artifactId></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><scope>provided</scope></dependency>
-    <dependency><groupId>io.osmia</groupId><artifactId>osmia-lib-crypto</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -12,9 +12,7 @@ final class Notices {
     private static final String HEAD = """
             Osmia is under the Apache License 2.0; see LICENSE.
 
-            This product includes software developed at The Apache Software Foundation (https://www.apache.org/), software
-            developed by the OpenSSL Project for use in the OpenSSL Toolkit (https://www.openssl.org/), and cryptographic
-            software written by Eric Young (eay@cryptsoft.com).
+            This product includes software developed at The Apache Software Foundation (https://www.apache.org/).
 
             The Javadoc jars under maven/ have the texts for their scripts and styles in their folder legal/.
             The other jars contain these libraries:

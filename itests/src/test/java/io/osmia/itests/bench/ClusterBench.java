@@ -10,7 +10,7 @@ import java.util.List;
  */
 public final class ClusterBench {
 
-    private static final List<String> PARTS = List.of("failover", "joins", "dead-worker");
+    private static final List<String> PARTS = List.of("failover", "dead-worker");
 
     private ClusterBench() {}
 
@@ -22,7 +22,6 @@ public final class ClusterBench {
             switch (part) {
 
                 case "failover" -> FailoverBench.run(dir);
-                case "joins" -> JoinBench.run(dir);
                 case "dead-worker" -> DeadWorkerBench.run(dir);
                 default -> throw new IllegalArgumentException("no part " + part + "; there are " + PARTS);
             }

@@ -62,7 +62,7 @@ class VendorsRepositoryIT {
                 .map(match -> match.group(1)).toList();
 
         assertThat(shipped()).filteredOn(artifact -> !listed.contains(artifact))
-                .containsExactlyInAnyOrder("osmia-console", "osmia-lib-crypto", "osmia-lib-slf4j");
+                .containsExactlyInAnyOrder("osmia-console", "osmia-lib-slf4j");
     }
 
     private static List<String> shipped() throws IOException {

@@ -69,11 +69,7 @@ class StockEngineIT {
         cluster = opened(Cluster.in(dir.resolve("c")));
         FOLDERS.addAll(List.of(dir, docker.socket().getParent(), podman.socket().getParent()));
         Path none = dir.resolve("none");
-        // The engines join over native TLS; the second manager has the JDK's.
-        Node founder = cluster.add("m1").environment("OSMIA_NODE_OPTS",
-                System.getenv().getOrDefault("OSMIA_NODE_OPTS", "") + " -Dosmia.tls.native=always");
-        Settings.isolated(founder, docker.socket(), none).by(network.command()).start();
-        assertThat(founder.log()).content().contains("native libraries for TLS and signatures are loaded");
+        Settings.isolated(cluster.add("m1"), docker.socket(), none).by(network.command()).start();
         Node second = cluster.newcomer("m2", cluster.tokens().getManager()).by(network.command());
         Settings.isolated(second, none, podman.socket()).launch();
         cluster.awaitManager(second);

@@ -25,7 +25,6 @@ import io.osmia.listener.server.EventLoops;
 import io.osmia.listener.server.GrpcListener;
 import io.osmia.listener.server.LocalSocket;
 import io.osmia.listener.server.Negotiation;
-import io.osmia.listener.server.RemoteTls;
 import io.osmia.listener.server.Tls;
 import io.osmia.listener.services.BuiltInServices;
 import io.osmia.listener.services.HealthServices;
@@ -38,7 +37,6 @@ import io.osmia.roles.Registration;
 import io.osmia.store.Table;
 import io.osmia.text.HostPort;
 import io.osmia.transport.Handshakes;
-import io.osmia.transport.NativeCrypto;
 import io.osmia.wire.NonNullable;
 import java.io.IOException;
 import java.net.BindException;
@@ -78,7 +76,6 @@ final class Listeners {
     private final EventLoops loops = new EventLoops();
     private final LeaderFinder leaders;
     private final Handshakes handshakes = new Handshakes(LOG::warn);
-    private final RemoteTls remoteTls;
     private final Duration grace;
     private @Nullable Registration renewals;
     private @Nullable GrpcListener remote;
@@ -112,7 +109,6 @@ final class Listeners {
         this.health = new HealthServices.Standard(services);
         this.socket = new LocalSocket(settings.listenControlApi());
         this.addresses = new AddressesFile(settings.stateDir());
-        this.remoteTls = new RemoteTls(credentials, System.getProperty(NativeCrypto.SETTING, "auto"), System::nanoTime);
         this.grace = grace;
     }
 
@@ -160,7 +156,7 @@ final class Listeners {
             GrpcListener started = GrpcListener.start(
                     wanted,
                     NioServerSocketChannel.class,
-                    Negotiation.remote(remoteTls::forNextConnection, handshakes),
+                    Negotiation.remote(new Tls(credentials, ListenerKind.REMOTE)::context, handshakes),
                     loops,
                     handlers(ListenerKind.REMOTE),
                     callers.byCertificate(handshakes),
@@ -233,7 +229,6 @@ final class Listeners {
                 listener.finishStop();
             }
             loops.stop();
-            remoteTls.close();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Limits for clients that have not presented a certificate yet. */
-class HandshakesTest extends WithAndWithoutNative {
+class HandshakesTest {
 
     private static final String ATTACKER = "127.0.0.2";
 

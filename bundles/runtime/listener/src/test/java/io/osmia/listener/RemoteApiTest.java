@@ -33,13 +33,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.AfterParameterizedClassInvocation;
-import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 
 /** Rules 7.8 and 7.9: which clients are accepted over TCP, and the errors for the others. */
-class RemoteApiTest extends WithAndWithoutNative {
+class RemoteApiTest {
 
     private static final String WRAP =
             "PERMISSION_DENIED: Permission denied: unauthorized peer role: rpc error: code = PermissionDenied desc = ";
@@ -73,14 +73,14 @@ class RemoteApiTest extends WithAndWithoutNative {
         }
     }
 
-    @BeforeParameterizedClassInvocation
+    @BeforeAll
     static void start() throws Exception {
         node = new ListenerFixture(state).start();
         node.offer(new Beats());
         node.offer(new Root());
     }
 
-    @AfterParameterizedClassInvocation
+    @AfterAll
     static void stop() throws Exception {
         node.close();
     }

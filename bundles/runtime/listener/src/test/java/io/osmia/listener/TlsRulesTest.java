@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rule 7.8.1, as a plain TLS client sees the remote API. */
-class TlsRulesTest extends WithAndWithoutNative {
+class TlsRulesTest {
 
     private ListenerFixture node;
     private SSLContext client;

@@ -31,7 +31,7 @@ import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
 import org.junit.jupiter.api.Test;
 
 /** Rules 7.2 and 7.3. */
-class RootCaTest extends WithAndWithoutNative {
+class RootCaTest {
 
     private static final Instant NOW = Instant.parse("2030-01-02T03:04:05Z");
     private static final RootCa ROOT = RootCa.create(NOW);

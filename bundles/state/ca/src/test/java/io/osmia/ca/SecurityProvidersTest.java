@@ -14,16 +14,15 @@ import java.util.Optional;
 import java.util.Queue;
 import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The certificates must work whatever security providers the JVM has: the SSH server registers one, and plugins may
  * too.
  */
-class SecurityProvidersTest extends WithAndWithoutNative {
+class SecurityProvidersTest {
 
     /** Position of another provider among those of the JDK. */
     enum Other {
@@ -55,13 +54,6 @@ class SecurityProvidersTest extends WithAndWithoutNative {
     private static NodeCertificates joined(Path directory, FakeCa ca) {
         Join join = new Join(ca.address(), Optional.of(ca.token()), "active");
         return NodeCertificates.join(directory, join, new KnownRemotes(), Instant::now);
-    }
-
-    @Test
-    void theNativeProviderIsNotRegistered() {
-        founded();
-
-        assertThat(Security.getProviders()).noneMatch(provider -> provider.getName().contains("Corretto"));
     }
 
     @ParameterizedTest

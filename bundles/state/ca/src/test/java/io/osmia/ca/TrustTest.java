@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rule 7.6.6, and which client certificates are accepted. */
-class TrustTest extends WithAndWithoutNative {
+class TrustTest {
 
     @TempDir
     Path directory;

@@ -15,7 +15,7 @@ import javax.net.ssl.SSLContext;
 /** The JDK's TLS for a listener (rule 7.8). Renewed certificates take effect through the mutable managers of {@link Credentials}. */
 public final class Tls {
 
-    static final ApplicationProtocolConfig HTTP2 = new ApplicationProtocolConfig(
+    private static final ApplicationProtocolConfig HTTP2 = new ApplicationProtocolConfig(
             ApplicationProtocolConfig.Protocol.ALPN,
             ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
             ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,

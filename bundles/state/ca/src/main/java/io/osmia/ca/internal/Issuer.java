@@ -1,7 +1,6 @@
 package io.osmia.ca.internal;
 
 import io.osmia.ca.CaException;
-import io.osmia.transport.NativeCrypto;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
@@ -24,6 +23,9 @@ import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.ASN1OctetString;
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x500.X500NameBuilder;
+import org.bouncycastle.asn1.x500.style.BCStyle;
 import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
@@ -33,9 +35,6 @@ import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
-import org.bouncycastle.asn1.x500.X500Name;
-import org.bouncycastle.asn1.x500.X500NameBuilder;
-import org.bouncycastle.asn1.x500.style.BCStyle;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.cert.CertIOException;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
@@ -234,7 +233,6 @@ public final class Issuer {
     private static X509Certificate sign(X509v3CertificateBuilder certificate, PrivateKey key) {
         try {
             JcaContentSignerBuilder signer = new JcaContentSignerBuilder(algorithm(key));
-            NativeCrypto.signatures().ifPresent(signer::setProvider);
             return new JcaX509CertificateConverter().getCertificate(certificate.build(signer.build(key)));
         } catch (OperatorCreationException | GeneralSecurityException e) {
             throw new CaException("certificate could not be signed: " + e.getMessage(), e);
@@ -305,10 +303,7 @@ public final class Issuer {
 
     private static boolean isSignedBy(JcaPKCS10CertificationRequest request, PublicKey key)
             throws OperatorCreationException, PKCSException {
-        JcaContentVerifierProviderBuilder verifier = new JcaContentVerifierProviderBuilder();
-        NativeCrypto.signatures(request.getSignatureAlgorithm().getAlgorithm().getId())
-                .ifPresent(verifier::setProvider);
-        return request.isSignatureValid(verifier.build(key));
+        return request.isSignatureValid(new JcaContentVerifierProviderBuilder().build(key));
     }
 
     /**

@@ -112,19 +112,19 @@ public final class OwnTrustManager extends X509ExtendedTrustManager {
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
-        checked(chain, trust -> trust.checkClientTrusted(NativelyVerified.of(chain), authType));
+        checked(chain, trust -> trust.checkClientTrusted(chain, authType));
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType, Socket socket)
             throws CertificateException {
-        checked(chain, trust -> trust.checkClientTrusted(NativelyVerified.of(chain), authType, socket));
+        checked(chain, trust -> trust.checkClientTrusted(chain, authType, socket));
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
             throws CertificateException {
-        checked(chain, trust -> trust.checkClientTrusted(NativelyVerified.of(chain), authType, engine));
+        checked(chain, trust -> trust.checkClientTrusted(chain, authType, engine));
     }
 
     @Override

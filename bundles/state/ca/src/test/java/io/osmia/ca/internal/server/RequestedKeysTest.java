@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.osmia.ca.CaException;
 import io.osmia.ca.RootCa;
-import io.osmia.ca.WithAndWithoutNative;
 import io.osmia.ca.internal.Certificates;
 import io.osmia.ca.internal.Issuer;
 import io.osmia.ca.internal.Pem;
@@ -30,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The supported keys of signing requests, and the supported formats of signing keys. */
-class RequestedKeysTest extends WithAndWithoutNative {
+class RequestedKeysTest {
 
     private static final BouncyCastleProvider PROVIDER = new BouncyCastleProvider();
 
