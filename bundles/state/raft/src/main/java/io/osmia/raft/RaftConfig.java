@@ -111,30 +111,21 @@ public record RaftConfig(
         this(stateDir, identity, api, found, clock, RaftLimits.DEFAULT);
     }
 
-    public RaftConfig withLimits(RaftLimits changed) {
-        return with(start, changed, logKeys, missingKey, seal);
-    }
-
     public RaftConfig withLogKeys(@Nullable LogKeys changed) {
-        return with(start, limits, changed, missingKey, seal);
+        return with(start, changed, missingKey);
     }
 
     public RaftConfig withStart(Start changed) {
-        return with(changed, limits, logKeys, missingKey, seal);
+        return with(changed, logKeys, missingKey);
     }
 
     public RaftConfig withMissingKey(MissingKey changed) {
-        return with(start, limits, logKeys, changed, seal);
+        return with(start, logKeys, changed);
     }
 
-    public RaftConfig withSeal(boolean changed) {
-        return with(start, limits, logKeys, missingKey, changed);
-    }
-
-    private RaftConfig with(
-            Start begin, RaftLimits tunables, @Nullable LogKeys keys, MissingKey missing, boolean sealing) {
+    private RaftConfig with(Start begin, @Nullable LogKeys keys, MissingKey missing) {
         return new RaftConfig(
-                stateDir, identity, begin, addresses, clock, tunables, credentials, keys, excluded, missing, sealing,
+                stateDir, identity, begin, addresses, clock, limits, credentials, keys, excluded, missing, seal,
                 timings);
     }
 }
