@@ -6,6 +6,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static io.osmia.itests.architecture.OsmiaClasses.moduleOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import java.util.List;
@@ -20,133 +21,100 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Dependencies point towards api, wire and roles. The table defines the architecture: change a line only for a reason
- * that the commit explains, not to make a build pass.
+ * A module's folder is its group, and a group uses only itself and earlier ones. The tables define the architecture: change a line
+ * only for a reason that the commit explains.
  */
 class LayersTest {
 
-    /** The modules that each module may use. {@link #theTableHasNoCycle()} checks that there is no cycle. */
-    private static final Map<String, Set<String>> MAY_KNOW = Map.ofEntries(
-            Map.entry("api", Set.of()),
-            Map.entry("checks", Set.of("api")),
-            Map.entry("containment", Set.of()),
-            Map.entry("wire", Set.of()),
-            Map.entry("model", Set.of("wire")),
-            Map.entry("roles", Set.of("wire")),
-            Map.entry("text", Set.of()),
-            Map.entry("transport", Set.of("wire", "roles")),
-            Map.entry("settings", Set.of("text", "model", "wire")),
-            Map.entry("templates", Set.of("wire")),
-            Map.entry("store", Set.of("settings", "model", "wire", "roles")),
-            Map.entry("raft", Set.of("store", "text", "transport", "model", "wire", "roles")),
-            Map.entry("ca", Set.of("store", "transport", "model", "wire", "roles")),
-            Map.entry("allocator", Set.of("store", "settings", "model", "wire", "roles")),
-            // The constraint enforcer and global services use the scheduler's placement rules.
-            Map.entry("orchestrator", Set.of("scheduler", "store", "settings", "model", "wire", "roles", "api")),
-            Map.entry("autoscaler", Set.of("containment", "store", "settings", "model", "wire", "roles", "api")),
-            Map.entry("scheduler", Set.of("containment", "store", "settings", "model", "wire", "roles", "api")),
-            // The control service asks orchestrator which tasks are up to date, and ca for the root after a changed
-            // configuration.
-            Map.entry("listener", Set.of("store", "text", "transport", "settings", "model", "wire", "roles")),
-            Map.entry("control",
-                    Set.of("ca", "drivers", "orchestrator", "scheduler", "store", "templates", "transport",
-                            "settings", "model", "wire",
-                            "roles",
-                            "api")),
-            Map.entry("plans",
-                    Set.of("allocator", "control", "drivers", "orchestrator", "scheduler", "store", "transport",
-                            "settings", "model", "wire", "roles")),
-            Map.entry("overview",
-                    Set.of("control", "orchestrator", "scheduler", "store", "settings", "model", "wire", "roles")),
-            Map.entry("drivers", Set.of("store", "text", "transport", "wire", "roles")),
-            // Other nodes resolve the host name of a task, which may be a template.
-            Map.entry("dispatcher",
-                    Set.of("drivers", "store", "templates", "text", "transport", "settings", "model", "wire", "roles")),
-            // The leader has storage drivers make volumes, the agent has them mount volumes.
-            Map.entry("volumes", Set.of("store", "transport", "model", "wire", "roles")),
-            Map.entry("agent",
-                    Set.of("templates", "volumes", "transport", "settings", "model", "wire", "roles", "api")),
-            Map.entry("containers",
-                    Set.of("control", "dispatcher", "scheduler", "store", "transport", "model", "wire", "roles")),
-            Map.entry("http", Set.of("text", "transport", "wire", "roles")),
-            Map.entry("proxy", Set.of("agent", "http", "transport", "settings", "model", "wire", "roles", "api")),
-            Map.entry("metrics", Set.of("store", "text", "wire", "roles")),
-            Map.entry("network", Set.of("agent", "transport", "settings", "model", "wire", "roles", "api")),
-            Map.entry("plugins", Set.of("checks", "transport", "wire", "roles", "api")),
-            Map.entry("node", Set.of("agent", "ca", "raft", "roles", "store", "text", "transport", "model", "wire")),
-            // It locks the state directory before the framework exists.
-            Map.entry("embed", Set.of("api", "client", "raft", "roles", "text", "wire")),
-            // The kits for the tests of other projects: on the class path here, but no part of a node.
-            Map.entry("tck", Set.of("api", "checks")),
-            Map.entry("junit", Set.of("client", "embed", "tck", "wire")),
+    /** The groups, in the order of their dependencies. */
+    private static final List<String> GROUPS = List.of("api", "base", "client", "state", "manager", "worker", "runtime",
+            "fronts", "addons", "executors", "strategies", "sdk", "testing", "distribution");
+
+    /** The groups and modules that all modules of a group may use. */
+    private static final Map<String, Set<String>> GROUP_USES = Map.ofEntries(
+            uses("base", "wire"),
+            uses("client", "base"),
+            uses("state", "base", "store"),
+            uses("manager", "api", "base", "store"),
+            uses("worker", "api", "base", "agent"),
+            uses("runtime", "api", "base", "state"),
+            uses("fronts", "base", "client"),
+            uses("addons", "api", "client", "wire"),
+            uses("executors", "api", "executor.shared"),
+            uses("strategies", "api"),
+            uses("sdk", "api", "base", "client", "embed", "tck"),
+            uses("testing", "wire"),
             // The launcher has commands for the directory of a stopped node and for its machine.
-            Map.entry("launcher", Set.of("ca", "embed", "network", "raft", "roles", "text", "model", "wire")),
-            Map.entry("client", Set.of("text", "transport", "settings", "model", "wire")),
-            // The module docker serves the Docker Engine API.
-            Map.entry("docker", Set.of("client", "http", "text", "transport", "settings", "model", "wire", "roles")),
-            Map.entry("karaf", Set.of("raft")),
-            Map.entry("importer", Set.of("client", "settings", "model", "wire")),
-            Map.entry("dashboard", Set.of("http", "text", "transport", "roles", "wire")),
-            Map.entry("stack", Set.of("client", "text", "settings", "model", "wire")),
-            Map.entry("shell",
-                    Set.of("client", "importer", "stack", "text", "transport", "settings", "model", "wire", "roles")),
-            Map.entry("console", Set.of("shell", "text", "transport", "wire", "roles")),
-            // Container engines and a storage driver for tests: on the class path here, but not shipped.
-            Map.entry("engines", Set.of("wire")),
-            Map.entry("executor.shared", Set.of("api")),
-            Map.entry("executor.docker", Set.of("executor.shared", "api")),
-            Map.entry("executor.podman", Set.of("executor.shared", "api")),
-            Map.entry("executor.process", Set.of("executor.shared", "api")),
-            Map.entry("metric.load", Set.of("api")),
-            Map.entry("strategy.binpack", Set.of("api")),
-            Map.entry("strategy.random", Set.of("api")),
-            Map.entry("strategy.spread", Set.of("api")),
-            Map.entry("constraint.engine", Set.of("api")),
-            Map.entry("constraint.expression", Set.of("api")),
-            Map.entry("constraint.node", Set.of("api")));
+            uses("distribution", "base", "ca", "raft", "network", "embed"));
+
+    /** The further modules that a single module may use. */
+    private static final Map<String, Set<String>> MODULE_USES = Map.ofEntries(
+            uses("checks", "api"),
+            uses("settings", "model", "text"),
+            uses("transport", "roles"),
+            uses("http", "roles", "text", "transport"),
+            // The constraint enforcer and global services use the scheduler's placement rules.
+            uses("orchestrator", "scheduler"),
+            // It asks orchestrator which tasks are up to date, and ca for the root after a changed configuration.
+            uses("control", "ca", "drivers", "orchestrator", "scheduler"),
+            uses("plans", "allocator", "control", "drivers", "orchestrator", "scheduler"),
+            uses("overview", "control", "orchestrator", "scheduler"),
+            uses("containers", "control", "dispatcher", "scheduler"),
+            uses("dispatcher", "drivers"),
+            // The leader has storage drivers make volumes, the agent has them mount volumes.
+            uses("agent", "volumes"),
+            uses("node", "agent"),
+            uses("embed", "client"),
+            uses("shell", "importer", "stack"),
+            uses("console", "shell"));
+
+    private static final Map<String, String> GROUP_OF = ModuleFolders.groups();
+
+    private static Map.Entry<String, Set<String>> uses(String user, String... used) {
+        return Map.entry(user, Set.of(used));
+    }
 
     @TestFactory
-    Stream<DynamicTest> aModuleKnowsOnlyTheModulesOfItsLine() {
-        Map<String, List<JavaClass>> modules =
-                OsmiaClasses.ALL.stream()
-                        .collect(Collectors.groupingBy(OsmiaClasses::moduleOf, TreeMap::new, Collectors.toList()));
+    Stream<DynamicTest> aModuleUsesOnlyTheGroupsAndModulesOfItsLines() {
+        Map<String, List<JavaClass>> modules = OsmiaClasses.ALL.stream()
+                .collect(Collectors.groupingBy(OsmiaClasses::moduleOf, TreeMap::new, Collectors.toList()));
         return modules.entrySet().stream().map(module -> dynamicTest(module.getKey(), () -> {
-            Set<String> allowed = MAY_KNOW.get(module.getKey());
-            assertThat(allowed).as("module %s has no line in the table of this test", module.getKey()).isNotNull();
-            List<String> strangers = module.getValue().stream()
+            String group = GROUP_OF.get(module.getKey());
+            assertThat(group).as("the group of %s", module.getKey()).isIn(GROUPS);
+            Set<String> allowed = new TreeSet<>(GROUP_USES.getOrDefault(group, Set.of()));
+            allowed.addAll(MODULE_USES.getOrDefault(module.getKey(), Set.of()));
+            allowed.add(module.getKey());
+            List<String> forbidden = module.getValue().stream()
                     .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
-                    .filter(dependency -> isStranger(module.getKey(), allowed, dependency))
+                    .filter(dependency -> !isAllowed(moduleOf(dependency.getTargetClass()), allowed))
                     .map(Dependency::getDescription)
                     .toList();
-            assertThat(strangers).as("%s may know %s only", module.getKey(), new TreeSet<>(allowed)).isEmpty();
+            assertThat(forbidden).as("%s may use %s only", module.getKey(), allowed).isEmpty();
         }));
     }
 
-    private static boolean isStranger(String module, Set<String> allowed, Dependency dependency) {
-        String other = moduleOf(dependency.getTargetClass());
-        return !other.isEmpty() && !other.equals(module) && !allowed.contains(other);
+    private static boolean isAllowed(String module, Set<String> allowed) {
+        return module.isEmpty() || allowed.contains(module) || allowed.contains(GROUP_OF.get(module));
     }
 
     @Test
-    void everyModuleOfTheTableIsOnTheClassPath() {
-        // Without this check, a line with a wrong name would have no effect. The generated module wire is not read
-        // here.
-        Set<String> seen =
-                OsmiaClasses.ALL.stream().map(OsmiaClasses::moduleOf).collect(Collectors.toCollection(TreeSet::new));
-        assertThat(seen).containsAll(MAY_KNOW.keySet().stream().filter(module -> !module.equals("wire")).toList());
+    void everyShippedModuleIsOnTheClassPath() {
+        Set<String> seen = OsmiaClasses.ALL.stream().map(OsmiaClasses::moduleOf).collect(Collectors.toSet());
+        assertThat(seen).containsAll(
+                GROUP_OF.keySet().stream().filter(module -> !GROUP_OF.get(module).equals("testing")).toList());
     }
 
+    /** Maven refuses a cycle within a group. */
     @Test
-    void theTableHasNoCycle() {
-        Set<String> done = new TreeSet<>();
-        boolean grown = true;
-        while (grown) {
-            grown = MAY_KNOW.entrySet().stream()
-                    .filter(line -> done.containsAll(line.getValue()))
-                    .map(line -> done.add(line.getKey()))
-                    .reduce(false, Boolean::logicalOr);
+    void noLineNamesALaterGroup() {
+        for (Map<String, Set<String>> table : List.of(GROUP_USES, MODULE_USES)) {
+            table.forEach((user, used) -> assertThat(used).as("the line of %s", user)
+                    .allMatch(name -> position(name) >= 0 && position(name) <= position(user)));
         }
-        assertThat(done).isEqualTo(new TreeSet<>(MAY_KNOW.keySet()));
+    }
+
+    private static int position(String groupOrModule) {
+        return GROUPS.indexOf(GROUP_OF.getOrDefault(groupOrModule, groupOrModule));
     }
 
     @Test

@@ -29,7 +29,10 @@ final class OsmiaClasses {
      * for {@code io.osmia.strategy.spread.X}. Empty for classes that do not belong to Osmia.
      */
     static String moduleOf(JavaClass type) {
-        String name = type.getBaseComponentType().getPackageName();
+        return moduleOfPackage(type.getBaseComponentType().getPackageName());
+    }
+
+    static String moduleOfPackage(String name) {
         if (!name.startsWith("io.osmia.")) {
             return "";
         }

@@ -28,7 +28,7 @@ public final class Revision {
 
     /**
      * The service with a new spec. A spec that was not promoted (rule 3.16.7), or that its dependencies have kept from
-    * all tasks (rule 3.12.6), is not kept.
+     * all tasks (rule 3.12.6), is not kept.
      *
      * @param read the service version that the client has read, which becomes the spec version
      */
