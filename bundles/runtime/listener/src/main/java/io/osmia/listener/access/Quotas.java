@@ -62,9 +62,9 @@ public final class Quotas {
     }
 
     /**
-    * Counts a call until {@link #leave}; null if it has no quota.
-    *
-    * @throws StatusException if the caller has too many calls
+     * Counts a call until {@link #leave}; null if it has no quota.
+     *
+     * @throws StatusException if the caller has too many calls
     */
     @Nullable
     Account enter(Caller caller, MethodDescriptor<?, ?> method) throws StatusException {
@@ -106,10 +106,10 @@ public final class Quotas {
     }
 
     /**
-    * Counts an answer as unsent, unless the caller has too many. Its own size is no reason to refuse it, so that a caller who reads can
-    * get an answer of any size.
-    *
-    * @param pending the unsent bytes of the same call
+     * Counts an answer as unsent, unless the caller has too many. Its own size is no reason to refuse it, so that a caller who reads can
+     * get an answer of any size.
+     *
+     * @param pending the unsent bytes of the same call
     */
     synchronized boolean reserve(Account account, long pending, int bytes, boolean mayWait) {
         long deadline = System.nanoTime() + (mayWait && account.waiting < WAITING_BYTES ? PATIENCE.toNanos() : 0);
