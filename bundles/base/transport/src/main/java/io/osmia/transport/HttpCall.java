@@ -76,7 +76,7 @@ public final class HttpCall implements Closeable {
      * Sends a whole request to a Docker API.
      *
      * @param request the method and the encoded target, such as {@code GET /_ping}
-    */
+     */
     public HttpCall send(String request, String json) throws IOException {
         return send(request, List.of("Host: docker", "Connection: close"), json);
     }

@@ -88,7 +88,7 @@ final class WebSocket implements AutoCloseable {
     /**
      * The next message, of at most {@link HttpExchange#LARGEST_BODY} bytes; empty when the socket is closed. The memory to parse it as
      * JSON is reserved until the next call. Without room for that, the socket is closed with the code 1009 or 1013.
-    */
+     */
     Optional<String> receive() throws IOException {
         received.releaseAll();
         try {

@@ -14,7 +14,7 @@ import io.osmia.store.loop.Edit;
 import io.osmia.store.loop.Reactor;
 import io.osmia.store.loop.Reconciliation;
 import io.osmia.store.loop.StoreLoop;
-import io.osmia.transport.NodeCalls;
+import io.osmia.transport.NodeCallRegistry;
 import io.osmia.wire.osmia.ContainerOrders;
 import io.osmia.wire.osmia.ContainerReport;
 import io.osmia.wire.osmia.EngineContainer;
@@ -43,7 +43,7 @@ final class ContainerTracker implements Reactor, AutoCloseable {
 
     private final StoreAccess access;
     private final StoreLoop loop;
-    private final NodeCalls<ReportingNode> nodes = new NodeCalls<>();
+    private final NodeCallRegistry<ReportingNode> nodes = new NodeCallRegistry<>();
     private final Map<String, TaskWait> waits = new ConcurrentHashMap<>();
 
     /** The nodes with new reports or changed tasks. Only used by the loop's thread. */
@@ -153,7 +153,7 @@ final class ContainerTracker implements Reactor, AutoCloseable {
     /** The nodes then call the next leader. */
     @Override
     public void close() {
-        nodes.close(NodeCalls.NOT_LEADING);
+        nodes.close(NodeCallRegistry.NOT_LEADING);
         loop.close();
         waits.values().forEach(TaskWait::wake);
     }

@@ -9,7 +9,7 @@ import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.transport.Caller;
 import io.osmia.transport.NodeCall;
-import io.osmia.transport.NodeCalls;
+import io.osmia.transport.NodeCallRegistry;
 import io.osmia.wire.osmia.WaitingExec;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeStatus;
@@ -42,7 +42,7 @@ public final class Rendezvous<I, O> {
     private final Protocol<I, O> protocol;
     private final Supplier<View> state;
     private final Supplier<String> ids;
-    private final NodeCalls<NodeCall<Void, WaitingExec>> nodes = new NodeCalls<>();
+    private final NodeCallRegistry<NodeCall<Void, WaitingExec>> nodes = new NodeCallRegistry<>();
     private final Map<String, Bridge<I, O>> bridges = new ConcurrentHashMap<>();
 
     /** @param ids for calls */

@@ -65,7 +65,7 @@ public final class Quotas {
      * Counts a call until {@link #leave}; null if it has no quota.
      *
      * @throws StatusException if the caller has too many calls
-    */
+     */
     @Nullable
     Account enter(Caller caller, MethodDescriptor<?, ?> method) throws StatusException {
         if (caller.local()
@@ -110,7 +110,7 @@ public final class Quotas {
      * get an answer of any size.
      *
      * @param pending the unsent bytes of the same call
-    */
+     */
     synchronized boolean reserve(Account account, long pending, int bytes, boolean mayWait) {
         long deadline = System.nanoTime() + (mayWait && account.waiting < WAITING_BYTES ? PATIENCE.toNanos() : 0);
         account.waiting += bytes;

@@ -100,7 +100,7 @@ public final class Payloads {
     /**
      * Managers never give out the data of a secret, but they refuse other data before they look at the version. No object has
      * the version zero, so this update writes nothing, even with a manager that has no trials.
-    */
+     */
     private boolean hasData(Trial trial, Secret stored, ByteString data) {
         if (kind == PayloadKind.CONFIG) {
             return stored.getSpec().getData().equals(data);

@@ -10,7 +10,7 @@ import io.osmia.store.By;
 import io.osmia.store.Store;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.transport.NodeCalls;
+import io.osmia.transport.NodeCallRegistry;
 import io.osmia.wire.osmia.ListUsageRequest;
 import io.osmia.wire.osmia.ListUsageResponse;
 import io.osmia.wire.osmia.StatisticsGrpc;
@@ -42,7 +42,7 @@ public final class StatisticsService extends StatisticsGrpc.StatisticsImplBase i
     private static final Duration TIME_LIMIT = Duration.ofSeconds(10);
 
     private final Store store;
-    private final NodeCalls<ReportingNode> nodes = new NodeCalls<>();
+    private final NodeCallRegistry<ReportingNode> nodes = new NodeCallRegistry<>();
 
     @Activate
     public StatisticsService(@Reference Leadership leadership, @Reference Store store) {
@@ -112,6 +112,6 @@ public final class StatisticsService extends StatisticsGrpc.StatisticsImplBase i
     /** The nodes then call the next leader. */
     @Deactivate
     public void close() {
-        nodes.close(NodeCalls.NOT_LEADING);
+        nodes.close(NodeCallRegistry.NOT_LEADING);
     }
 }

@@ -4,7 +4,7 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import io.osmia.transport.NodeCalls;
+import io.osmia.transport.NodeCallRegistry;
 import io.osmia.wire.osmia.NodePluginsGrpc;
 import io.osmia.wire.osmia.PluginOrder;
 import io.osmia.wire.osmia.PluginReport;
@@ -26,7 +26,7 @@ final class NodePluginsService extends NodePluginsGrpc.NodePluginsImplBase imple
     private final Supplier<PluginRules> rules;
     private final Duration coming;
     private final long gathered;
-    private final NodeCalls<ConnectedNode> nodes = new NodeCalls<>();
+    private final NodeCallRegistry<ConnectedNode> nodes = new NodeCallRegistry<>();
     private final JarFinder jars = new JarFinder(nodes::all);
     private final Rollouts rollouts;
 

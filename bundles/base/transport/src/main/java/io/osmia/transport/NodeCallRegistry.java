@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** The open calls of one method on the leader, at most one for each node. Thread-safe. */
-public final class NodeCalls<C extends NodeCall<?, ?>> {
+public final class NodeCallRegistry<C extends NodeCall<?, ?>> {
 
     public static final Status NOT_LEADING = Status.UNAVAILABLE.withDescription("this manager does not lead any more");
 
