@@ -45,7 +45,7 @@ class GroupFilesTest {
                 group.segments().stream(),
                 group.snapshots().stream().flatMap(snapshot -> Stream.of(
                         snapshot, snapshot.resolveSibling(snapshot.getFileName() + ".md5"))),
-                Stream.of(group.vote(), group.members(), group.group().resolve("in_use.lock")))
+                Stream.of(group.vote(), group.members(), group.snapshotMembers(), group.group().resolve("in_use.lock")))
                 .flatMap(files -> files)
                 .sorted()
                 .toList();

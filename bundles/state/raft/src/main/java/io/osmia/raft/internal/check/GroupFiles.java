@@ -52,7 +52,7 @@ public record GroupFiles(Path group) {
     }
 
     /** The file of {@link SnapshotMembers}, in the format of {@link #members}. */
-    Path snapshotMembers() {
+    public Path snapshotMembers() {
         return group.resolve("snapshot-members");
     }
 
