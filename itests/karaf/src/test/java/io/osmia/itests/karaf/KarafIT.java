@@ -3,7 +3,6 @@ package io.osmia.itests.karaf;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertNotNull;
 import static org.junit.Assert.assertTrue;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -58,7 +57,8 @@ public class KarafIT {
 
     private static Result osmia(String... words) throws IOException, InterruptedException {
         Path socket = Path.of(System.getProperty("karaf.base"), "osmia/state/osmia.sock");
-        List<String> command = new ArrayList<>(List.of(System.getProperty("test.command"), "--socket", socket.toString()));
+        List<String> command =
+                new ArrayList<>(List.of(System.getProperty("test.command"), "--socket", socket.toString()));
         command.addAll(List.of(words));
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -1,7 +1,6 @@
 package io.osmia.itests.karaf;
 
 import static org.ops4j.pax.exam.karaf.options.KarafDistributionOption.editConfigurationFilePut;
-
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,7 +33,8 @@ final class StockKaraf {
             KarafDistributionOption.configureConsole().ignoreLocalConsole().ignoreRemoteShell(),
             editConfigurationFilePut(urls, "org.ops4j.pax.url.mvn.repositories", ""),
             editConfigurationFilePut(urls, "org.ops4j.pax.url.mvn.offline", "true"),
-            editConfigurationFilePut(urls, "org.ops4j.pax.url.mvn.localRepository", System.getProperty("osmia.repository")),
+            editConfigurationFilePut(urls, "org.ops4j.pax.url.mvn.localRepository",
+                    System.getProperty("osmia.repository")),
             editConfigurationFilePut(urls, "org.ops4j.pax.url.mvn.defaultRepositories",
                     maven.toUri() + "@id=osmia@snapshots, ${karaf.home.uri}system@id=system"),
             editConfigurationFilePut(management, "rmiRegistryPort", "0"),
