@@ -75,8 +75,9 @@ abstract class ImageCases {
                 """);
         host.engine(OneHost.PODMAN).sh("docker create --name unshared old:used true");
 
+        // From version 29 on, the command lists images without a tag only on request.
         await("the images are counted", () -> docker.sh("docker info -f {{.Images}}")
-                .equals(docker.sh("docker images -q | sort -u | wc -l")));
+                .equals(docker.sh("(docker images -q; docker images -qf dangling=true) | sort -u | wc -l")));
         assertThat(docker.sh("docker system df")).containsPattern("Images +[1-9]\\d* +[1-9]\\d* +[\\d.]+MB");
         assertThat(docker.sh("docker system df -v")).containsPattern("old +former").doesNotContain("unshared");
         assertThat(docker.sh("docker image prune -f --filter label=pruned >&2; " + listing).lines())
