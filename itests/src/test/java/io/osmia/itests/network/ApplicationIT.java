@@ -113,9 +113,10 @@ class ApplicationIT {
         engine.post("/containers/create?name=client", "{\"Image\": \"localhost/shop\"}");
         engine.post("/containers/client/start", "");
         String interfaces = inClient("ip", "-o", "link");
+        List<String> addresses = inClient("ip", "-o", "-4", "addr").lines().toList();
 
         String address = cluster.osmia("network", "connect", "open", "client");
-        assertThat(inClient("ip", "-o", "link").lines()).containsAll(interfaces.lines().toList());
+        assertThat(inClient("ip", "-o", "-4", "addr").lines()).containsAll(addresses);
         assertThat(inClient("ip", "-o", "addr")).contains(" " + address + "/24 ");
         await("the database answers", () -> inClient("redis-cli", "-h", "store", "ping").equals("PONG"));
         Node node = cluster.manager();

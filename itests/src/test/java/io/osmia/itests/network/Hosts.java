@@ -1,9 +1,11 @@
 package io.osmia.itests.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.engines.Programs;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Wanted;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -72,9 +74,12 @@ public final class Hosts implements AutoCloseable {
         dnsmasq(host, "--server=" + ROUTER);
     }
 
-    /** Makes iptables-legacy the machine's iptables. */
+    /** Makes iptables-legacy the iptables of the machine and of its engines. */
     void useLegacyIptables(int host) throws IOException, InterruptedException {
         sh(host, "mount --bind $(readlink -f $(command -v iptables-legacy)) $(readlink -f $(command -v iptables-nft))");
+        if (!Programs.path("/").equals(Path.of("/"))) {
+            sh(host, "cd '" + Programs.path("/usr/sbin") + "'; mount --bind xtables-legacy-multi xtables-nft-multi");
+        }
     }
 
     /** Starts a name server, which ends with the machine. */

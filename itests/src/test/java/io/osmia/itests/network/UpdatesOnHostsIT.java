@@ -61,9 +61,8 @@ class UpdatesOnHostsIT {
                 command: sleep 100000
                 stop_signal: SIGKILL
                 deploy:
-                  replicas: %6$s
                   labels: {osmia.on-node-lost: keep}
-                  placement: {constraints: [node.role == worker]}
+                  placement: {constraints: [node.labels.db == stack]}
             """;
 
     @TempDir(factory = OnDisk.class)
@@ -112,19 +111,21 @@ class UpdatesOnHostsIT {
 
     private void startOrder() throws Exception {
         if (isStack()) {
-            succeed(deploy("v1", Map.of(), 0));
+            succeed(deploy("v1", Map.of()));
         } else {
             osmia("network create flags_default");
             succeed(cluster.manager().cli("service", "create", "--name", web, "--replicas", "3", "--env", "VERSION=v1",
                     "--network", "flags_default", "--publish", "8081:80", "--depends-on", db, "--health-cmd", CHECK,
                     "--health-interval", "1s", "--health-start-period", "2m", "--stop-signal", "SIGKILL",
                     "--update-monitor", "1s", "--no-resolve-image", engine.image(), "sh", "-c", SERVER));
-            osmia("service create --name " + db + " --replicas 0 --network flags_default --on-node-lost keep"
-                    + " --constraint node.role==worker --stop-signal SIGKILL --no-resolve-image " + engine.image()
+            osmia("service create --name " + db + " --network flags_default --on-node-lost keep"
+                    + " --constraint node.labels.db==flags --stop-signal SIGKILL --no-resolve-image " + engine.image()
                     + " sleep 100000");
         }
         await("web waits", () -> osmia("service ps " + web).contains("waiting for service " + db));
-        osmia("service scale " + db + "=1");
+        for (String worker : List.of("n2", "n3")) {
+            osmia("node update --label-add db=" + way + " " + worker);
+        }
         cluster.awaitRunning(web, 3);
         awaitAnswers("v1");
     }
@@ -220,7 +221,7 @@ class UpdatesOnHostsIT {
     /** Sets the version and the labels of web. */
     private Result update(String version, Map<String, String> labels, String flag) throws Exception {
         if (isStack()) {
-            return deploy(version, labels, 1, flag);
+            return deploy(version, labels, flag);
         }
         List<String> words =
                 new ArrayList<>(List.of("service", "update", web, "--env-add", "VERSION=" + version, flag));
@@ -228,10 +229,10 @@ class UpdatesOnHostsIT {
         return cluster.manager().cli(words.toArray(String[]::new));
     }
 
-    private static Result deploy(String version, Map<String, String> labels, int databases, String... flags)
+    private static Result deploy(String version, Map<String, String> labels, String... flags)
             throws Exception {
         Path file = Files.writeString(dir.resolve("stack.yml"), STACK.formatted(
-                engine.image(), SERVER.replace("$", "$$"), version, CHECK, new Gson().toJson(labels), databases));
+                engine.image(), SERVER.replace("$", "$$"), version, CHECK, new Gson().toJson(labels)));
         return cli("stack deploy --resolve-image never -c " + file + " stack " + String.join(" ", flags));
     }
 

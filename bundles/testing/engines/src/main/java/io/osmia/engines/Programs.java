@@ -48,9 +48,14 @@ public final class Programs {
                 : List.of("nsenter", net, "--mount=/proc/" + pid + "/ns/mnt");
     }
 
+    /** The place on this machine of a file that engines see. */
+    public static Path path(String file) {
+        return Path.of(ROOT + file);
+    }
+
     /** Whether engines see this file. */
     public static boolean exists(String file) {
-        return Files.exists(Path.of(ROOT + file));
+        return Files.exists(path(file));
     }
 
     /** Skips the test unless engines have this command, which Debian provides in this package. */
