@@ -4,6 +4,7 @@ import static io.osmia.raft.internal.transport.RaftRequests.at;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.raft.RaftConfig.Start;
 import io.osmia.raft.internal.check.GroupFiles;
+import io.osmia.raft.internal.check.SnapshotMembers;
 import io.osmia.raft.internal.disk.GroupIds;
 import io.osmia.raft.internal.disk.ReachedFile;
 import io.osmia.raft.internal.transport.RaftPortClient;
@@ -247,6 +248,16 @@ class FollowerTest {
         start(Start.RECOVER);
 
         assertThat(follower.members()).extracting(Member::nodeId).contains("fourth");
+    }
+
+    @Test
+    void anInterruptedSnapshotLeavesTheMembersOfTheFormerOne() throws Exception {
+        stopWithASnapshotBesideTheOldLog();
+        SnapshotMembers.write(files, leader.entry(12, "e.fifth"));
+
+        start(Start.RECOVER);
+
+        assertThat(follower.members()).extracting(Member::nodeId).contains("fourth").doesNotContain("fifth");
     }
 
     @Test

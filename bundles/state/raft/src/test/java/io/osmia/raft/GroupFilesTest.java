@@ -3,6 +3,8 @@ package io.osmia.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import io.osmia.raft.internal.check.GroupFiles;
+import io.osmia.raft.internal.check.LogCheck;
+import io.osmia.raft.internal.check.Repair;
 import io.osmia.raft.internal.check.SegmentBytes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,7 +47,8 @@ class GroupFilesTest {
                 group.segments().stream(),
                 group.snapshots().stream().flatMap(snapshot -> Stream.of(
                         snapshot, snapshot.resolveSibling(snapshot.getFileName() + ".md5"))),
-                Stream.of(group.vote(), group.members(), group.snapshotMembers(), group.group().resolve("in_use.lock")))
+                group.snapshotMembers().stream(),
+                Stream.of(group.vote(), group.members(), group.group().resolve("in_use.lock")))
                 .flatMap(files -> files)
                 .sorted()
                 .toList();
@@ -54,6 +57,16 @@ class GroupFilesTest {
         }
         assertThat(group.snapshots()).isNotEmpty();
         assertThat(group.segments()).hasSizeGreaterThan(1).endsWith(group.openSegments().getFirst());
+    }
+
+    @Test
+    void theMembersOfAnOwnSnapshotAreRestored() throws IOException {
+        Files.delete(group.members());
+
+        for (Repair repair : new LogCheck(group.group(), false).run()) { repair.apply(); }
+
+        assertThat(GroupFiles.readMembers(group.members()).orElseThrow().getConfigurationEntry().getPeersList())
+                .hasSize(1);
     }
 
     @Test

@@ -51,9 +51,25 @@ public record GroupFiles(Path group) {
         return log().resolve("raft-meta.conf");
     }
 
-    /** The file of {@link SnapshotMembers}, in the format of {@link #members}. */
-    public Path snapshotMembers() {
-        return group.resolve("snapshot-members");
+    /** The files of {@link SnapshotMembers}, in the format of {@link #members}. */
+    public List<Path> snapshotMembers() {
+        return files(group, name -> name.startsWith("snapshot-members"));
+    }
+
+    Path snapshotMembers(long index) { return group.resolve("snapshot-members." + index); }
+
+    /** The entry in a file of members; empty without the file. Ratis would ignore a damaged file. */
+    public static Optional<LogEntryProto> readMembers(Path file) {
+        if (!Files.exists(file)) { return Optional.empty(); }
+        try {
+            LogEntryProto entry = LogEntryProto.parseFrom(Files.readAllBytes(file));
+            if (!entry.hasConfigurationEntry()) {
+                throw new StateException(file, "is damaged: it does not hold the members");
+            }
+            return Optional.of(entry);
+        } catch (IOException e) {
+            throw new StateException(file, "is damaged: " + e.getMessage(), e);
+        }
     }
 
     /** The log's segments, the oldest first. */

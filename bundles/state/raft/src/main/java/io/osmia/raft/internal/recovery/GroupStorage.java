@@ -127,15 +127,7 @@ public final class GroupStorage {
 
     /** The newest configuration that was applied; empty when there is none. */
     private LogEntryProto newestMembers() {
-        Path file = files().members();
-        if (!Files.exists(file)) {
-            return LogEntryProto.getDefaultInstance();
-        }
-        try {
-            return LogEntryProto.parseFrom(Files.readAllBytes(file));
-        } catch (IOException e) {
-            throw new StateException(file, "cannot be read: " + e.getMessage(), e);
-        }
+        return GroupFiles.readMembers(files().members()).orElse(LogEntryProto.getDefaultInstance());
     }
 
     public GroupFiles files() {

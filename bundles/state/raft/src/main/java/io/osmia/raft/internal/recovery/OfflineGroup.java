@@ -6,6 +6,7 @@ import io.osmia.raft.RaftIdentity;
 import io.osmia.raft.StateException;
 import io.osmia.raft.internal.check.GroupFiles;
 import io.osmia.raft.internal.check.LogCheck;
+import io.osmia.raft.internal.check.SnapshotMembers;
 import io.osmia.raft.internal.disk.GroupIds;
 import io.osmia.raft.internal.disk.IdentityFile;
 import io.osmia.raft.internal.disk.RaftFolder;
@@ -56,9 +57,8 @@ public final class OfflineGroup {
         new LogCheck(group, keys != null).run();
         try (Sealer sealer = new Sealer(identity.clusterId(), keys, MissingKey.NOBODY)) {
             requireKeys();
-            members(Files.exists(files.members()) ? LogEntryProto.parseFrom(Files.readAllBytes(files.members()))
-                    : LogEntryProto.getDefaultInstance());
             restore(sealer);
+            GroupFiles.readMembers(SnapshotMembers.newest(files, snapshot)).ifPresent(this::members);
             for (Path segment : files.segments()) {
                 for (LogEntryProto entry : GroupFiles.entries(segment)) {
                     apply(entry, sealer);
@@ -92,7 +92,7 @@ public final class OfflineGroup {
 
     private void apply(LogEntryProto entry, Sealer sealer) throws IOException {
         last = Math.max(last, entry.getIndex());
-        if (entry.hasConfigurationEntry()) {
+        if (entry.hasConfigurationEntry() && entry.getIndex() > snapshot) {
             members(entry);
         }
         if (entry.hasStateMachineLogEntry() && entry.getIndex() > snapshot) {
