@@ -63,7 +63,9 @@ class GroupFilesTest {
     void theMembersOfAnOwnSnapshotAreRestored() throws IOException {
         Files.delete(group.members());
 
-        for (Repair repair : new LogCheck(group.group(), false).run()) { repair.apply(); }
+        for (Repair repair : new LogCheck(group.group(), false).run()) {
+            repair.apply();
+        }
 
         assertThat(GroupFiles.readMembers(group.members()).orElseThrow().getConfigurationEntry().getPeersList())
                 .hasSize(1);

@@ -56,11 +56,15 @@ public record GroupFiles(Path group) {
         return files(group, name -> name.startsWith("snapshot-members"));
     }
 
-    Path snapshotMembers(long index) { return group.resolve("snapshot-members." + index); }
+    Path snapshotMembers(long index) {
+        return group.resolve("snapshot-members." + index);
+    }
 
     /** The entry in a file of members; empty without the file. Ratis would ignore a damaged file. */
     public static Optional<LogEntryProto> readMembers(Path file) {
-        if (!Files.exists(file)) { return Optional.empty(); }
+        if (!Files.exists(file)) {
+            return Optional.empty();
+        }
         try {
             LogEntryProto entry = LogEntryProto.parseFrom(Files.readAllBytes(file));
             if (!entry.hasConfigurationEntry()) {

@@ -17,16 +17,18 @@ public final class SnapshotMembers {
     private SnapshotMembers() {}
 
     /**
-    * Synchronized, because a snapshot can arrive while an older one is taken. The copy for the present snapshot stays: a
-    * crash can interrupt the new one.
-    */
+     * Synchronized, because a snapshot can arrive while an older one is taken. The copy for the present snapshot stays: a
+     * crash can interrupt the new one.
+     */
     public static synchronized void write(GroupFiles group, LogEntryProto members) throws IOException {
         long present = group.newestSnapshot().map(GroupFiles::index).orElse(-1L);
         // An older copy may only go when the name of that snapshot survives a power cut.
         List<Path> covered = covered(group, present);
         if (covered.size() > 1) {
             DurableFiles.sync(group.state());
-            for (Path older : covered.subList(0, covered.size() - 1)) { Files.delete(older); }
+            for (Path older : covered.subList(0, covered.size() - 1)) {
+                Files.delete(older);
+            }
         }
         if (members.hasConfigurationEntry()) {
             DurableFiles.write(group.snapshotMembers(members.getIndex()), ".members", members.toByteArray());
@@ -46,7 +48,9 @@ public final class SnapshotMembers {
         group.snapshotMembers().stream().filter(copy -> index(copy) > snapshot)
                 .forEach(copy -> repairs.add(new Repair.Obsolete(copy, "a crash has interrupted its snapshot")));
         Path newest = newest(group, snapshot);
-        if (!newest.equals(group.members())) { repairs.add(new Repair.FormerMembers(group.members(), newest)); }
+        if (!newest.equals(group.members())) {
+            repairs.add(new Repair.FormerMembers(group.members(), newest));
+        }
         return repairs;
     }
 
