@@ -35,6 +35,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -96,10 +97,9 @@ final class ContainerWork {
                 if (TaskFacts.isWanted(task)) { // a former pause container may still have the same ports
                     List.copyOf(releases).forEach(CompletableFuture::join);
                 }
-                Done done = inTurn(task.getId(), node -> carryOut(node, task));
-                EngineOutcome outcome = done.outcome().setTaskId(task.getId()).build();
-                report.accept(done.containerId(), outcome);
-                if (!persistent || !ContainerTasks.isRefusal(outcome) || outcome.getStatus() == ContainerTasks.GONE) {
+                EngineOutcome outcome = attempt(task, replaced, report);
+                if (outcome == null || !persistent || !ContainerTasks.isRefusal(outcome)
+                        || outcome.getStatus() == ContainerTasks.GONE) {
                     return;
                 }
                 LOG.warn("container task {}: {}; next attempt in {} s", task.getId(), outcome.getMessage(),
@@ -107,6 +107,27 @@ final class ContainerWork {
                 var _ = Uninterruptibles.awaitUninterruptibly(replaced, pause);
             }
         });
+    }
+
+    /**
+     * Null if a later order has replaced this one. The check and the report belong to the turn: otherwise a creation could run or
+     * be reported after its removal, which the leader orders only once.
+     */
+    private @Nullable EngineOutcome attempt(Task task, CountDownLatch replaced,
+            BiConsumer<String, EngineOutcome> report) {
+        Lock turn = turns.getUnchecked(task.getId());
+        turn.lock();
+        try {
+            if (replaced.getCount() == 0) {
+                return null;
+            }
+            Done done = inTurn(task.getId(), node -> carryOut(node, task));
+            EngineOutcome outcome = done.outcome().setTaskId(task.getId()).build();
+            report.accept(done.containerId(), outcome);
+            return outcome;
+        } finally {
+            turn.unlock();
+        }
     }
 
     /** Removes the interfaces and the pause container that a task does not need any more, on a thread of its own. */
