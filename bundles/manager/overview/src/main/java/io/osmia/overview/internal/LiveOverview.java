@@ -67,12 +67,12 @@ public final class LiveOverview implements ClusterHealth {
     }
 
     public List<Concern> problems(TeamScope scope) {
-        return loop.ask(round -> Concerns.within(scope, round));
+        return loop.ask(round -> ProblemMessages.within(scope, round));
     }
 
     ListProblemsResponse list(TeamScope scope, boolean withServices) {
         return loop.ask(round -> {
-            ListProblemsResponse.Builder list = listOf(Concerns.within(scope, round));
+            ListProblemsResponse.Builder list = listOf(ProblemMessages.within(scope, round));
             if (withServices) {
                 scope.view(round.view()).find(Table.SERVICES, By.ALL)
                         .forEach(service -> list.addServices(round.summaries().health(service)));

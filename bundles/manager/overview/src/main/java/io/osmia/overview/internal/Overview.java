@@ -128,7 +128,7 @@ final class Overview {
                         index.forgetReaped(service.getId());
                     }
                 }
-                case Resource resource when resource.getKind().equals(Concerns.STORED.kind()) ->
+                case Resource resource when resource.getKind().equals(ProblemMessages.STORED.kind()) ->
                     problems.recordsChanged();
                 case Resource resource -> ServiceRecords.JOB_RUNS.serviceId(resource).ifPresent(services::add);
                 default -> {
@@ -211,7 +211,8 @@ final class Overview {
         Optional<NodeSummary> node = summaries.node(id);
         boolean member = members.stream().anyMatch(one -> one.nodeId().equals(id));
         problems.derive(id,
-                node.flatMap(present -> ProblemRules.ofNode(present, member)).map(Concerns::of).stream().toList());
+                node.flatMap(present -> ProblemRules.ofNode(present, member)).map(ProblemMessages::of).stream()
+                        .toList());
         NodeStatus.State state = node.map(NodeSummary::getState).orElse(NodeStatus.State.UNKNOWN);
         mark(readyNodes, id, state == NodeStatus.State.READY);
         mark(activeNodes, id, state != NodeStatus.State.DOWN
@@ -238,9 +239,9 @@ final class Overview {
 
     private void judgeCluster() {
         List<Concern> found = new ArrayList<>();
-        ProblemRules.ofManagers(members).map(Concerns::of).ifPresent(found::add);
+        ProblemRules.ofManagers(members).map(ProblemMessages::of).ifPresent(found::add);
         if (activeNodes.isEmpty() && view.count(Table.NODES) > 0) {
-            found.add(Concerns.of(ProblemRules.NO_ACTIVE_NODE));
+            found.add(ProblemMessages.of(ProblemRules.NO_ACTIVE_NODE));
         }
         problems.derive("cluster", found);
     }
@@ -266,7 +267,7 @@ final class Overview {
                 .setServices(view.count(Table.SERVICES))
                 .setTasks(index.all())
                 .addAllConcerns(all.subList(0, Math.min(all.size(), MOST_PROBLEMS)))
-                .setConcernsTotal(Concerns.unacknowledged(all))
+                .setConcernsTotal(ProblemMessages.unacknowledged(all))
                 .build();
     }
 }

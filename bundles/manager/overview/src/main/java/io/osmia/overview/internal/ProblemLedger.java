@@ -45,20 +45,20 @@ final class ProblemLedger {
             step.problems().add(dated);
             boolean begins = !problem.hasSince() && Ticker.hasPassed(SHORTEST, since, now);
             boolean reworded = refresh && problem.hasSince() && !problem.getSource().isEmpty()
-                    && !problem.equals(Concerns.STORED.get(view, key));
+                    && !problem.equals(ProblemMessages.STORED.get(view, key));
             if (begins || reworded || hasExpired(problem, now)) {
                 step.edits().add(tx -> write(tx, dated, now));
             }
         }
         firstSeen = seen;
-        ended(view, now).forEach(key -> step.edits().add(tx -> Concerns.STORED.remove(tx, key)));
+        ended(view, now).forEach(key -> step.edits().add(tx -> ProblemMessages.STORED.remove(tx, key)));
         return step;
     }
 
     /** Reads the record again, because a user may have acknowledged the problem meanwhile. */
     private static void write(Tx tx, Concern problem, Instant now) {
-        Concern merged = Concerns.withRecord(problem, Concerns.STORED.get(tx, problem.getKey()));
-        Concerns.STORED.put(tx, problem.getKey(),
+        Concern merged = ProblemMessages.withRecord(problem, ProblemMessages.STORED.get(tx, problem.getKey()));
+        ProblemMessages.STORED.put(tx, problem.getKey(),
                 hasExpired(merged, now) ? merged.toBuilder().clearAcknowledgement().build() : merged);
     }
 
@@ -68,10 +68,10 @@ final class ProblemLedger {
     }
 
     private List<String> ended(View view, Instant now) {
-        Set<String> absent = Concerns.STORED.serviceIds(view).stream().filter(key -> !firstSeen.containsKey(key))
+        Set<String> absent = ProblemMessages.STORED.serviceIds(view).stream().filter(key -> !firstSeen.containsKey(key))
                 .collect(Collectors.toSet());
         absentSince.keySet().retainAll(absent);
         return absent.stream().filter(key -> Ticker.hasPassed(CALM, absentSince.computeIfAbsent(key, _ -> now), now)
-                || !Concerns.STORED.get(view, key).getSource().isEmpty()).toList();
+                || !ProblemMessages.STORED.get(view, key).getSource().isEmpty()).toList();
     }
 }

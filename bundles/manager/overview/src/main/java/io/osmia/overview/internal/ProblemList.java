@@ -48,7 +48,7 @@ final class ProblemList {
         if (!changed && records != null && reported.equals(reports) && ofLeader.equals(adopted)) {
             return List.of();
         }
-        Map<String, Concern> stored = records == null ? Concerns.stored(view) : records;
+        Map<String, Concern> stored = records == null ? ProblemMessages.stored(view) : records;
         records = stored;
         reports = reported;
         adopted = ofLeader;
@@ -56,8 +56,8 @@ final class ProblemList {
         Map<String, Concern> byKey = new HashMap<>(stored);
         byKey.values().removeIf(this::isSuperseded);
         Stream.concat(reported.values().stream(), derived.values().stream()).flatMap(List::stream)
-                .forEach(one -> byKey.put(one.getKey(), Concerns.withRecord(one, stored.get(one.getKey()))));
-        all = byKey.values().stream().sorted(Concerns.ORDER).toList();
+                .forEach(one -> byKey.put(one.getKey(), ProblemMessages.withRecord(one, stored.get(one.getKey()))));
+        all = byKey.values().stream().sorted(ProblemMessages.ORDER).toList();
         Map<String, Set<String>> former = codesByService;
         codesByService = all.stream().filter(one -> one.getKind().equals("service"))
                 .collect(Collectors.groupingBy(Concern::getId,
@@ -72,7 +72,7 @@ final class ProblemList {
                 : reports.containsKey(record.getSource());
     }
 
-    /** In {@link Concerns#ORDER}. */
+    /** In {@link ProblemMessages#ORDER}. */
     List<Concern> all() {
         return all;
     }

@@ -27,7 +27,7 @@ public final class ReportedProblems implements ProblemReports {
     @Override
     public void report(String source, Collection<Problem> problems) {
         bySource.put(source, problems.stream().limit(MOST)
-                .map(problem -> Concerns.of(problem).toBuilder().setSource(source).build()).toList());
+                .map(problem -> ProblemMessages.of(problem).toBuilder().setSource(source).build()).toList());
     }
 
     /** Ends the problems of a source that has not reported to this leader. */

@@ -252,6 +252,7 @@ final class ServiceProblems {
     }
 
     private static Optional<Concern> concern(Problem problem, @Nullable Task example) {
-        return Optional.of(Concerns.of(problem).toBuilder().setTaskId(example == null ? "" : example.getId()).build());
+        return Optional
+                .of(ProblemMessages.of(problem).toBuilder().setTaskId(example == null ? "" : example.getId()).build());
     }
 }

@@ -17,12 +17,12 @@ record TeamFeed<M>(Feed<Overview.Round, M> feed, TeamScope scope) implements Fee
     public void update(Overview.Round whole) {
         View view = scope.view(whole.view());
         List<Service> services = view.find(Table.SERVICES, By.ALL);
-        List<Concern> concerns = Concerns.within(scope, whole);
+        List<Concern> concerns = ProblemMessages.within(scope, whole);
         ClusterSummary cluster = whole.cluster().toBuilder()
                 .setServices(services.size())
                 .setTasks(whole.summaries().tasksOf(services))
                 .clearConcerns().addAllConcerns(concerns.stream().limit(Overview.MOST_PROBLEMS).toList())
-                .setConcernsTotal(Concerns.unacknowledged(concerns))
+                .setConcernsTotal(ProblemMessages.unacknowledged(concerns))
                 .build();
         feed.update(new Overview.Round(view, whole.summaries().within(scope), cluster, concerns, whole.nodes(),
                 whole.services(), whole.specsChanged(), whole.hostnamesChanged(),

@@ -224,7 +224,7 @@ class OverviewTest {
 
     @Test
     void theRecordOfAReportedProblemServesOtherManagersUntilItsSourceEndsIt() throws InterruptedException {
-        Concern stale = Concerns.of(Problem.warning("stale", "cluster", "", "backups", "")).toBuilder()
+        Concern stale = ProblemMessages.of(Problem.warning("stale", "cluster", "", "backups", "")).toBuilder()
                 .setSource("backups").build();
         reported = Map.of("backups", List.of(stale));
         lead(5);
@@ -236,7 +236,7 @@ class OverviewTest {
 
         Concern.Builder known = round().concerns().getFirst().toBuilder();
         known.getAcknowledgementBuilder().setUntil(Times.of(now.plusSeconds(20)));
-        store.batch(TERM, List.of(tx -> Concerns.STORED.put(tx, stale.getKey(), known.build())));
+        store.batch(TERM, List.of(tx -> ProblemMessages.STORED.put(tx, stale.getKey(), known.build())));
         lead(20);
         assertThat(round().cluster().getConcernsTotal()).isZero();
         lead(1);

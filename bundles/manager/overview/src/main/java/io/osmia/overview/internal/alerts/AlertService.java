@@ -6,8 +6,8 @@ import io.osmia.api.notification.DeliveryException;
 import io.osmia.api.notification.Problem;
 import io.osmia.control.Refusal;
 import io.osmia.control.UnaryService;
-import io.osmia.overview.internal.Concerns;
 import io.osmia.overview.internal.LiveOverview;
+import io.osmia.overview.internal.ProblemMessages;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Ids;
 import io.osmia.roles.Leadership;
@@ -93,7 +93,8 @@ public final class AlertService extends UnaryService {
             throw notFound("problem", request.getName());
         }
         for (StoreException refusal : store.batch(term,
-                changed.stream().<Consumer<Tx>>map(problem -> tx -> Concerns.STORED.put(tx, problem.getKey(), problem))
+                changed.stream()
+                        .<Consumer<Tx>>map(problem -> tx -> ProblemMessages.STORED.put(tx, problem.getKey(), problem))
                         .toList())) {
             if (refusal != null) {
                 throw refusal;
@@ -140,7 +141,8 @@ public final class AlertService extends UnaryService {
         Alert alert =
                 all().filter(one -> one.getName().equals(name)).findFirst().orElseThrow(() -> notFound("alert", name));
         List<Concern> test =
-                List.of(Concerns.of(Problem.warning("test", "alert", "", name, "This is a test; nothing is wrong."))
+                List.of(ProblemMessages
+                        .of(Problem.warning("test", "alert", "", name, "This is a test; nothing is wrong."))
                         .toBuilder().setSince(Times.of(clock.now())).build());
         try {
             couriers.notifiers().send(alert, new Outbox.News(test, List.of(), List.of()), List.of());

@@ -1,7 +1,7 @@
 package io.osmia.overview.internal.alerts;
 
-import io.osmia.overview.internal.Concerns;
 import io.osmia.overview.internal.ProblemKeeper;
+import io.osmia.overview.internal.ProblemMessages;
 import io.osmia.overview.internal.ProblemRules;
 import io.osmia.overview.internal.Ticker;
 import io.osmia.roles.Clock;
@@ -88,7 +88,7 @@ public final class Couriers {
         if (membership.leader().isPresent()) {
             noLeader = List.of();
         } else if (noLeader.isEmpty()) {
-            noLeader = List.of(Concerns.of(ProblemRules.noLeader(membership.members().size())).toBuilder()
+            noLeader = List.of(ProblemMessages.of(ProblemRules.noLeader(membership.members().size())).toBuilder()
                     .setSince(Times.of(clock.now())).build());
         }
         ProblemKeeper leader = keeper;

@@ -8,7 +8,7 @@ import io.osmia.api.notification.Receiver;
 import io.osmia.containment.InstalledPlugin;
 import io.osmia.containment.PluginFault;
 import io.osmia.containment.PluginHost;
-import io.osmia.overview.internal.Concerns;
+import io.osmia.overview.internal.ProblemMessages;
 import io.osmia.roles.PluginConfiguration;
 import io.osmia.store.By;
 import io.osmia.store.Store;
@@ -111,7 +111,7 @@ final class Notifiers implements Courier.Sender, AutoCloseable {
     }
 
     private static List<Problem> problems(List<Concern> concerns) {
-        return concerns.stream().map(Concerns::toProblem).toList();
+        return concerns.stream().map(ProblemMessages::toProblem).toList();
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.osmia.overview.internal.alerts;
 
-import io.osmia.overview.internal.Concerns;
+import io.osmia.overview.internal.ProblemMessages;
 import io.osmia.overview.internal.Ticker;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.AlertedProblem;
@@ -82,7 +82,7 @@ final class Outbox {
 
     private List<Concern> known(boolean delivered) {
         return known.values().stream().filter(one -> one.getDelivered() == delivered).map(AlertedProblem::getProblem)
-                .sorted(Concerns.ORDER).toList();
+                .sorted(ProblemMessages.ORDER).toList();
     }
 
     /** The state from which the next leader continues. */

@@ -1,6 +1,6 @@
 package io.osmia.overview.internal.alerts;
 
-import io.osmia.overview.internal.Concerns;
+import io.osmia.overview.internal.ProblemMessages;
 import io.osmia.store.ServiceRecords;
 import io.osmia.store.Store;
 import io.osmia.store.Tx;
@@ -33,7 +33,7 @@ final class OutboxRecords {
         this.prefix = receiver + ".";
         View view = store.view();
         RECORDS.serviceIds(view).stream().filter(id -> id.startsWith(prefix)).map(id -> RECORDS.get(view, id))
-                .filter(record -> Concerns.isValid(record.getProblem()))
+                .filter(record -> ProblemMessages.isValid(record.getProblem()))
                 .forEach(record -> saved.put(record.getProblem().getKey(), record));
     }
 

@@ -3,7 +3,7 @@ package io.osmia.overview.internal.alerts;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.api.notification.DeliveryException;
 import io.osmia.api.notification.Problem;
-import io.osmia.overview.internal.Concerns;
+import io.osmia.overview.internal.ProblemMessages;
 import io.osmia.store.LocalStore;
 import io.osmia.store.Table;
 import io.osmia.wire.Times;
@@ -51,7 +51,8 @@ class CourierTest {
     }
 
     private void begin(String name) {
-        problems.add(Concerns.of(Problem.warning("odd", "service", name, name, "")).toBuilder().setSince(Times.of(now))
+        problems.add(ProblemMessages.of(Problem.warning("odd", "service", name, name, "")).toBuilder()
+                .setSince(Times.of(now))
                 .build());
     }
 

@@ -17,7 +17,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Converts between the two forms of a problem: {@link Problem} of the plugin interface, and {@link Concern} of the protocol. */
-public final class Concerns {
+public final class ProblemMessages {
 
     /** The problems that the leader has recorded, by their keys. */
     public static final ServiceRecords<Concern> STORED =
@@ -30,7 +30,7 @@ public final class Concerns {
             .thenComparing(Concern::getId)
             .thenComparing(Concern::getCode);
 
-    private Concerns() {}
+    private ProblemMessages() {}
 
     /** Without {@code since}. */
     public static Concern of(Problem problem) {
