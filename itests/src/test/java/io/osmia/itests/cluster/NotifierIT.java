@@ -30,6 +30,8 @@ class NotifierIT {
 
     @Test
     void aNotifierHearsProblemsAndEventsAndIsSetAsideWhenItThrowsOrHangs() throws Exception {
+        // Other tests in this JVM install the same notifier.
+        System.clearProperty(ScriptedNotifier.HEARD);
         try (Cluster cluster = Cluster.inJvm(dir)) {
             Operator operator = new Operator(cluster.found("m1"));
             operator.runs("service create --name web --wait osmia/host sleep 1000");
