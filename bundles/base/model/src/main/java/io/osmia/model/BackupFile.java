@@ -5,7 +5,6 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -39,7 +38,7 @@ public final class BackupFile {
 
     /** Reads the whole file, with little memory. */
     public static void verify(Path file, List<AgeKey> keys) throws IOException {
-        MessageDigest sum = sha256();
+        MessageDigest sum = Sha256.newDigest();
         byte[] piece = new byte[1 << 16];
         try (InputStream in = AgeFile.open(file, keys)) {
             // The last bytes that were read stay at the start of the array, since they may be the checksum.
@@ -51,14 +50,6 @@ public final class BackupFile {
         }
         if (!Arrays.equals(sum.digest(), Arrays.copyOf(piece, SUM_BYTES))) {
             throw new IOException("the backup is damaged or cut off: it does not fit its check sum");
-        }
-    }
-
-    public static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("a JDK without SHA-256", e);
         }
     }
 }

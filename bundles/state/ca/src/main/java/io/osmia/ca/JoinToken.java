@@ -1,6 +1,7 @@
 package io.osmia.ca;
 
 import io.osmia.model.PastedText;
+import io.osmia.model.Sha256;
 import java.math.BigInteger;
 import java.util.HexFormat;
 import java.util.List;
@@ -37,7 +38,7 @@ public record JoinToken(int version, boolean fips, String rootDigest, String sec
         if (secret.length != SECRET_BYTES) {
             throw new IllegalArgumentException("the secret of a join token has 16 bytes, not " + secret.length);
         }
-        return new JoinToken(1, false, HexFormat.of().formatHex(Digests.sha256(rootPem)),
+        return new JoinToken(1, false, HexFormat.of().formatHex(Sha256.of(rootPem)),
                 padded(secret, SECRET_LENGTH));
     }
 

@@ -4,6 +4,7 @@ import io.osmia.model.AgeFile;
 import io.osmia.model.AgeKey;
 import io.osmia.model.BackupFile;
 import io.osmia.model.FeatureLevel;
+import io.osmia.model.Sha256;
 import io.osmia.store.Feature;
 import io.osmia.store.StoreMachine;
 import io.osmia.store.Table;
@@ -37,7 +38,7 @@ public record Backup(Path file, String clusterId, long version, List<AgeKey> key
 
     /** Writes a backup; the stream is flushed and left open. */
     public static void write(String clusterId, View view, OutputStream target) throws IOException {
-        MessageDigest sum = BackupFile.sha256();
+        MessageDigest sum = Sha256.newDigest();
         DataOutputStream out = new DataOutputStream(new DigestOutputStream(target, sum));
         out.writeInt(MAGIC);
         out.writeInt(Feature.highestInUse(view).map(Feature::level).orElse(FeatureLevel.FIRST));

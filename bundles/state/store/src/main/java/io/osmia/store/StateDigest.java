@@ -2,10 +2,10 @@ package io.osmia.store;
 
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.Message;
+import io.osmia.model.Sha256;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 
@@ -26,7 +26,7 @@ public record StateDigest(long high, long low) {
 
     /** Computes the digest of a state from all its objects. */
     public static StateDigest of(View view) {
-        MessageDigest sha = sha256();
+        MessageDigest sha = Sha256.newDigest();
         StateDigest sum = EMPTY;
         for (Table<?> table : Table.ALL) {
             for (Message object : view.find(table, By.ALL)) {
@@ -38,7 +38,7 @@ public record StateDigest(long high, long low) {
 
     /** The digest after these changes. */
     public StateDigest after(List<Change<?>> changes) {
-        MessageDigest sha = sha256();
+        MessageDigest sha = Sha256.newDigest();
         StateDigest sum = this;
         for (Change<?> change : changes) {
             Message former = change.kind() == Change.Kind.REMOVE ? change.object() : change.former();
@@ -75,14 +75,6 @@ public record StateDigest(long high, long low) {
         }
         ByteBuffer hash = ByteBuffer.wrap(sha.digest(bytes));
         return new StateDigest(hash.getLong(), hash.getLong());
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("a JDK without SHA-256", e);
-        }
     }
 
     public byte[] bytes() {

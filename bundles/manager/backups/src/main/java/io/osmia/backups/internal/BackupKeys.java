@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.osmia.model.AgeFile;
 import io.osmia.model.AgeKey;
 import io.osmia.model.BackupFile;
+import io.osmia.model.Sha256;
 import io.osmia.roles.Credentials;
 import io.osmia.roles.DurableFiles;
 import io.osmia.settings.BackupSettings;
@@ -33,7 +34,7 @@ record BackupKeys(Path file, Cluster cluster) {
 
     /** Changes with the keys that administrators have. */
     String fingerprint() {
-        MessageDigest sum = BackupFile.sha256();
+        MessageDigest sum = Sha256.newDigest();
         unlockKey().ifPresent(sum::update);
         String recipients = cluster.getSpec().getAnnotations().getLabelsOrDefault(BackupSettings.AGE, "");
         return HexFormat.of().formatHex(sum.digest(recipients.getBytes(UTF_8)), 0, 4);

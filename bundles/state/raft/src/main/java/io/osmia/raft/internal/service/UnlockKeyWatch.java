@@ -1,6 +1,7 @@
 package io.osmia.raft.internal.service;
 
 import com.google.protobuf.ByteString;
+import io.osmia.model.Sha256;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
 import io.osmia.store.Table;
@@ -9,8 +10,6 @@ import io.osmia.store.View;
 import io.osmia.store.loop.Reactor;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.EncryptionKey;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -79,11 +78,7 @@ final class UnlockKeyWatch implements Reactor {
     }
 
     private static ByteString fingerprint(ByteString key) {
-        try {
-            return ByteString.copyFrom(MessageDigest.getInstance("SHA-256").digest(key.toByteArray()));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("a JDK without SHA-256", e);
-        }
+        return ByteString.copyFrom(Sha256.of(key.toByteArray()));
     }
 
     private static ByteString key(Cluster cluster, String subsystem) {

@@ -6,6 +6,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExecutorTask;
 import io.osmia.api.executor.Port;
+import io.osmia.model.Sha256;
 import io.osmia.settings.workload.ContainerParts;
 import io.osmia.settings.workload.Workloads;
 import io.osmia.templates.TaskData;
@@ -14,8 +15,6 @@ import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskSpec;
 import java.io.IOException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 
@@ -118,9 +117,9 @@ public final class TaskMapping {
         out.useDeterministicSerialization();
         try {
             task.getSpec().writeTo(out);
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-        } catch (IOException | NoSuchAlgorithmException e) {
-            throw new IllegalStateException("memory does not fail to write, and every JDK has SHA-256", e);
+            return HexFormat.of().formatHex(Sha256.of(bytes));
+        } catch (IOException e) {
+            throw new IllegalStateException("memory does not fail to write", e);
         }
     }
 }

@@ -1,8 +1,7 @@
 package io.osmia.network.internal.facts;
 
+import io.osmia.model.Sha256;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /** The address of a node in the encrypted tunnel, which follows from its id. */
 public final class TunnelAddress {
@@ -15,14 +14,10 @@ public final class TunnelAddress {
     /** The address of a node, in the form in which the kernel prints it: no group is zero. */
     public static String of(String nodeId) {
         StringBuilder address = new StringBuilder(PREFIX);
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(nodeId.getBytes(StandardCharsets.UTF_8));
-            for (int i = 0; i < GROUPS; i++) {
-                int group = ((hash[2 * i] & 0xFF) << 8) | (hash[2 * i + 1] & 0xFF);
-                address.append(':').append(Integer.toHexString(Math.max(1, group)));
-            }
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
+        byte[] hash = Sha256.of(nodeId.getBytes(StandardCharsets.UTF_8));
+        for (int i = 0; i < GROUPS; i++) {
+            int group = ((hash[2 * i] & 0xFF) << 8) | (hash[2 * i + 1] & 0xFF);
+            address.append(':').append(Integer.toHexString(Math.max(1, group)));
         }
         return address.toString();
     }
