@@ -261,9 +261,10 @@ public final class Dispatching implements Reactor {
                     caller.remoteAddress()));
             if (refusal.isEmpty() && store.view().get(Table.NODES, nodeId) == null) {
                 states.forget(nodeId);
-                // The founder's agent can arrive before its node is stored, and would conclude that it was removed.
-                boolean founding = store.view().count(Table.NODES) == 0;
-                refusal = Optional.of(founding ? STOPPED : Status.UNKNOWN.withDescription("node not found"));
+                // The agent of a founding or restored manager can arrive before its node is stored, and would conclude
+                // that it was removed.
+                boolean manager = messages.address(nodeId).isPresent();
+                refusal = Optional.of(manager ? STOPPED : Status.UNKNOWN.withDescription("node not found"));
             }
             if (refusal.isPresent()) {
                 note(nodeId, refusal.get());

@@ -67,10 +67,19 @@ class RegistrationTest extends DispatcherScene {
     @Test
     void aNodeThatDoesNotExistIsNotRegistered() {
         begin();
-        assertRefused(open("founder", "").ended, Status.Code.ABORTED, "dispatcher is stopped");
-
-        Objects.create(store, Objects.node("founder", NodeStatus.State.READY));
         assertRefused(open("nobody", "").ended, Status.Code.UNKNOWN, "node not found");
+    }
+
+    @Test
+    void aFoundingOrRestoredManagerTriesAgainUntilItsNodeIsStored() {
+        begin();
+        assertRefused(open("leader", "").ended, Status.Code.ABORTED, "dispatcher is stopped");
+
+        Objects.create(store, Objects.node("from-the-backup", NodeStatus.State.READY));
+        assertRefused(open("leader", "").ended, Status.Code.ABORTED, "dispatcher is stopped");
+
+        Objects.create(store, Objects.node("leader", NodeStatus.State.UNKNOWN));
+        assertThat(open("leader", "").ended).isNull();
     }
 
     @Test
