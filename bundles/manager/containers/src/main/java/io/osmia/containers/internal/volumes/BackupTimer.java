@@ -16,15 +16,21 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the backups that are due, one after the other, so that two replicas are never stopped together. */
+/**
+ * Runs the backups that are due, one after the other, since they lock one repository. Other services overtake one whose backup
+ * command is slow. Its own slots never do: they may share a volume, and two replicas must not be stopped together.
+ */
 final class BackupTimer {
 
     private static final Logger LOG = LoggerFactory.getLogger(BackupTimer.class);
@@ -35,16 +41,19 @@ final class BackupTimer {
 
     /** The longest wait for the task that a backup has stopped. */
     private static final Duration RESTART = Duration.ofMinutes(10);
+    /** How long a backup command holds up other services. */
+    private static final Duration SLOW_COMMAND = Duration.ofMinutes(10);
 
     private final Clock clock;
     private final Executor threads;
     private final Supplier<View> views;
-    private final Consumer<VolumeSlot> backUp;
+    private final BiConsumer<VolumeSlot, Runnable> backUp;
     private final Map<VolumeSlot, Instant> due = new ConcurrentHashMap<>();
+    private final Set<String> busyServices = ConcurrentHashMap.newKeySet();
     private boolean started; // used by the caller of review
 
-    /** @param backUp returns when the backup has ended */
-    BackupTimer(Clock clock, Executor threads, Supplier<View> views, Consumer<VolumeSlot> backUp) {
+    /** @param backUp returns when the backup has ended; calls its second argument often while a backup command runs */
+    BackupTimer(Clock clock, Executor threads, Supplier<View> views, BiConsumer<VolumeSlot, Runnable> backUp) {
         this.clock = clock;
         this.threads = threads;
         this.views = views;
@@ -71,9 +80,9 @@ final class BackupTimer {
                         : Collections.min(List.of(next, last.plus(RETRY))));
     }
 
-    private void backUpAndAwaitTask(VolumeSlot slot) {
+    private void backUpAndAwaitTask(VolumeSlot slot, Runnable duringCommand) {
         boolean wasUp = !lacksRunningTask(slot);
-        backUp.accept(slot);
+        backUp.accept(slot, duringCommand);
         Instant limit = clock.now().plus(RESTART);
         while (wasUp && lacksRunningTask(slot) && clock.now().isBefore(limit)
                 && !Thread.currentThread().isInterrupted()) {
@@ -86,18 +95,40 @@ final class BackupTimer {
         return !wanted.isEmpty() && wanted.stream().noneMatch(TaskFacts::isRunning);
     }
 
-    private void run() {
-        while (!Thread.currentThread().isInterrupted()) {
-            due.forEach((slot, time) -> {
-                try {
-                    if (!clock.now().isBefore(time)) {
-                        backUpAndAwaitTask(slot);
+    /** Starts a backup. The latch opens when the next one may begin. */
+    private CountDownLatch start(VolumeSlot slot) {
+        CountDownLatch next = new CountDownLatch(1);
+        Instant slow = clock.now().plus(SLOW_COMMAND);
+        threads.execute(() -> {
+            try {
+                backUpAndAwaitTask(slot, () -> {
+                    if (clock.now().isAfter(slow)) {
+                        next.countDown();
                     }
-                } catch (RuntimeException e) {
-                    LOG.debug("the backup of {} cannot begin yet: {}", slot, e.toString());
+                });
+            } catch (RuntimeException e) {
+                LOG.debug("the backup of {} cannot begin yet: {}", slot, e.toString());
+            } finally {
+                busyServices.remove(slot.serviceId());
+                next.countDown();
+            }
+        });
+        return next;
+    }
+
+    private void run() {
+        try {
+            while (true) {
+                for (VolumeSlot slot : due.keySet()) {
+                    if (!clock.now().isBefore(due.getOrDefault(slot, Instant.MAX))
+                            && busyServices.add(slot.serviceId())) {
+                        start(slot).await(); // each step of a backup has a time limit
+                    }
                 }
-            });
-            LockSupport.parkNanos(TICK.toNanos());
+                Thread.sleep(TICK);
+            }
+        } catch (InterruptedException | RejectedExecutionException leadershipEnded) {
+            Thread.currentThread().interrupt();
         }
     }
 }

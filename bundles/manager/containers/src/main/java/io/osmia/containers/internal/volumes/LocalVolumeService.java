@@ -75,7 +75,8 @@ public final class LocalVolumeService extends UnaryService {
                 .addAllBackups(BackupRepository.of(access.view()).list()).build());
         VolumeProblems problems = new VolumeProblems(reports);
         BackupTimer timer = new BackupTimer(access.clock(), threads, access.store()::view,
-                slot -> new OperationRun(orders, beginBackup(slot)).run(OperationRun::backUp));
+                (slot, duringCommand) -> new OperationRun(orders, beginBackup(slot))
+                        .run(run -> run.backUp(duringCommand)));
         HomeTracker tracker = new HomeTracker(leadership, (view, slots) -> {
             problems.review(view, slots);
             timer.review(view, slots);

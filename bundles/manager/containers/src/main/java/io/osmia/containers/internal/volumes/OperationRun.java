@@ -106,6 +106,11 @@ final class OperationRun {
     }
 
     void backUp() {
+        backUp(() -> {});
+    }
+
+    /** @param duringCommand called often while the service's backup command runs */
+    void backUp(Runnable duringCommand) {
         View view = access.view();
         String name = slot.name(view);
         BackupRepository repository = BackupRepository.of(view);
@@ -121,7 +126,12 @@ final class OperationRun {
             List<Task> running =
                     slot.tasks(access.view(), task -> TaskFacts.isRunning(task) && task.getNodeId().equals(target));
             slot.refuseIf(view, running.isEmpty(), "has no running task for its backup command");
-            onTarget(order(Action.EXEC, "", running.getFirst().getStatus().getContainer().getContainerId(), command));
+            String container = running.getFirst().getStatus().getContainer().getContainerId();
+            check();
+            orders.run(target, order(Action.EXEC, "", container, command), () -> {
+                check();
+                duringCommand.run();
+            });
         }
         volumes.forEach(volume -> onTarget(repository.save(name, volume, begun.getOperation().getId())));
         edit(edits -> edits.resume(begun));

@@ -13,6 +13,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class BackupTimerTest {
@@ -24,12 +32,7 @@ class BackupTimerTest {
 
     @Test
     void theNextReplicaIsSavedOnlyWhenTheFormerOneRunsAgain() {
-        List<VolumeSlot> slots = List.of(new VolumeSlot("db", 1), new VolumeSlot("db", 2));
-        Service.Builder service = Service.newBuilder().setId("db");
-        service.getSpecBuilder().getAnnotationsBuilder().setName("db").putLabels("osmia.backup", "@daily");
-        service.getSpecBuilder().getReplicatedBuilder().setReplicas(2);
-        store.update(1, tx -> tx.create(Table.SERVICES, service.build()));
-        slots.forEach(this::createTask);
+        List<VolumeSlot> slots = createService("db");
         View running = store.view();
         slots.forEach(slot -> store.update(1, tx -> tx.update(Table.TASKS, slot.sample(tx).toBuilder()
                 .setStatus(TaskStatus.newBuilder().setState(TaskState.STARTING)).build())));
@@ -39,7 +42,7 @@ class BackupTimerTest {
             boolean starting = !events.isEmpty() && events.getLast().equals("saved");
             events.add(starting ? "starting" : "running");
             return starting ? store.view() : running;
-        }, _ -> {
+        }, (_, _) -> {
             if (events.contains("saved")) {
                 Thread.currentThread().interrupt();
             }
@@ -50,11 +53,48 @@ class BackupTimerTest {
         assertThat(events).containsSequence("saved", "starting", "running", "running", "saved");
     }
 
+    @Test
+    void aHangingCommandHoldsUpOnlyItsOwnService() throws InterruptedException {
+        List<VolumeSlot> slots = Stream.of("db", "mail", "wiki").flatMap(name -> createService(name).stream()).toList();
+        AtomicReference<Instant> now = new AtomicReference<>(CREATED.plus(Duration.ofDays(1)));
+        List<String> hanging = new CopyOnWriteArrayList<>();
+        CountDownLatch begun = new CountDownLatch(3);
+
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            new BackupTimer(now::get, threads, store::view, (slot, duringCommand) -> {
+                hanging.add(slot.serviceId());
+                now.updateAndGet(time -> time.plus(Duration.ofMinutes(11)));
+                duringCommand.run();
+                begun.countDown();
+                while (!Thread.currentThread().isInterrupted()) {
+                    LockSupport.park();
+                }
+            }).review(store.view(), slots);
+            try {
+                assertThat(begun.await(1, TimeUnit.MINUTES)).as("begun: %s", hanging).isTrue();
+                assertThat(hanging).containsExactlyInAnyOrder("db", "mail", "wiki");
+            } finally {
+                threads.shutdownNow();
+            }
+        }
+    }
+
+    private List<VolumeSlot> createService(String name) {
+        Service.Builder service = Service.newBuilder().setId(name);
+        service.getSpecBuilder().getAnnotationsBuilder().setName(name).putLabels("osmia.backup", "@daily");
+        service.getSpecBuilder().getReplicatedBuilder().setReplicas(2);
+        store.update(1, tx -> tx.create(Table.SERVICES, service.build()));
+        List<VolumeSlot> slots = List.of(new VolumeSlot(name, 1), new VolumeSlot(name, 2));
+        slots.forEach(this::createTask);
+        return slots;
+    }
+
     private void createTask(VolumeSlot slot) {
         store.update(1, tx -> {
             SlotHomes.put(tx, slot.read(tx).toBuilder().setNodeId("n").build());
             return tx.create(Table.TASKS,
-                    Task.newBuilder().setId("t" + slot.number()).setServiceId("db").setSlot(slot.number())
+                    Task.newBuilder().setId(slot.serviceId() + slot.number()).setServiceId(slot.serviceId())
+                            .setSlot(slot.number())
                             .setDesiredState(TaskState.RUNNING)
                             .setStatus(TaskStatus.newBuilder().setState(TaskState.RUNNING)).build());
         });
