@@ -37,6 +37,15 @@ class NetworkTest {
     }
 
     @Test
+    void createWaitsTwoSecondsForTheSubnet() {
+        cli.control.networks.add(Network.newBuilder().setId("created").build());
+
+        cli.prints("created\n", "network", "create", "front");
+
+        assertThat(cli.now().getEpochSecond()).isEqualTo(Cli.NOW + 2);
+    }
+
+    @Test
     void aNameIsEnoughForANetwork() {
         cli.prints("created\n", "network", "create", "back");
         NetworkSpec.Builder expected = NetworkSpec.newBuilder();

@@ -10,8 +10,13 @@ import io.osmia.wire.swarmkit.NodeRole;
 import io.osmia.wire.swarmkit.NodeSpec;
 import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.RemoveNodeRequest;
+import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.UpdateNodeRequest;
+import io.osmia.wire.swarmkit.Version;
 import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -52,6 +57,24 @@ class NodeTest {
 
     private Node two() {
         return cli.control.nodes.get(1);
+    }
+
+    @Test
+    void aDrainWaitsBeyondItsDeadlineOnlyForJobs() {
+        Task.Builder task = Samples.task("t", Samples.service("s", "web", 1), 1, TaskState.RUNNING).toBuilder()
+                .setNodeId("node2id");
+
+        assertThat(drainWith(task)).hasSeconds(2);
+        assertThat(drainWith(task.setJobIteration(Version.getDefaultInstance()))).hasSeconds(32);
+    }
+
+    private Duration drainWith(Task.Builder task) {
+        cli.control.tasks.clear();
+        cli.control.tasks.add(task.build());
+        Instant start = cli.now();
+        assertThat(cli.run("node", "drain", "--wait", "--deadline", "2s", "two").err())
+                .contains("has not ended within 2s");
+        return Duration.between(start, cli.now());
     }
 
     @Test

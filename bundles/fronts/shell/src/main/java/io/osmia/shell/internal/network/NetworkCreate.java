@@ -10,6 +10,8 @@ import io.osmia.wire.swarmkit.GetNetworkRequest;
 import io.osmia.wire.swarmkit.Network;
 import io.osmia.wire.swarmkit.NetworkSpec;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -77,15 +79,14 @@ final class NetworkCreate extends SessionCommand {
     /** Waits briefly for the allocation, so that a script's next command sees the subnet. A timeout is no error. */
     private void awaitSubnet(String id) {
         GetNetworkRequest request = GetNetworkRequest.newBuilder().setNetworkId(id).build();
-        long end = System.nanoTime() + ALLOCATION.toNanos();
+        InstantSource clock = session.surroundings().clock();
+        Instant end = clock.instant().plus(ALLOCATION);
         try {
-            while (!session.control().getNetwork(request).getNetwork().hasIpam() && System.nanoTime() - end < 0) {
-                Thread.sleep(POLL);
+            while (!session.control().getNetwork(request).getNetwork().hasIpam() && clock.instant().isBefore(end)) {
+                session.surroundings().pause().accept(POLL);
             }
         } catch (StatusRuntimeException e) {
             // The network was created, so the command succeeds anyway.
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 

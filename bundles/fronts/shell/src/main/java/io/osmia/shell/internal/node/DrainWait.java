@@ -16,6 +16,7 @@ import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,7 +29,6 @@ final class DrainWait {
 
     /** How long {@code --wait} waits beyond the deadline for the jobs that stop at it. */
     private static final Duration LAST_STOPS = Duration.ofSeconds(30);
-    private static final String FINISHING = "is a job, and may finish until the deadline";
     private static final Duration PERIOD = Duration.ofMillis(500);
 
     @Option(names = "--wait", description = "Wait until the nodes have no tasks. Shows the tasks that are left, and why.")
@@ -49,14 +49,20 @@ final class DrainWait {
         return spec.setAvailability(NodeSpec.Availability.DRAIN);
     }
 
-    void await(NodeConnection session, List<String> nodes) throws InterruptedException {
-        long start = System.nanoTime();
+    void await(NodeConnection session, List<String> nodes) {
+        InstantSource clock = session.surroundings().clock();
+        Instant start = clock.instant();
         Duration limit = deadline == null ? DrainDeadline.DEFAULT : deadline;
         Set<String> shown = Set.of();
         boolean hadJobs = false;
         while (true) {
             Set<String> left = new LinkedHashSet<>();
-            nodes.forEach(node -> left.addAll(left(session, session.node(node))));
+            for (String name : nodes) {
+                Node node = session.node(name);
+                List<Task> tasks = tasksLeft(session, node);
+                hadJobs |= tasks.stream().anyMatch(task -> task.hasJobIteration() && isWanted(task));
+                left.addAll(lines(session, node, tasks));
+            }
             if (left.isEmpty()) {
                 return;
             }
@@ -66,24 +72,26 @@ final class DrainWait {
                 }
             }
             shown = left;
-            hadJobs |= left.stream().anyMatch(line -> line.endsWith(FINISHING));
-            if (Duration.ofNanos(System.nanoTime() - start).compareTo(hadJobs ? limit.plus(LAST_STOPS) : limit) >= 0) {
+            if (Duration.between(start, clock.instant()).compareTo(hadJobs ? limit.plus(LAST_STOPS) : limit) >= 0) {
                 throw Failure.timedOut("the drain has not ended within " + GoDuration.format(Times.of(limit))
                         + " and goes on: " + String.join("; ", left.stream().limit(3).toList()));
             }
-            Thread.sleep(PERIOD);
+            session.surroundings().pause().accept(PERIOD);
         }
     }
 
-    /** A line for each task that is left. A DOWN node reports no ends, so its stopped tasks do not count. */
-    private static List<String> left(NodeConnection session, Node node) {
+    /** A DOWN node reports no ends, so its stopped tasks do not count. */
+    private static List<Task> tasksLeft(NodeConnection session, Node node) {
         boolean down = node.getStatus().getState() == NodeStatus.State.DOWN;
-        List<Task> tasks = list(session, ListTasksRequest.Filters.newBuilder().addNodeIds(node.getId())).stream()
+        return list(session, ListTasksRequest.Filters.newBuilder().addNodeIds(node.getId())).stream()
                 .filter(task -> !task.getServiceId().isEmpty()
                         && task.getStatus().getStateValue() >= TaskState.ASSIGNED_VALUE)
                 .filter(task -> task.getStatus().getStateValue() <= TaskState.RUNNING_VALUE)
                 .filter(task -> !down || isWanted(task))
                 .toList();
+    }
+
+    private static List<String> lines(NodeConnection session, Node node, List<Task> tasks) {
         List<String> services = tasks.stream().filter(DrainWait::isWanted).map(Task::getServiceId).distinct().toList();
         List<Task> all = services.isEmpty()
                 ? List.of()
@@ -99,7 +107,7 @@ final class DrainWait {
             return "is stopping";
         }
         if (task.hasJobIteration()) {
-            return FINISHING;
+            return "is a job, and may finish until the deadline";
         }
         Task next = all.stream()
                 .filter(other -> other.getServiceId().equals(task.getServiceId()) && other.getSlot() == task.getSlot())

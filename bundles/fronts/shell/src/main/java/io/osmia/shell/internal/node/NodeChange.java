@@ -76,7 +76,7 @@ abstract class NodeChange extends SessionCommand {
 
         /** With {@code --wait}, a node may be drained already, so that the command can be repeated. */
         @Override
-        protected void run() throws InterruptedException {
+        protected void run() {
             if (plan.isAsked(wait.isAsked())) {
                 if (moveVolumes) {
                     throw Failure
@@ -147,7 +147,7 @@ abstract class NodeChange extends SessionCommand {
     }
 
     @Override
-    protected void run() throws InterruptedException {
+    protected void run() {
         change(nodes);
     }
 
