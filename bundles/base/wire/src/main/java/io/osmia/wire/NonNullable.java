@@ -97,7 +97,8 @@ public final class NonNullable {
                         .anyMatch(field -> isNonNullable(field) || leadsToNonNullable(field.getMessageType(), seen));
     }
 
-    private static boolean isNonNullable(FieldDescriptor field) {
+    /** Whether the absence of the field means the same as an empty value. */
+    public static boolean isNonNullable(FieldDescriptor field) {
         return field.getOptions().getExtension(OptionsProto.nonNullable);
     }
 }

@@ -6,6 +6,7 @@ import com.google.protobuf.Duration;
 import com.google.protobuf.Message;
 import io.osmia.model.FieldDifference;
 import io.osmia.model.GoDuration;
+import io.osmia.wire.NonNullable;
 import io.osmia.wire.osmia.FieldChange;
 import io.osmia.wire.swarmkit.Annotations;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ final class SpecDifference {
     static List<FieldChange> between(Message before, Message after) {
         SpecDifference difference = new SpecDifference();
         FieldDifference.between(before, after, each -> each.before().getField(each.field()) instanceof Duration)
+                .filter(each -> each.inValue() || !NonNullable.isNonNullable(each.field()))
                 .forEach(difference::describe);
         return difference.changes;
     }
