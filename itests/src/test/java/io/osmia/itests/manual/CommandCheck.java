@@ -31,19 +31,23 @@ final class CommandCheck {
             "(?m)(?:^|[|;&($]|\\b(?:sudo|until|if|do|\\w+=\\S*) ) *(?:\\S*/bin/)?osmia ([^|;&()<>#\n]+)");
     private static final Pattern FLAG = Pattern.compile("(?<![\\w-])--?[a-z][a-z-]*");
 
-    private final CommandSpec root;
+    private final CommandSpec root = commands();
     /** The launcher parses the flags that start a node, so the command tree lacks them. */
     private final List<String> nodeFlags;
 
     CommandCheck() throws IOException, InterruptedException {
+        nodeFlags = flags(Distribution.osmia("node", "--help").out()).toList();
+    }
+
+    /** The command {@code osmia}, with the commands of the shipped plugins. */
+    static CommandSpec commands() {
         Surroundings none = new Surroundings(InputStream.nullInputStream(), System.out, System.err, Map.of(), "",
                 InstantSource.system(), pause -> {}, place -> {
                     throw new NotReachableException("this test asks no node");
                 });
-        root = CommandTree
+        return CommandTree
                 .of(none, CommandContext.COMMAND_LINE.with(AddedCommands.shippedIn(Distribution.HOME)), "--help").root()
                 .getCommandSpec();
-        nodeFlags = flags(Distribution.osmia("node", "--help").out()).toList();
     }
 
     /** The unknown words in the calls of {@code osmia} in a script. */

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.regex.Matcher;
@@ -49,7 +48,7 @@ class ReferenceTablesIT {
                         .map(constant -> {
                             assertThat(constant.group(1)).as("one line of Javadoc for %s", constant.group())
                                     .isNotNull();
-                            return List.of(constant.group(2), constant.group(1).replaceAll("\\{@code (.*?)}", "`$1`"));
+                            return List.of(constant.group(2), markdown(constant.group(1)));
                         }));
     }
 
@@ -71,17 +70,31 @@ class ReferenceTablesIT {
         assertTable("settings.md", "settings", List.of("key", "default", "meaning"), rows.stream());
     }
 
-    /** Plugins report problems by their code alone, so there is no list from which the explanations could come. */
+    /** Plugins cannot share a list with the core, so each class declares the codes that it reports. */
     @Test
-    void thePageOfProblemsHasExactlyTheCodesThatAreReported() throws IOException {
-        Set<String> reported = new TreeSet<>();
-        for (Path source : files(BUNDLES, ".*/bundles/(manager|worker|runtime|addons)/[^/]+/src/main/.*\\.java")) {
-            matches("\\b(?:warning|critical|problem|failedUpdate)\\(\\s*\"([a-z]+(?:-[a-z]+)+)\",",
-                    Files.readString(source)).forEach(reported::add);
+    void problems() throws IOException {
+        Pattern declaration = Pattern.compile("/\\*\\* Problem: (.*)\\. \\*/\\s+.* String \\w+ = \"(.+)\";");
+        Map<String, String> causes = new TreeMap<>();
+        for (Path file : files(BUNDLES, ".*/bundles/(manager|worker|runtime|addons)/[^/]+/src/main/.*\\.java")) {
+            String source = Files.readString(file);
+            declaration.matcher(source).results()
+                    .forEach(found -> causes.put(found.group(2), markdown(found.group(1))));
+
+            assertThat(matches("/\\*\\* Problem: .*\\s+.* String (\\w+)", source))
+                    .as("constants with the Javadoc 'Problem: CAUSE.' in %s", file)
+                    .containsExactlyInAnyOrderElementsOf(matches(
+                            "\\b(?:warning|critical|problem|failedUpdate)\\(\\s*([A-Z_]+|\"[a-z]+(?:-[a-z]+)+\"),",
+                            source)
+                            .distinct().toList());
         }
 
-        assertThat(matches("(?m)^\\| ([^|]+)", Files.readString(MANUAL.resolve("problems.md")))
-                .flatMap(cell -> matches("`(.+?)`", cell))).containsExactlyInAnyOrderElementsOf(reported);
+        assertTable("problems.md", "codes", List.of("code", "cause"),
+                causes.entrySet().stream().map(cause -> List.of(code(cause.getKey()), cause.getValue())));
+    }
+
+    @Test
+    void flagsOfCommands() throws IOException {
+        assertTable("flags.md", "commands", List.of("command", "flags"), FlagTable.rows(CommandCheck.commands()));
     }
 
     /** The declared settings of the shipped bundles, by the name of their component's configuration. */
@@ -127,6 +140,10 @@ class ReferenceTablesIT {
 
     private static Stream<String> matches(String pattern, String text) {
         return Pattern.compile(pattern).matcher(text).results().map(found -> found.group(1));
+    }
+
+    private static String markdown(String javadoc) {
+        return javadoc.replaceAll("\\{@code (.*?)}", "`$1`");
     }
 
     private static String code(String text) {

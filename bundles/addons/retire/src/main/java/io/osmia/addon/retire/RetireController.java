@@ -26,6 +26,11 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 @Designate(ocd = RetireController.Config.class)
 public final class RetireController implements Controller {
 
+    /** Problem: the plugin {@code retire} has {@code managers} without {@code minutes}. */
+    private static final String RETIRE_INCOMPLETE = "retire-incomplete";
+    /** Problem: a dead node is not removed, because it holds local volumes. */
+    private static final String NODE_KEPT = "node-kept";
+
     private static final Duration PERIOD = Duration.ofSeconds(15);
 
     @ObjectClassDefinition(name = "Retire", description = "The removal of nodes that stay down")
@@ -60,7 +65,7 @@ public final class RetireController implements Controller {
         }
         context.report(rules.managers() == 0 ? List.of()
                 : List.of(
-                        Problem.warning("retire-incomplete", "plugin", "", name(),
+                        Problem.warning(RETIRE_INCOMPLETE, "plugin", "", name(),
                                 "it removes no manager without the setting minutes")
                                 .next("Say how long a node may be down.", "osmia plugin set retire minutes=1440")));
     }
@@ -76,7 +81,7 @@ public final class RetireController implements Controller {
         for (Node worker : workers) {
             if (withData.contains(worker.getId())) {
                 kept.add(Problem
-                        .warning("node-kept", "node", worker.getId(), NodeName.of(worker),
+                        .warning(NODE_KEPT, "node", worker.getId(), NodeName.of(worker),
                                 "it is not removed, because it holds local volumes")
                         .next("Bring the machine back, or give up its data.", "osmia node rm " + worker.getId()));
             } else {

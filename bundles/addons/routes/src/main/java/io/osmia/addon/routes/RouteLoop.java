@@ -23,6 +23,11 @@ import org.jspecify.annotations.Nullable;
 /** Derives the certificates to keep, the values of secrets, the status and the problems from a {@link RouteTable}. For one thread. */
 final class RouteLoop {
 
+    /** Problem: a route does not work. */
+    private static final String ROUTE_FAILING = "route-failing";
+    /** Problem: a secret of the driver {@code acme} gets no certificate. */
+    private static final String CERTIFICATE_FAILING = "certificate-failing";
+
     private final ControllerContext context;
     private final AcmeOrders acme;
     private final Certificates certificates;
@@ -104,14 +109,14 @@ final class RouteLoop {
             rows.put(route.address(), new RouteStatus.Row(
                     certificate(route.host()).map(issued -> issued.end().toString()).orElse(""), problem));
             if (!problem.isEmpty()) {
-                problems.add(problem("route-failing", "service", each.service().getId(), each.serviceName(),
+                problems.add(problem(ROUTE_FAILING, "service", each.service().getId(), each.serviceName(),
                         "Route " + route.address() + ": " + problem, certificate(route.host())));
             }
         }
         table.secrets().forEach((secret, options) -> {
             String error = certificates.error(options.names());
             if (!error.isEmpty()) {
-                problems.add(problem("certificate-failing", "secret", secret.getId(),
+                problems.add(problem(CERTIFICATE_FAILING, "secret", secret.getId(),
                         secret.getSpec().getAnnotations().getName(), "Certificate: " + error,
                         certificates.get(options.names())));
             }

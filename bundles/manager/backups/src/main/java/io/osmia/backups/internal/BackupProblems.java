@@ -17,6 +17,13 @@ import org.osgi.service.component.annotations.Reference;
 @Component(service = {}, immediate = true)
 public final class BackupProblems {
 
+    /** Problem: a manager cannot back up the cluster. */
+    private static final String BACKUP_FAILED = "backup-failed";
+    /** Problem: a manager's backup is an hour overdue. */
+    private static final String BACKUP_STALE = "backup-stale";
+    /** Problem: the copy of the newest backup has failed. */
+    private static final String BACKUP_NOT_COPIED = "backup-not-copied";
+
     /** Other managers are asked only in every so many rounds, since that needs new connections. */
     private static final int ROUNDS = 12;
 
@@ -48,7 +55,7 @@ public final class BackupProblems {
         if (copyKnown) {
             reports.report("backup-copies", own.getCopyError().isEmpty() ? List.of()
                     : List.of(advised(
-                            Problem.warning("backup-not-copied", "cluster", "", "backups",
+                            Problem.warning(BACKUP_NOT_COPIED, "cluster", "", "backups",
                                     "the newest backup has not left the managers: " + own.getCopyError()))));
         }
     }
@@ -58,12 +65,12 @@ public final class BackupProblems {
         String name = store.view().get(Table.NODES, id) instanceof Node node ? node.getDescription().getHostname() : id;
         String error = manager.getWriteError();
         if (manager.getStale()) {
-            return Stream.of(advised(Problem.critical("backup-stale", "node", id, name,
+            return Stream.of(advised(Problem.critical(BACKUP_STALE, "node", id, name,
                     "its backup of the cluster is more than an hour overdue" + (error.isEmpty() ? "" : ": " + error))));
         }
         return error.isEmpty() ? Stream.empty()
                 : Stream.of(advised(
-                        Problem.warning("backup-failed", "node", id, name, "it cannot back up the cluster: " + error)));
+                        Problem.warning(BACKUP_FAILED, "node", id, name, "it cannot back up the cluster: " + error)));
     }
 
     private static Problem advised(Problem problem) {

@@ -22,6 +22,9 @@ import org.slf4j.LoggerFactory;
 /** The last answer for a secret, and the tasks that follow it. Thread-safe. */
 final class WatchedValue {
 
+    /** Problem: a secret's provider gives no value. */
+    private static final String SECRET_UNAVAILABLE = "secret-unavailable";
+
     /** A task that follows a value. */
     static final class Watcher {
         final Task task;
@@ -116,8 +119,8 @@ final class WatchedValue {
         }
         String cause = "The secret " + trouble;
         Problem problem = expiry != null && expiry.isBefore(now.plus(Duration.ofDays(1)))
-                ? Problem.critical("secret-unavailable", "secret", secret.getId(), name(), cause)
-                : Problem.warning("secret-unavailable", "secret", secret.getId(), name(), cause);
+                ? Problem.critical(SECRET_UNAVAILABLE, "secret", secret.getId(), name(), cause)
+                : Problem.warning(SECRET_UNAVAILABLE, "secret", secret.getId(), name(), cause);
         return Optional.of(problem.next(
                 "Check the provider " + secret.getSpec().getDriver().getName() + " and the options of the secret.",
                 "osmia secret inspect " + name()));

@@ -30,6 +30,11 @@ import java.util.function.BinaryOperator;
 /** Finds certificates near their end: the root, those of ready nodes, and the newest of each client. Not thread-safe. */
 final class CertificateProblems {
 
+    /** Problem: a certificate is in the last tenth of its life, and in its last 90 days. */
+    private static final String CERTIFICATE_ENDING = "certificate-ending";
+    /** Problem: as {@code certificate-ending}, for the cluster's root. */
+    private static final String ROOT_ENDING = "root-ending";
+
     private static final String CLIENTS = "osmia.certificate";
 
     /** Nodes renew at 80 % of the lifetime at the latest, so the last tenth is only reached if that fails. */
@@ -60,12 +65,12 @@ final class CertificateProblems {
         for (Cluster cluster : view.find(Table.CLUSTERS, By.ALL)) {
             validity(cluster.getRootCa().getCaCert(), earlier).filter(root -> root.isEnding(now))
                     .ifPresent(
-                            root -> found.add(Problem.critical("root-ending", "certificate", "", "root", root.cause())
+                            root -> found.add(Problem.critical(ROOT_ENDING, "certificate", "", "root", root.cause())
                                     .next("Rotate the root.", "osmia cluster update --rotate-ca")));
             clients(view).forEach((name, client) -> {
                 if (client.isEnding(now) && now.isBefore(client.end())
                         && !cluster.containsBlacklistedCertificates(name)) {
-                    found.add(Problem.warning("certificate-ending", "certificate", "", name, client.cause())
+                    found.add(Problem.warning(CERTIFICATE_ENDING, "certificate", "", name, client.cause())
                             .next("Issue a new one, or revoke the name.", "osmia cluster certificate"));
                 }
             });
@@ -74,7 +79,7 @@ final class CertificateProblems {
             if (node.getStatus().getState() == NodeStatus.State.READY) {
                 validity(node.getCertificate().getCertificate(), earlier).filter(own -> own.isEnding(now))
                         .ifPresent(own -> found.add(Problem
-                                .warning("certificate-ending", "node", node.getId(), Texts.name(node), own.cause())
+                                .warning(CERTIFICATE_ENDING, "node", node.getId(), Texts.name(node), own.cause())
                                 .next("The node's log tells why it has not renewed it.",
                                         "osmia node inspect " + node.getId())));
             }

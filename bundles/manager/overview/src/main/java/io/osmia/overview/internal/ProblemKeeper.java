@@ -27,6 +27,9 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
 @Component(service = ProblemKeeper.class, immediate = true)
 public final class ProblemKeeper {
 
+    /** Problem: the leader no longer calls a plugin that throws or hangs. */
+    private static final String PLUGIN_SET_ASIDE = "plugin-set-aside";
+
     private static final String PLUGINS = "plugins-set-aside";
     private static final int TICKS_PER_POLL = 5;
 
@@ -96,7 +99,7 @@ public final class ProblemKeeper {
                 .filter(trouble -> !reported.hasCause(trouble)) // a failed controller has a problem of its own
                 .limit(1)
                 .map(trouble -> Problem
-                        .warning("plugin-set-aside", "plugin", "", bundle.getSymbolicName(),
+                        .warning(PLUGIN_SET_ASIDE, "plugin", "", bundle.getSymbolicName(),
                                 "The plugin is set aside: " + trouble)
                         .next("Replace the plugin, or roll it back.", "osmia plugin ls --all"));
     }

@@ -10,8 +10,20 @@ import java.util.Optional;
 /** The problems of managers and nodes, with their texts. */
 public final class ProblemRules {
 
+    /** Problem: the managers have no majority. */
+    private static final String NO_LEADER = "no-leader";
+    /** Problem: the managers lose their majority if one more fails. */
+    private static final String QUORUM_AT_RISK = "quorum-at-risk";
+    /** Problem: a manager does not answer the leader. */
+    private static final String MANAGER_UNREACHABLE = "manager-unreachable";
+    /** Problem: a node sends no heartbeats. */
+    private static final String NODE_DOWN = "node-down";
+    /** Problem: all nodes are down, drained or paused. */
+    private static final String NO_ACTIVE_NODE_CODE = "no-active-node";
+
     static final Problem NO_ACTIVE_NODE = Problem
-            .critical("no-active-node", "cluster", "", "nodes", "No node is ready and active: no new task can start.")
+            .critical(NO_ACTIVE_NODE_CODE, "cluster", "", "nodes",
+                    "No node is ready and active: no new task can start.")
             .next("Activate or add a node.", "osmia node ls");
 
     private ProblemRules() {}
@@ -26,14 +38,14 @@ public final class ProblemRules {
         if (reachable > quorum || members.size() == 1) {
             return Optional.empty();
         }
-        return Optional.of(Problem.warning("quorum-at-risk", "cluster", "", "managers",
+        return Optional.of(Problem.warning(QUORUM_AT_RISK, "cluster", "", "managers",
                 reachable + " of " + members.size() + " managers are reachable: the quorum is lost if one more fails.")
                 .next(reachable < members.size() ? "Start or replace the unreachable managers."
                         : "Promote another node to manager.", "osmia cluster status"));
     }
 
     public static Problem noLeader(int managers) {
-        return Problem.critical("no-leader", "cluster", "", "managers",
+        return Problem.critical(NO_LEADER, "cluster", "", "managers",
                 "There is no leader: nothing can be changed, and this state may be old. Tasks keep running.")
                 .next("Start managers until " + (managers / 2 + 1) + " of " + managers + " reach each other.",
                         "osmia cluster status");
@@ -42,13 +54,13 @@ public final class ProblemRules {
     static Optional<Problem> ofNode(NodeSummary node, boolean member) {
         String command = "osmia node inspect " + node.getId();
         if (node.getState() == NodeStatus.State.DOWN) {
-            return Optional.of(Problem.critical("node-down", "node", node.getId(), node.getHostname(),
+            return Optional.of(Problem.critical(NODE_DOWN, "node", node.getId(), node.getHostname(),
                     "The node is down" + (node.getMessage().isEmpty() ? "." : ": " + node.getMessage()))
                     .next("Start it again, or remove it if it is gone for good.", command));
         }
         if (member && !node.getReachable()) {
             return Optional.of(Problem
-                    .warning("manager-unreachable", "node", node.getId(), node.getHostname(),
+                    .warning(MANAGER_UNREACHABLE, "node", node.getId(), node.getHostname(),
                             "The manager is unreachable.")
                     .next("Start it again, or check its connection to the other managers.", command));
         }

@@ -36,6 +36,25 @@ import org.jspecify.annotations.Nullable;
 /** The problems of a service, with their texts: at most one of its update, and one of its tasks. */
 final class ServiceProblems {
 
+    /** Problem: a task of an update or a rollback has failed. */
+    static final String UPDATE_PAUSED = "update-paused";
+    /** Problem: an update depends on a failed job. */
+    static final String UPDATE_BLOCKED = "update-blocked";
+    /** Problem: a canary or a preview has waited too long for its promotion. */
+    static final String UPDATE_UNPROMOTED = "update-unpromoted";
+    /** Problem: the cluster has rolled the last update back. */
+    static final String ROLLED_BACK = "rolled-back";
+    /** Problem: a job's task has failed, and no other has completed in its place. */
+    static final String JOB_FAILED = "job-failed";
+    /** Problem: the last run of a periodic job has failed or timed out. */
+    static final String RUN_FAILED = "run-failed";
+    /** Problem: tasks are missing after a failure, or are in a crash loop. */
+    static final String TASKS_FAILING = "tasks-failing";
+    /** Problem: tasks wait for a node or a dependency, or a step of a start takes too long. */
+    static final String TASKS_WAITING = "tasks-waiting";
+    /** Problem: tasks are kept on a node that is down. */
+    static final String TASKS_LOST = "tasks-lost";
+
     /** A slot that fails twice within this time is in a crash loop. */
     private static final Duration LOOP = Duration.ofMinutes(5);
 
@@ -76,13 +95,13 @@ final class ServiceProblems {
 
     private Optional<Concern> ofUpdate() {
         return switch (service.getUpdateStatus().getState()) {
-            case PAUSED -> failedUpdate("update-paused", "The update is paused",
+            case PAUSED -> failedUpdate(UPDATE_PAUSED, "The update is paused",
                     "Roll back, or update the service with a spec that works.", "rollback");
-            case ROLLBACK_PAUSED -> failedUpdate("update-paused", "The rollback is paused",
+            case ROLLBACK_PAUSED -> failedUpdate(UPDATE_PAUSED, "The rollback is paused",
                     "Update the service with a spec that works.", "ps");
             // Only a rollback by a user keeps the withdrawn spec as the previous one (rule 3.6.6).
             case ROLLBACK_STARTED, ROLLBACK_COMPLETED -> service.hasPreviousSpec() ? Optional.empty()
-                    : failedUpdate("rolled-back", "The update was rolled back",
+                    : failedUpdate(ROLLED_BACK, "The update was rolled back",
                             "Deploy a version that works, or acknowledge this.", "history");
             case UPDATING -> blocked().or(this::unpromoted);
             case UNKNOWN, COMPLETED, UNRECOGNIZED -> Optional.empty();
@@ -91,7 +110,7 @@ final class ServiceProblems {
 
     private Optional<Concern> failedUpdate(String code, String what, String step, String verb) {
         Optional<Task> failed = tasks.failures.values().stream()
-                .filter(task -> task.getSpec().equals(service.getSpec().getTask()) != code.equals("rolled-back"))
+                .filter(task -> task.getSpec().equals(service.getSpec().getTask()) != code.equals(ROLLED_BACK))
                 .max(BY_END);
         String cause = what + ": " + failed.map(this::failure).orElse(service.getUpdateStatus().getMessage());
         return concern(problem(code, counts.getRunning() == 0, cause).next(step, command(verb)), failed.orElse(null));
@@ -101,7 +120,7 @@ final class ServiceProblems {
         for (String dependency : ServiceSettings.DEPENDS_ON.find(service.getSpec()).orElse(List.of())) {
             if (facts.view().find(Table.SERVICES, By.name(dependency)).stream().filter(ConvergenceRules::isJob)
                     .anyMatch(job -> new ServiceProblems(facts, job).failedInThisRun().isPresent())) {
-                return concern(problem("update-blocked", counts.getRunning() == 0,
+                return concern(problem(UPDATE_BLOCKED, counts.getRunning() == 0,
                         "The update waits for the job " + dependency + ", which has failed.")
                         .next("Correct the job, or roll this service back.", "osmia service logs " + dependency), null);
             }
@@ -115,7 +134,7 @@ final class ServiceProblems {
                 || !isLongAgo(staged.getSince()) || ServiceSettings.PROMOTE_AFTER.find(service.getSpec()).isPresent()) {
             return Optional.empty();
         }
-        return concern(problem("update-unpromoted", false, "The new tasks have waited for their promotion " + tooLong())
+        return concern(problem(UPDATE_UNPROMOTED, false, "The new tasks have waited for their promotion " + tooLong())
                 .next("Promote the update, or roll it back.", command("promote")), null);
     }
 
@@ -123,13 +142,13 @@ final class ServiceProblems {
         Optional<Task> failed = failedInThisRun();
         if (!Schedule.isPeriodic(service.getSpec())) {
             return failed.flatMap(
-                    task -> withLogs(problem("job-failed", true, "The job has not completed: " + failure(task)), task));
+                    task -> withLogs(problem(JOB_FAILED, true, "The job has not completed: " + failure(task)), task));
         }
         return lastRun().filter(run -> run.getResult() != JobRun.Result.SUCCEEDED)
                 .map(run -> run.getResult() == JobRun.Result.TIMED_OUT ? "it was stopped at its time limit."
                         : failuresOf(run.getIteration()).max(BY_END).map(this::failure).orElse("its tasks are gone."))
                 .or(() -> failed.map(this::failure))
-                .flatMap(cause -> concern(problem("run-failed", false, "The last run has not succeeded: " + cause)
+                .flatMap(cause -> concern(problem(RUN_FAILED, false, "The last run has not succeeded: " + cause)
                         .next("See its runs, and their output.", command("runs")), failed.orElse(null)));
     }
 
@@ -165,7 +184,7 @@ final class ServiceProblems {
         if (steady >= desired || (looping == 0 && !tasks.held.isEmpty())) {
             return Optional.empty();
         }
-        return failuresOfThisSpec().max(BY_END).flatMap(task -> withLogs(problem("tasks-failing", steady == 0,
+        return failuresOfThisSpec().max(BY_END).flatMap(task -> withLogs(problem(TASKS_FAILING, steady == 0,
                 (looping > 0 ? "Crash loop: " : "") + steady + " of " + desired + " tasks run; " + failure(task)),
                 task));
     }
@@ -195,11 +214,11 @@ final class ServiceProblems {
         if (!tasks.held.isEmpty()) {
             Task task = tasks.held.firstEntry().getValue();
             String many = tasks.held.size() == 1 ? "1 task waits: " : tasks.held.size() + " tasks wait: ";
-            return concern(problem("tasks-waiting", critical, many + task.getStatus().getErr())
+            return concern(problem(TASKS_WAITING, critical, many + task.getStatus().getErr())
                     .next("See the reason for each node.", "osmia task why " + task.getId()), task);
         }
         return tasks.starting.values().stream().findFirst().filter(task -> isLongAgo(task.getMeta().getUpdatedAt()))
-                .flatMap(task -> concern(problem("tasks-waiting", critical,
+                .flatMap(task -> concern(problem(TASKS_WAITING, critical,
                         Texts.name(task, facts.view()) + " has been " + task.getStatus().getState() + " " + tooLong())
                         .next("Look at its image, its health check and its node.",
                                 "osmia task inspect " + task.getId()),
@@ -209,7 +228,7 @@ final class ServiceProblems {
     private Optional<Concern> lost() {
         int lost = facts.index().lost(service);
         return lost == 0 ? Optional.empty()
-                : concern(problem("tasks-lost", lost == counts.getRunning(),
+                : concern(problem(TASKS_LOST, lost == counts.getRunning(),
                         lost + " of " + counts.getRunning() + " tasks are on nodes that are down.")
                         .next("Start those nodes again, or remove them.", command("ps")), null);
     }

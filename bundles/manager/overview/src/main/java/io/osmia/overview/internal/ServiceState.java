@@ -12,15 +12,15 @@ final class ServiceState {
 
     /** Codes of problems with their words; the first that a service has decides. */
     private static final List<Map.Entry<String, String>> WORDS = List.of(
-            Map.entry("update-paused", "paused"),
-            Map.entry("update-blocked", "blocked"),
-            Map.entry("job-failed", "failed"),
-            Map.entry("run-failed", "failed"),
-            Map.entry("tasks-failing", "failing"),
-            Map.entry("tasks-waiting", "waiting"),
-            Map.entry("tasks-lost", "lost"),
-            Map.entry("rolled-back", "rolled-back"),
-            Map.entry("update-unpromoted", "unpromoted"));
+            Map.entry(ServiceProblems.UPDATE_PAUSED, "paused"),
+            Map.entry(ServiceProblems.UPDATE_BLOCKED, "blocked"),
+            Map.entry(ServiceProblems.JOB_FAILED, "failed"),
+            Map.entry(ServiceProblems.RUN_FAILED, "failed"),
+            Map.entry(ServiceProblems.TASKS_FAILING, "failing"),
+            Map.entry(ServiceProblems.TASKS_WAITING, "waiting"),
+            Map.entry(ServiceProblems.TASKS_LOST, "lost"),
+            Map.entry(ServiceProblems.ROLLED_BACK, "rolled-back"),
+            Map.entry(ServiceProblems.UPDATE_UNPROMOTED, "unpromoted"));
 
     private ServiceState() {}
 

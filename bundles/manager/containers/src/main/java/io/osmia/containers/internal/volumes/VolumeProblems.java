@@ -17,6 +17,11 @@ import org.jspecify.annotations.Nullable;
 /** Reports the slots that run without their data, and the failed backups. Used by one thread. */
 final class VolumeProblems {
 
+    /** Problem: a task runs on another node than its local volumes. */
+    private static final String TASK_WITHOUT_DATA = "task-without-data";
+    /** Problem: the last backup of a slot's volumes has failed. */
+    private static final String VOLUME_BACKUP_FAILED = "volume-backup-failed";
+
     private final ProblemReports reports;
     private final SortedMap<VolumeSlot, Problem> problems = new TreeMap<>();
     private boolean reported;
@@ -44,7 +49,7 @@ final class VolumeProblems {
         String name = slot.name(view);
         String service = slot.spec(view).getAnnotations().getName();
         if (!record.getLeftOnNodeId().isEmpty()) {
-            return Problem.critical("task-without-data", "service", slot.serviceId(), service,
+            return Problem.critical(TASK_WITHOUT_DATA, "service", slot.serviceId(), service,
                     name + " runs on " + SlotHomes.nodeName(view, record.getNodeId())
                             + " without its data, which are in "
                             + NamedVolumes.text(record.getVolumesList()) + " on "
@@ -54,7 +59,7 @@ final class VolumeProblems {
                             "osmia volume return " + name);
         }
         return record.getBackupError().isEmpty() || !ServiceSettings.BACKUP.isSet(slot.spec(view)) ? null
-                : Problem.warning("volume-backup-failed", "service", slot.serviceId(), service,
+                : Problem.warning(VOLUME_BACKUP_FAILED, "service", slot.serviceId(), service,
                         "The last backup of " + name + " has failed: " + record.getBackupError())
                         .next("Remove the cause, and try again.", "osmia volume backup " + name);
     }

@@ -20,6 +20,15 @@ import org.slf4j.LoggerFactory;
 /** Measures all nodes regularly, stores their conditions, and reports them as problems. */
 final class ConditionWatch implements AutoCloseable {
 
+    /** Problem: a node's disk is filling. */
+    private static final String DISK_LOW_CODE = "disk-low";
+    /** Problem: a node has no space for new tasks. */
+    private static final String DISK_FULL_CODE = "disk-full";
+    /** Problem: a node's memory is nearly used up. */
+    private static final String MEMORY_LOW_CODE = "memory-low";
+    /** Problem: a node's clock differs from the leader's. */
+    private static final String CLOCK_OFF_CODE = "clock-off";
+
     private static final Logger LOG = LoggerFactory.getLogger(ConditionWatch.class);
 
     /** Nodes announce changes of their space, so only a wrong clock waits this long. */
@@ -88,13 +97,14 @@ final class ConditionWatch implements AutoCloseable {
         String name = node.getDescription().getHostname();
         String cause = node.getDescription().getEngine().getLabelsOrThrow(condition.label());
         return switch (condition) {
-            case DISK_LOW -> Problem.warning("disk-low", "node", id, name, cause)
+            case DISK_LOW -> Problem.warning(DISK_LOW_CODE, "node", id, name, cause)
                     .next("See why its images stay, or make room on the machine.", "osmia node prune --plan " + id);
-            case DISK_FULL -> Problem.critical("disk-full", "node", id, name, cause + ", so the node gets no new tasks")
-                    .next("See why its images stay, or make room on the machine.", "osmia node prune --plan " + id);
-            case MEMORY_LOW -> Problem.warning("memory-low", "node", id, name, cause)
+            case DISK_FULL ->
+                Problem.critical(DISK_FULL_CODE, "node", id, name, cause + ", so the node gets no new tasks")
+                        .next("See why its images stay, or make room on the machine.", "osmia node prune --plan " + id);
+            case MEMORY_LOW -> Problem.warning(MEMORY_LOW_CODE, "node", id, name, cause)
                     .next("See which tasks use the memory.", "osmia node top " + id);
-            case CLOCK_OFF -> Problem.warning("clock-off", "node", id, name, cause)
+            case CLOCK_OFF -> Problem.warning(CLOCK_OFF_CODE, "node", id, name, cause)
                     .next("Synchronize the clocks, on this machine and on the leader's.", "timedatectl set-ntp true");
         };
     }

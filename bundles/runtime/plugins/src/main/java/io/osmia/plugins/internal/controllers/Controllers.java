@@ -39,6 +39,11 @@ import org.slf4j.LoggerFactory;
 @Component(service = {}, immediate = true)
 public final class Controllers {
 
+    /** Problem: a plugin's controller has thrown. */
+    private static final String CONTROLLER_FAILED = "controller-failed";
+    /** Problem: a replaced controller does not end. */
+    private static final String CONTROLLER_STUCK = "controller-stuck";
+
     private static final Logger LOG = LoggerFactory.getLogger(Controllers.class);
     private static final Duration TIME_TO_END = Duration.ofSeconds(5);
 
@@ -131,7 +136,7 @@ public final class Controllers {
             String failure = run.failure();
             host.note(run.plugin(), failure);
             if (!failure.isEmpty()) {
-                problems.add(Problem.warning("controller-failed", "plugin", "", run.plugin().name(), failure)
+                problems.add(Problem.warning(CONTROLLER_FAILED, "plugin", "", run.plugin().name(), failure)
                         .next("Read the leader's log, or roll the plugin back.", "osmia plugin ls --all"));
             }
         }
@@ -139,7 +144,7 @@ public final class Controllers {
             if (run.hasEnded(Duration.ZERO)) {
                 abandoned.remove(run);
             } else {
-                problems.add(Problem.warning("controller-stuck", "plugin", "", run.plugin().name(),
+                problems.add(Problem.warning(CONTROLLER_STUCK, "plugin", "", run.plugin().name(),
                         "controller " + run.plugin().label() + " does not end; it can change nothing any more")
                         .next("Restart the leader to free its thread.", ""));
             }
