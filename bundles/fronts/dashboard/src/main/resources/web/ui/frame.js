@@ -59,7 +59,7 @@ export function Frame({ section, summary, children }) {
             const name = title.toLowerCase();
             return html`
               <a href=${href(name)} class=${SECTIONS.some(([first]) => first === title) ? 'first' : ''} aria-current=${name === current ? 'page' : undefined}>
-                <${Icon} name=${name} />${title}${name === 'problems' && summary && html`<${ConcernCount} summary=${summary} />`}
+                <${Icon} name=${name} />${title}${name === 'problems' && summary && html`<${ProblemCount} summary=${summary} />`}
               </a>`;
           })}
         </nav>
@@ -92,7 +92,7 @@ export function Frame({ section, summary, children }) {
 }
 
 /** @param {{summary: import('./overview.js').ClusterSummary}} props */
-const ConcernCount = ({ summary }) =>
+const ProblemCount = ({ summary }) =>
   summary.concernsTotal > 0 &&
   html`
     <span class="badge ${summary.concerns[0]?.severity === 'CRITICAL' ? 'bad' : 'warn'}">

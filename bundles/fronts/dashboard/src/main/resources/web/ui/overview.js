@@ -1,11 +1,11 @@
-// The messages of osmia/overview.proto in their JSON form.
+// The messages of osmia/overview.proto in their JSON form. A Problem is called Concern there.
 
 /**
  * @typedef {{waiting: number, starting: number, running: number, completed: number, failed: number}} TaskCounts
  * @typedef {{severity: string, kind: string, id: string, name: string, reason: string, nextStep: string, command: string,
- *   taskId: string, code: string, key: string, since?: string, acknowledgement?: {by: string, until?: string}}} Concern
+ *   taskId: string, code: string, key: string, since?: string, acknowledgement?: {by: string, until?: string}}} Problem
  * @typedef {{leaderId: string, managers: number, reachableManagers: number, nodes: number, readyNodes: number, services: number,
- *   tasks: TaskCounts, concerns: Concern[], concernsTotal: number}} ClusterSummary
+ *   tasks: TaskCounts, concerns: Problem[], concernsTotal: number}} ClusterSummary
  * @typedef {{serviceId: string, serviceName: string, tasks: TaskCounts}} ServiceTasks
  * @typedef {{id: string, hostname: string, role: string, leader: boolean, reachable: boolean, state: string, message: string,
  *   availability: string, address: string, labels: Record<string, string>, engineLabels: Record<string, string>, nanoCpus: string,

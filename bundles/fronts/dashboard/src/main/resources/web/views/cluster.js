@@ -1,6 +1,5 @@
 import { RebalanceAction } from '../actions/rebalance.js';
 import { html } from '../lib/preact.js';
-import { Concerns } from '../ui/concerns.js';
 import { byName, bytes, cores, count, percent } from '../ui/format.js';
 import { useNodes, useServices } from '../ui/live.js';
 import { ReservedMeter } from '../ui/meter.js';
@@ -8,6 +7,7 @@ import { NodeBoxes } from '../ui/node-boxes.js';
 import { Shapes } from '../ui/node-tasks.js';
 import { nodeRole, nodeTexts } from '../ui/overview.js';
 import { Empty, Page, Pending, Search, Section, Select, useFound } from '../ui/page.js';
+import { ProblemList } from '../ui/problem-list.js';
 import { useParameter } from '../ui/route.js';
 import { NoServices } from '../ui/service-table.js';
 import { State } from '../ui/state.js';
@@ -47,7 +47,7 @@ export function Cluster({ summary }) {
       ${
         summary.concerns.length > 0 &&
         html`
-          <${Section} title=${summary.concernsTotal ? 'Needs attention' : 'Acknowledged'}><${Concerns} concerns=${summary.concerns} total=${summary.concernsTotal} /><//>`
+          <${Section} title=${summary.concernsTotal ? 'Needs attention' : 'Acknowledged'}><${ProblemList} problems=${summary.concerns} total=${summary.concernsTotal} /><//>`
       }
       <${Section} title="Nodes" tools=${tools}>
         ${found.length ? html`<${NodeBoxes} groups=${grouped(found, key)} marked=${marked} />` : html`<${Empty} title="No node matches" />`}

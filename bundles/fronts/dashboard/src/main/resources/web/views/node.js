@@ -1,6 +1,5 @@
 import { NodeActions } from '../actions/node.js';
 import { html } from '../lib/preact.js';
-import { Concerns } from '../ui/concerns.js';
 import { diskSpace } from '../ui/disks.js';
 import { EventTable } from '../ui/event-table.js';
 import { bytes, cores, number } from '../ui/format.js';
@@ -8,6 +7,7 @@ import { useCall, useNodes, useWholeCluster } from '../ui/live.js';
 import { ReservedMeter } from '../ui/meter.js';
 import { nodeName, nodeRole } from '../ui/overview.js';
 import { Facts, Gone, Page, Pending, Section, Tabs } from '../ui/page.js';
+import { ProblemList } from '../ui/problem-list.js';
 import { href } from '../ui/route.js';
 import { NodeState } from '../ui/state.js';
 import { TaskTable } from '../ui/task-table.js';
@@ -29,7 +29,7 @@ export function Node({ id, tab, summary }) {
     <${Page} title=${nodeName(node)} crumbs=${[['Nodes', href('nodes')]]}
       state=${html`<${NodeState} state=${node.state} availability=${node.availability} />`}
       actions=${html`<${NodeActions} node=${node} />`}>
-      <${Concerns} concerns=${summary.concerns.filter((concern) => concern.id === id)} />
+      <${ProblemList} problems=${summary.concerns.filter((problem) => problem.id === id)} />
       <${Tabs} base=${['nodes', id]} names=${['Overview', 'Engine', 'Events']} current=${tab} />
       <${Tab} tab=${tab} node=${node} />
     <//>`;

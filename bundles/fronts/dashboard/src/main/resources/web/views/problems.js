@@ -1,7 +1,7 @@
 import { html } from '../lib/preact.js';
-import { Concerns } from '../ui/concerns.js';
 import { useCall, useWholeCluster } from '../ui/live.js';
 import { Empty, Page, Pending, Search, Section, useFound } from '../ui/page.js';
+import { ProblemList } from '../ui/problem-list.js';
 import { Alerts } from './alerts.js';
 
 // The summary announces changes of only the first problems.
@@ -10,7 +10,7 @@ const PERIOD_MILLIS = 10_000;
 /** @param {{summary: import('../ui/overview.js').ClusterSummary}} props */
 export function Problems({ summary }) {
   const { data, error } = useCall('Problems/ListProblems', {}, JSON.stringify(summary.concerns), PERIOD_MILLIS);
-  /** @type {import('../ui/overview.js').Concern[]} */
+  /** @type {import('../ui/overview.js').Problem[]} */
   const all = data?.problems ?? [];
   const found = useFound(all, (problem) => [problem.name, problem.code, problem.reason]);
   const wholeCluster = useWholeCluster();
@@ -18,8 +18,8 @@ export function Problems({ summary }) {
   const { open, known } = Object.groupBy(found, (problem) => (problem.acknowledgement ? 'known' : 'open'));
   return html`
     <${Page} title="Problems" actions=${html`<${Search} label="Find a problem" />`}>
-      ${open ? html`<${Concerns} concerns=${open} folded=${20} />` : html`<${Empty} title=${found.length < all.length ? 'No open problem matches' : 'Nothing needs attention'} />`}
-      ${known && html`<${Section} title="Acknowledged"><${Concerns} concerns=${known} /><//>`}
+      ${open ? html`<${ProblemList} problems=${open} folded=${20} />` : html`<${Empty} title=${found.length < all.length ? 'No open problem matches' : 'Nothing needs attention'} />`}
+      ${known && html`<${Section} title="Acknowledged"><${ProblemList} problems=${known} /><//>`}
       ${wholeCluster && html`<${Alerts} />`}
     <//>`;
 }

@@ -1,12 +1,12 @@
 import { ServiceActions } from '../actions/service.js';
 import { html, useEffect } from '../lib/preact.js';
-import { Concerns } from '../ui/concerns.js';
 import { EventTable } from '../ui/event-table.js';
 import { bytes, cores, number } from '../ui/format.js';
 import { useCall, useServices } from '../ui/live.js';
 import { Logs } from '../ui/logs.js';
 import { active } from '../ui/overview.js';
 import { Facts, Gone, Page, Pending, Section, Tabs } from '../ui/page.js';
+import { ProblemList } from '../ui/problem-list.js';
 import { href } from '../ui/route.js';
 import { ServiceProgress, ServiceState } from '../ui/service-state.js';
 import { uses } from '../ui/service-uses.js';
@@ -37,7 +37,7 @@ export function Service({ id, tab, summary }) {
   return html`
     <${Page} title=${service.name} crumbs=${crumbs} state=${html`<${ServiceState} service=${service} />`}
       actions=${stored && html`<${ServiceActions} service=${service} stored=${stored} />`}>
-      <${Concerns} concerns=${summary.concerns.filter((concern) => concern.id === id)} />
+      <${ProblemList} problems=${summary.concerns.filter((problem) => problem.id === id)} />
       <${Tabs} base=${['services', id]} names=${['Overview', 'Spec', 'Logs', 'History', 'Events']} current=${tab} />
       <${Tab} tab=${tab} service=${service} stored=${stored} />
     <//>`;

@@ -1,11 +1,11 @@
 import { StackActions } from '../actions/stack.js';
 import { html } from '../lib/preact.js';
-import { Concerns } from '../ui/concerns.js';
 import { count, counted } from '../ui/format.js';
 import { useServices } from '../ui/live.js';
 import { Logs } from '../ui/logs.js';
 import { active } from '../ui/overview.js';
 import { Empty, Facts, Page, Pending, Section, Tabs } from '../ui/page.js';
+import { ProblemList } from '../ui/problem-list.js';
 import { href } from '../ui/route.js';
 import { mostUrgent, ServiceState } from '../ui/service-state.js';
 import { ServiceTable } from '../ui/service-table.js';
@@ -26,7 +26,7 @@ export function Stack({ id, tab, summary }) {
       ${
         exists
           ? html`
-            <${Concerns} concerns=${summary.concerns.filter((concern) => services.some((service) => service.id === concern.id))} />
+            <${ProblemList} problems=${summary.concerns.filter((problem) => services.some((service) => service.id === problem.id))} />
             <${Tabs} base=${['stacks', id]} names=${['Overview', 'File', 'Logs', 'History']} current=${tab} />
             <${Tab} tab=${tab} stack=${id} services=${services} />`
           : html`<${Empty} title="No such stack">It may have been removed.<//>`
