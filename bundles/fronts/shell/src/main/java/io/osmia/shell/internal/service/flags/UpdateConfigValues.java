@@ -1,5 +1,6 @@
 package io.osmia.shell.internal.service.flags;
 
+import com.google.protobuf.Duration;
 import io.osmia.client.text.Amount;
 import io.osmia.client.text.Numbers;
 import io.osmia.model.GoDuration;
@@ -40,7 +41,8 @@ record UpdateConfigValues(
      */
     void mergeInto(UpdateConfig.Builder config, boolean given) {
         if (!given) {
-            config.setParallelism(1);
+            // Managers answer with a delay (rule 1.1.8). Without one here, the next scaling would count as a new revision.
+            config.setParallelism(1).setDelay(Duration.getDefaultInstance());
         }
         if (parallelism != null) {
             config.setParallelism(Numbers.count(flags + "-parallelism", parallelism));
