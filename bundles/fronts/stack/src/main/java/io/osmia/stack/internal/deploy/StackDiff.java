@@ -95,6 +95,7 @@ public final class StackDiff {
         findings.throwIfAny();
         changes.addAll(secrets.changes());
         changes.addAll(configs.changes());
+        ProcessFiles.check(specs.services(), client, findings);
         services();
         removeOldVersions();
         return checked(client, changes, findings, this::position);
