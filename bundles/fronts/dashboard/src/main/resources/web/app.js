@@ -68,8 +68,8 @@ function App() {
   const { state, reason } = useConnection();
   const [name = 'cluster', id, tab] = useRoute().parts;
   const summary = useStream('Overviews/WatchSummary', {});
-  // The first request makes a leader record the history for the charts.
-  useCall('Statistics/ListUsage', { history: true }, summary.data?.leaderId);
+  // This request makes the leader sample more often for the charts.
+  useCall('Statistics/ListUsage', { history: true }, summary.data?.leaderId, 60_000);
   const page = `${name}/${id}`;
   const shown = useRef(page);
   // As after loading a page, reading and the Tab key start at its top.

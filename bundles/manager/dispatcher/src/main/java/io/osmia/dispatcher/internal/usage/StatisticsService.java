@@ -47,12 +47,14 @@ public final class StatisticsService extends StatisticsGrpc.StatisticsImplBase i
 
     private final Store store;
     private final UsageRecorder recorder;
+    private final Thread recording;
     private final NodeCallRegistry<QueriedNode<UsageReport, UsageQuery>> nodes = new NodeCallRegistry<>();
 
     @Activate
     public StatisticsService(@Reference Leadership leadership, @Reference Store store, @Reference Clock clock) {
         this.store = store;
-        this.recorder = new UsageRecorder(store, this, clock);
+        this.recorder = new UsageRecorder(store, this::askNodes, clock);
+        this.recording = Thread.ofVirtual().name("usage-history").start(recorder::run);
     }
 
     @Override
@@ -86,6 +88,12 @@ public final class StatisticsService extends StatisticsGrpc.StatisticsImplBase i
 
     @Override
     public Map<String, TaskUsage> measure(List<Task> tasks, Set<String> fresh) {
+        Map<String, TaskUsage> measured = askNodes(tasks, fresh);
+        recorder.offer(measured);
+        return measured;
+    }
+
+    private Map<String, TaskUsage> askNodes(List<Task> tasks, Set<String> fresh) {
         List<CompletableFuture<List<TaskUsage>>> answers = tasks.stream()
                 .collect(Collectors.groupingBy(Task::getNodeId, Collectors.mapping(Task::getId, Collectors.toList())))
                 .entrySet().stream()
@@ -124,7 +132,7 @@ public final class StatisticsService extends StatisticsGrpc.StatisticsImplBase i
     /** The nodes then call the next leader. */
     @Deactivate
     public void close() {
-        recorder.close();
+        recording.interrupt();
         nodes.close(NodeCallRegistry.NOT_LEADING);
     }
 }
