@@ -12,7 +12,7 @@ const ROW_HEIGHT = 34;
  * @property {string} name
  * @property {(row: T) => unknown} cell a string counts as users' text
  * @property {string} [width] such as "20%"; the other columns share the rest
- * @property {'medium' | 'wide'} [from] the narrowest screen that shows the column
+ * @property {'medium' | 'wide' | 'widest'} [from] the narrowest screen that shows the column
  * @property {boolean} [number]
  * @property {boolean} [actions] it has buttons, and no visible name
  * @property {((row: T) => string | number) | false} [key] sorts the rows; by default the text of the cell does
@@ -24,24 +24,27 @@ const classes = (column) =>
 
 /**
  * A table that draws only the rows near the screen. If the manager has the rows, `rows` are those from `offset` on, of `total`,
- * and `onRange` asks for others. Only a complete list can be sorted.
+ * `onRange` asks for others, and `onOrder` for another order.
  * @template {object} T
  * @param {{label: string, columns: Column<T>[], rows: T[], offset?: number, total?: number,
- *   onRange?: (range: {offset: number, limit: number}) => void}} props
+ *   onRange?: (range: {offset: number, limit: number}) => void, onOrder?: (column: Column<T>, descending: boolean) => void}} props
  */
-export function Table({ label, columns, rows, offset = 0, total = rows.length, onRange }) {
+export function Table({ label, columns, rows, offset = 0, total = rows.length, onRange, onOrder }) {
   const { ref, from, to } = useWindow();
   const wanted = { offset: Math.floor(from / ROW_HEIGHT), limit: Math.ceil((to - from) / ROW_HEIGHT) };
   useEffect(() => onRange?.(wanted), [wanted.offset, wanted.limit, total]);
   const first = Math.min(total, Math.max(offset, wanted.offset));
   const [order, setOrder] = useState({ name: '', descending: false });
-  const complete = rows.length === total;
-  const by = complete && columns.find((column) => column.name === order.name);
+  const by = columns.find((column) => column.name === order.name);
   function heading(/** @type {Column<T>} */ column) {
     const { name } = column;
-    const sort = () => setOrder({ name, descending: column === by && !order.descending });
+    function sort() {
+      const descending = column === by && !order.descending;
+      setOrder({ name, descending });
+      onOrder?.(column, descending);
+    }
     const title =
-      complete && total > 1 && column.key !== false
+      total > 1 && column.key !== false
         ? html`<button aria-label="Sort by ${name}" onClick=${sort}>${name}</button>`
         : name;
     return html`
@@ -50,7 +53,7 @@ export function Table({ label, columns, rows, offset = 0, total = rows.length, o
         ${column.actions ? html`<span class="unseen">${name}</span>` : title}
       </th>`;
   }
-  const shown = (by ? sorted(rows, by, order.descending) : rows).slice(
+  const shown = (by && !onOrder ? sorted(rows, by, order.descending) : rows).slice(
     first - offset,
     Math.max(0, wanted.offset + wanted.limit - offset),
   );

@@ -12,8 +12,9 @@ import { Text, Time } from './text.js';
 /** @typedef {import('./overview.js').TaskSummary} TaskSummary */
 
 const MOST_ROWS = 500;
-// A list up to this length is fetched whole, so that it can be sorted.
-const SORTED_ROWS = 100;
+const FIRST_ROWS = 100;
+/** The order of a WatchTasksRequest for each column. @type {Record<string, string>} */
+const ORDERS = { Task: 'SLOT', State: 'STATE', Since: 'SINCE', Node: 'HOSTNAME', Image: 'IMAGE', Message: 'MESSAGE' };
 
 /** @param {TaskSummary} task */
 const stopping = (task) => task.state === 'RUNNING' && ['SHUTDOWN', 'REMOVE'].includes(task.desiredState);
@@ -56,11 +57,13 @@ const COLUMNS = [
 export function TaskTable({ owner, title, command }) {
   const [history, setHistory] = useParameter('history');
   const [range, setRange] = useState({ offset: 0, limit: 0 });
+  const [order, setOrder] = useState({});
   const { data, error } = useStream('Overviews/WatchTasks', {
     ...owner,
+    ...order,
     history: Boolean(history),
     offset: range.offset,
-    limit: Math.min(MOST_ROWS, Math.max(SORTED_ROWS, range.limit)),
+    limit: Math.min(MOST_ROWS, Math.max(FIRST_ROWS, range.limit)),
   });
   const showEnded = (/** @type {boolean} */ on) => setHistory(on ? 'yes' : '');
   const canaries = useCanaries();
@@ -80,8 +83,8 @@ export function TaskTable({ owner, title, command }) {
       ${
         data?.total > 0 &&
         html`
-          <${Table} label=${title} columns=${columns} rows=${data.tasks} offset=${data.offset} total=${data.total} 
-            onRange=${(/** @type {typeof range} */ near) => setRange(data.total > SORTED_ROWS ? near : { offset: 0, limit: 0 })} />`
+          <${Table} label=${title} columns=${columns} rows=${data.tasks} offset=${data.offset} total=${data.total} onRange=${setRange}
+            onOrder=${(/** @type {{name: string}} */ { name }, /** @type {boolean} */ descending) => setOrder({ order: ORDERS[name], descending })} />`
       }
     <//>`;
 }

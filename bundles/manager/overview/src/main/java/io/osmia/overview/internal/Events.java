@@ -69,15 +69,23 @@ final class Events {
     private static String differences(Subject before, Subject now) {
         return new TreeMap<>(now.facts()).entrySet().stream()
                 .filter(fact -> !fact.getValue().equals(before.facts().get(fact.getKey())))
-                .map(fact -> fact.getKey() + " " + word(before.facts().get(fact.getKey())) + " -> "
-                        + word(fact.getValue()))
+                .map(fact -> fact.getValue() instanceof UpdateStatus.UpdateState state ? progress(state)
+                        : fact.getKey() + " " + word(before.facts().get(fact.getKey())) + " -> "
+                                + word(fact.getValue()))
+                .filter(text -> !text.isEmpty())
                 .collect(Collectors.joining(", "));
     }
 
+    private static String progress(UpdateStatus.UpdateState state) {
+        return switch (state) {
+            case UPDATING -> "update started";
+            case PAUSED, COMPLETED -> "update " + word(state);
+            case ROLLBACK_STARTED, ROLLBACK_PAUSED, ROLLBACK_COMPLETED -> word(state);
+            case UNKNOWN, UNRECOGNIZED -> "";
+        };
+    }
+
     private static String word(@Nullable Object fact) {
-        if (fact == UpdateStatus.UpdateState.UNKNOWN) {
-            return "none";
-        }
         return fact instanceof Enum<?> constant
                 ? constant.name().toLowerCase(Locale.ROOT).replace('_', ' ')
                 : String.valueOf(fact);

@@ -11,6 +11,7 @@ import io.osmia.store.View;
 import io.osmia.wire.osmia.ClusterSummary;
 import io.osmia.wire.osmia.Concern;
 import io.osmia.wire.osmia.NodeSummary;
+import io.osmia.wire.osmia.WatchTasksRequest.Order;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.ClusterSpec;
 import io.osmia.wire.swarmkit.Node;
@@ -185,6 +186,9 @@ final class Overview {
         judgeCluster();
         services.addAll(problems.merge(view, reported, codesOfLeader()));
         List<Concern> concerns = problems.all();
+        if (hostnamesChanged) {
+            lists.keySet().removeIf(key -> key.order() == Order.HOSTNAME);
+        }
         Round round =
                 new Round(view, summaries, cluster(concerns), concerns, nodes, services, specsChanged, hostnamesChanged,
                         events,

@@ -24,6 +24,7 @@ import io.osmia.wire.osmia.WatchNodesRequest;
 import io.osmia.wire.osmia.WatchServicesRequest;
 import io.osmia.wire.osmia.WatchSummaryRequest;
 import io.osmia.wire.osmia.WatchTasksRequest;
+import io.osmia.wire.osmia.WatchTasksRequest.Order;
 import io.osmia.wire.swarmkit.Config;
 import java.util.Set;
 import org.osgi.service.component.annotations.Activate;
@@ -73,7 +74,10 @@ public final class OverviewServer extends OverviewsGrpc.OverviewsImplBase {
                 "give the full id of a service or of a node");
         require(Integer.toUnsignedLong(request.getLimit()) <= MOST,
                 "limit is above " + MOST + "; read the tasks in parts");
-        TaskList.Key key = new TaskList.Key(request.getServiceId(), request.getNodeId(), request.getHistory());
+        require(request.getOrder() != Order.UNRECOGNIZED,
+                "this manager does not know the order " + request.getOrderValue());
+        TaskList.Key key = new TaskList.Key(request.getServiceId(), request.getNodeId(), request.getHistory(),
+                request.getOrder(), request.getDescending());
         open(
                 LatestFeed.window(key, request.getOffset(),
                         request.getLimit() == 0 ? USUAL_WINDOW : request.getLimit()),

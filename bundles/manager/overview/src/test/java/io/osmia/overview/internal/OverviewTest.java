@@ -23,6 +23,7 @@ import io.osmia.wire.osmia.ServiceTasks;
 import io.osmia.wire.osmia.TaskCounts;
 import io.osmia.wire.osmia.TaskWindow;
 import io.osmia.wire.osmia.WatchServicesRequest;
+import io.osmia.wire.osmia.WatchTasksRequest.Order;
 import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.BlacklistedCertificate;
 import io.osmia.wire.swarmkit.Cluster;
@@ -46,6 +47,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,7 +84,9 @@ class OverviewTest {
     void theDifferencesAddUpToWhatANewStreamGets(long seed) throws InterruptedException {
         Random random = new Random(seed);
         Set<String> boxes = Set.of("n0", "n1", "n2");
-        List<TaskList.Key> keys = List.of(new TaskList.Key("s0", "", false), new TaskList.Key("", "n1", true));
+        List<TaskList.Key> keys =
+                Stream.of(Order.values()).flatMap(order -> Stream.of(new TaskList.Key("s0", "", false, order, false),
+                        new TaskList.Key("", "n1", true, order, true))).toList();
         Feed<Overview.Round, NodeSummaries> nodes = open(DifferenceFeed.nodes(boxes));
         Feed<Overview.Round, ServiceSummaries> services =
                 open(DifferenceFeed.services(WatchServicesRequest.getDefaultInstance()));
@@ -104,6 +108,18 @@ class OverviewTest {
             assertThat(known).as("step %d", step).isEqualTo(expected);
             assertThat(cluster).as("step %d", step).isEqualTo(fresh.cluster());
         }
+    }
+
+    @Test
+    void tasksAreSortedByTheNumbersInHostNames() {
+        for (String node : List.of("10", "2", "9")) {
+            node(node, NodeStatus.State.READY);
+            task("t" + node, "web", 1, node, TaskState.RUNNING, "", true);
+        }
+
+        TaskList list = new TaskList(new TaskList.Key("web", "", false, Order.HOSTNAME, true), store.view());
+
+        assertThat(list.window(0, 2)).extracting(Task::getId).containsExactly("t10", "t9");
     }
 
     private void change(Random random) {
@@ -302,7 +318,7 @@ class OverviewTest {
 
         assertThat(all.take().getEventsList())
                 .extracting(event -> event.getAction() + " " + event.getName() + " " + event.getDetail())
-                .containsExactly("create web ", "update web image one -> two, replicas 1 -> 2, update none -> updating",
+                .containsExactly("create web ", "update web image one -> two, replicas 1 -> 2, update started",
                         "update web.1 exit 3", "remove web ");
         assertThat(ofTask.take().getEventsList()).extracting(event -> event.getState() + " " + event.getDetail())
                 .containsExactly("STARTING ", "FAILED exit 3", "FAILED desired state running -> shutdown");
