@@ -72,7 +72,7 @@ function Tasks({ service }) {
 const Waiting = ({ pending }) => html`
   <div class="warn">
     <strong class="toned">${counted(pending.count, 'task')} would wait:</strong> <${Text} value=${pending.reason} />
-    <ul class="muted">${pending.details.map((detail) => html`<li><${Text} value=${detail} /></li>`)}</ul>
+    <ul class="muted">${pending.details.map((detail) => html`<li><${Text} value=${detail} limit=${1000} /></li>`)}</ul>
   </div>`;
 
 /** @param {{wave: number, steps: PlanStep[]}} props */

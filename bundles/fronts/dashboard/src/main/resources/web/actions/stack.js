@@ -1,5 +1,6 @@
 import { call } from '../api.js';
 import { html } from '../lib/preact.js';
+import { useDeployer } from '../ui/live.js';
 import { go } from '../ui/route.js';
 import { awaitsPromotion } from '../ui/service-state.js';
 import { Action, Outdated } from './action.js';
@@ -23,6 +24,9 @@ export function stackChange(request, answer, done) {
 
 /** @param {Message} request @param {() => void} [done] */
 const preparation = (request, done) => async () => stackChange(request, await call('Page/Stack', request), done);
+
+export const DeployButton = () =>
+  useDeployer() && html`<button class="primary" onClick=${() => go('deploy')}>Deploy a stack</button>`;
 
 /** @param {{stack: string, services: import('../ui/overview.js').ServiceSummary[]}} props */
 export const StackActions = ({ stack, services }) => html`

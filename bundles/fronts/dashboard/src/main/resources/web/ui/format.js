@@ -46,5 +46,11 @@ export const words = (constant) => constant.toLowerCase().replaceAll('_', ' ');
 /** An image without its digest. @param {string | undefined} image */
 export const imageName = (image) => (image ?? '').replace(/@sha256:[0-9a-f]+$/, '');
 
+/** As it would be typed in a shell. @param {{command: string[], args: string[]}} [container] */
+export const commandLine = (container) =>
+  [...(container?.command ?? []), ...(container?.args ?? [])]
+    .map((word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`))
+    .join(' ');
+
 /** Orders names as people do: web-2 before web-10. */
 export const byName = new Intl.Collator('en', { numeric: true }).compare;

@@ -39,7 +39,7 @@ function Item({ problem }) {
   return html`
     <li class="problem ${tone}">
       <${Icon} name=${tone} /><span class="unseen">${problem.severity.toLowerCase()}</span>
-      <div><strong>${name}</strong>: <${Text} value=${problem.reason} /></div>
+      <div><strong>${name}</strong>: <${Text} value=${problem.reason} limit=${1000} /></div>
       <p class="muted">
         <${Text} value=${problem.nextStep} />${' '}
         ${problem.taskId && html`<a href=${href('tasks', problem.taskId)}>Show a task</a>${' '}`}

@@ -37,7 +37,7 @@ const MANAGERS = [
   { name: 'Manager', cell: (row) => link('node', row.nodeId, row.hostname) },
   { name: 'Last backup', cell: (row) => lastBackup(row.backups.at(-1)?.time, troubleOf(row)) },
   { name: 'Next', cell: (row) => (row.due ? html`<${Time} value=${row.due} />` : 'not scheduled') },
-  { name: 'Copies elsewhere', from: 'medium', cell: (row) => (row.copies ? 'yes' : 'no') },
+  { name: 'Copies elsewhere', from: 'wide', cell: (row) => (row.copies ? 'yes' : 'no') },
   { name: 'Kept', from: 'medium', width: '6rem', number: true, cell: (row) => count(row.backups.length) },
   {
     name: 'Size',

@@ -1,4 +1,5 @@
 import { RebalanceAction } from '../actions/rebalance.js';
+import { DeployButton } from '../actions/stack.js';
 import { html } from '../lib/preact.js';
 import { byName, bytes, cores, count, percent } from '../ui/format.js';
 import { useNodes, useServices } from '../ui/live.js';
@@ -42,7 +43,7 @@ export function Cluster({ summary }) {
     <${Search} label="Find a node" />`;
   return html`
     <${Page} title="Cluster" state=${!summary.concernsTotal && html`<${State} tone="good">nothing needs attention<//>`}
-      actions=${html`<${RebalanceAction} subject="all services" serviceIds=${[]} offered=${summary.services > 0 && summary.nodes > 1} />`}>
+      actions=${html`<${RebalanceAction} subject="all services" serviceIds=${[]} offered=${summary.services > 0 && summary.nodes > 1} /><${DeployButton} />`}>
       <${Figures} summary=${summary} nodes=${nodes} />
       ${
         summary.concerns.length > 0 &&

@@ -20,10 +20,10 @@ const COLUMNS = [
     cell: (node) => html`<${NodeState} state=${node.state} availability=${node.availability} />`,
   },
   { name: 'Role', from: 'medium', width: '7rem', cell: (node) => nodeRole(node).replace('manager, ', '') },
-  { name: 'Address', from: 'wide', width: '9rem', cell: (node) => node.address },
+  { name: 'Address', from: 'widest', width: '9rem', cell: (node) => node.address },
   {
     name: 'Labels',
-    from: 'wide',
+    from: 'widest',
     cell: (node) =>
       Object.entries(node.labels)
         .map(([key, value]) => `${key}=${value}`)
@@ -34,7 +34,7 @@ const COLUMNS = [
   {
     name: 'CPU reserved',
     key: (node) => Number(node.reservedNanoCpus) / Number(node.nanoCpus) || 0,
-    from: 'medium',
+    from: 'wide',
     width: '9rem',
     cell: (node) => html`<${Gauge} reserved=${node.reservedNanoCpus} capacity=${node.nanoCpus} format=${cores} />`,
   },
@@ -67,12 +67,6 @@ export function Nodes({ summary }) {
   return html`
     <${Page} title="Nodes" actions=${html`<${Search} label="Find a node" /><${JoinAction} leaderId=${summary.leaderId} />`}>
       ${found.length ? html`<${Table} label="Nodes" columns=${found.length > MOST_DISKS ? COLUMNS : [...COLUMNS, DISK]} rows=${found} />` : html`<${Empty} title="No node matches" />`}
-      ${
-        nodes.length === 1 &&
-        html`
-          <${Empty} title="The cluster has one node" command="osmia cluster join-token worker">
-            This command prints how another machine joins.
-          <//>`
-      }
+      
     <//>`;
 }

@@ -40,5 +40,6 @@ function Difference({ revision, former }) {
   if (!revision.spec || !former.spec)
     return html`<p class="muted">A spec was too large to keep, so the differences are unknown.</p>`;
   // Scaling makes no revision, so a difference of the replicas does not belong to this one.
-  return html`<${Changes} fields=${differences(former.spec, { ...revision.spec, replicated: former.spec.replicated })} />`;
+  const fields = differences(former.spec, { ...revision.spec, replicated: former.spec.replicated });
+  return fields.length ? html`<${Changes} fields=${fields} />` : html`<p class="muted">No setting has changed.</p>`;
 }

@@ -1,7 +1,7 @@
 import { ServiceActions } from '../actions/service.js';
 import { html, useEffect } from '../lib/preact.js';
 import { EventTable } from '../ui/event-table.js';
-import { bytes, cores, number } from '../ui/format.js';
+import { bytes, commandLine, cores, number } from '../ui/format.js';
 import { useCall, useServices } from '../ui/live.js';
 import { Logs } from '../ui/logs.js';
 import { active } from '../ui/overview.js';
@@ -71,7 +71,7 @@ function Tab({ tab, service, stored }) {
 /** @param {{service: ServiceSummary, stored?: Message}} props */
 function Details({ service, stored }) {
   const task = stored?.spec.task;
-  const command = [...(task?.container?.command ?? []), ...(task?.container?.args ?? [])].join(' ');
+  const command = commandLine(task?.container);
   return html`
     <${Facts} facts=${{
       Tasks: html`<${ServiceProgress} service=${service} />`,

@@ -10,13 +10,14 @@ import { Empty, Page, Pending } from '../ui/page.js';
 import { go, href } from '../ui/route.js';
 import { Notice } from '../ui/state.js';
 import { Text, visible } from '../ui/text.js';
+import { useExample } from './stack-example.js';
 
 /** @typedef {import('../ui/editor.js').Remark} Remark */
 /** @typedef {{currentTarget: HTMLInputElement}} InputEvent */
+/** @typedef {{file: string, variables: string}} Example */
 
 const PRUNE = 'Remove services not in the file';
 const SHOWN_CHARACTERS = 500_000;
-const EXAMPLE = 'services:\n  web:\n    image: nginx\n    ports: ["8080:80"]';
 
 /** The file of a new stack outlasts a visit to another page, such as for a missing secret. */
 let draft = '';
@@ -43,6 +44,7 @@ export function StackFile({ stack }) {
 /** @param {{running?: string, exported?: string}} props running: the name of the stack to edit */
 function DeployForm({ running, exported = draft }) {
   const [text, setText] = useState(exported);
+  const [variables, setVariables] = useState('');
   const [further, setFurther] = useState(/** @type {File[]} */ ([]));
   const [remarks, setRemarks] = useState(/** @type {Remark[]} */ ([]));
   const [form, setForm] = useState(/** @type {FormData | null} */ (null));
@@ -57,7 +59,7 @@ function DeployForm({ running, exported = draft }) {
     go('stacks', stack);
   }
   async function prepare() {
-    const files = await uploads(text, String(form?.get('variables')), further);
+    const files = await uploads(text, variables, further);
     const request = { action: 'DEPLOY', stack, files, prune: form?.has('prune'), keepDigests: Boolean(running) };
     const answer = await call('Page/Stack', request);
     const warnings = answer.warnings.map((/** @type {string} */ each) => each.replace('; --prune', `; “${PRUNE}”`));
@@ -74,6 +76,10 @@ function DeployForm({ running, exported = draft }) {
     if (input.files?.[0]) decoded(input.files[0]).then(setText, (error) => setRemarks([remark('bad')(error.message)]));
     input.value = ''; // the same file can be loaded again
   }
+  function insert(/** @type {Example} */ example) {
+    setText(example.file);
+    setVariables(variables || example.variables);
+  }
   function add(/** @type {InputEvent} */ { currentTarget: input }) {
     setFurther([...new Map([...further, ...(input.files ?? [])].map((file) => [file.name, file])).values()]);
     input.value = '';
@@ -85,12 +91,14 @@ function DeployForm({ running, exported = draft }) {
   return html`
     <form class="deploy" onSubmit=${submit} autocomplete="off">
       <div class="stack">
-        <${Editor} label="Compose file" value=${text} onInput=${setText} remarks=${remarks} placeholder=${EXAMPLE} />
+        <${Editor} label="Compose file" value=${text} onInput=${setText} remarks=${remarks} placeholder="Paste a Compose file" />
       </div>
       <div class="stack card">
         ${!running && html`<${Field} label="Name" name="stack" required />`}
         <${Field} label="Load a Compose file" type="file" onChange=${load} />
-        <${Field} label="Variables" name="variables" rows=${4} hint="NAME=value on each line, as in .env." />
+        ${!text && html`<${InsertExample} onInsert=${insert} />`}
+        <${Field} label="Variables" value=${variables} rows=${4}
+          onInput=${(/** @type {InputEvent} */ event) => setVariables(event.currentTarget.value)} hint="NAME=value on each line, as in .env." />
         <${Field} label="Further files" type="file" multiple onChange=${add} hint="Those of secrets, configs, env_file and extends." />
         ${further.length > 0 && html`<div class="tags">${further.map(chosen)}</div>`}
         <label><input type="checkbox" name="prune" defaultChecked=${Boolean(running)} />${PRUNE}</label>
@@ -98,6 +106,12 @@ function DeployForm({ running, exported = draft }) {
       </div>
     </form>
     ${form && html`<${PlanDialog} label="Deploy" subject=${stack} prepare=${prepare} onClose=${() => setForm(null)} />`}`;
+}
+
+/** @param {{onInsert: (example: Example) => void}} props */
+function InsertExample({ onInsert }) {
+  const example = useExample();
+  return html`<button type="button" disabled=${!example} onClick=${() => example && onInsert(example)}>Insert an example</button>`;
 }
 
 /** @param {Remark['tone']} tone @returns {(text: string) => Remark} */

@@ -1,10 +1,10 @@
+import { DeployButton } from '../actions/stack.js';
 import { html } from '../lib/preact.js';
 import { byName, count } from '../ui/format.js';
 import { link, listed } from '../ui/links.js';
-import { useDeployer, useServices, useWholeCluster } from '../ui/live.js';
+import { useServices, useWholeCluster } from '../ui/live.js';
 import { isJob, portText } from '../ui/overview.js';
 import { Empty, Page, Pending, Search, useFound } from '../ui/page.js';
-import { go } from '../ui/route.js';
 import { mostUrgent, ServiceState } from '../ui/service-state.js';
 import { routeLink } from '../ui/service-uses.js';
 import { Table } from '../ui/table.js';
@@ -17,11 +17,11 @@ const COLUMNS = [
   { name: 'Stack', cell: ({ id }) => link('stack', id, id) },
   {
     name: 'State',
-    width: '10rem',
+    width: '9rem',
     key: ({ services }) => mostUrgent(services).state,
     cell: ({ services }) => html`<${ServiceState} service=${mostUrgent(services)} />`,
   },
-  { name: 'Services', from: 'medium', width: '6rem', number: true, cell: ({ services }) => count(services.length) },
+  { name: 'Services', from: 'wide', width: '6rem', number: true, cell: ({ services }) => count(services.length) },
   {
     name: 'Tasks',
     width: '7rem',
@@ -50,7 +50,7 @@ export function Stacks() {
   const wholeCluster = useWholeCluster();
   const actions = html`
     ${stacks.length > 0 && html`<${Search} label="Find a stack" />`}
-    ${useDeployer() && html`<button class="primary" onClick=${() => go('deploy')}>Deploy a stack</button>`}`;
+    <${DeployButton} />`;
   if (!data) return html`<${Pending} error=${error} />`;
   return html`
     <${Page} title="Stacks" actions=${actions}>

@@ -1,5 +1,5 @@
 import { html } from '../lib/preact.js';
-import { clock, count, counted, span, words } from '../ui/format.js';
+import { clock, commandLine, count, counted, span, words } from '../ui/format.js';
 import { link } from '../ui/links.js';
 import { useCall, useDeployer, useNodes, useStream } from '../ui/live.js';
 import { Logs } from '../ui/logs.js';
@@ -58,7 +58,7 @@ function Tab({ tab, task, events }) {
 function Details({ task }) {
   const node = useNodes({ nodeIds: [task.nodeId] }).data?.[0];
   const { container, generic } = task.spec;
-  const command = [...(container?.command ?? []), ...(container?.args ?? [])].join(' ');
+  const command = commandLine(container);
   const { pid, exitCode } = task.status.container ?? {};
   return html`
     <${Facts} facts=${{

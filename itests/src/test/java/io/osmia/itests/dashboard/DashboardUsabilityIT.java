@@ -32,7 +32,7 @@ class DashboardUsabilityIT {
     private static final String ENTER = "\uE007";
     private static final String ESCAPE = "\uE00C";
 
-    /** Lists the texts whose contrast is below the 4.5 of WCAG AA, and a page that is wider than its window. */
+    /** Lists the texts whose contrast is below the 4.5 of WCAG AA, a squeezed first column, and a page that is wider than its window. */
     private static final String FLAWS = """
             const channels = (colour) => colour.match(/[\\d.]+/g).map(Number);
             const linear = (c) => (c <= 0.04045 ? c / 12.92 : ((c + 0.055) / 1.055) ** 2.4);
@@ -48,6 +48,7 @@ class DashboardUsabilityIT {
                 return Math.max(...pair) / Math.min(...pair) < 4.5;
               })
               .map((e) => e.outerHTML);
+            if (document.querySelector('th')?.offsetWidth < 70) flaws.push('no room for the first column');
             const page = document.documentElement;
             return page.scrollWidth > page.clientWidth ? [...flaws, 'too wide: ' + page.scrollWidth] : flaws;""";
 
@@ -104,7 +105,7 @@ class DashboardUsabilityIT {
         osmia("volume", "create", "--driver", "absent.example", "data");
         Map<String, String> pages =
                 Map.of("/", "osmia task why", "/services", "Tasks", "/services/" + id, "Constraints",
-                        "/services/" + id + "/history", "COLOUR=blue", "/nodes", "join-token",
+                        "/services/" + id + "/history", "COLOUR=blue", "/nodes", "Add a node",
                         "/nodes/" + node.id().orElseThrow(), "Role",
                         "/problems", "Alerts", "/deploy", "Further files",
                         "/volumes", "not created", "/events", "Change");
@@ -115,11 +116,15 @@ class DashboardUsabilityIT {
                 assertThat(browser.look(400, 800, dark).script(FLAWS).getAsJsonArray()).as("%s, dark: %s", route, dark)
                         .isEmpty();
             }
+            for (int width : List.of(860, 1100)) {
+                assertThat(browser.look(width, 800, false).script(FLAWS).getAsJsonArray()).as("%s at %d", route, width)
+                        .isEmpty();
+            }
         });
     }
 
     @Test
-    void aLongListHoldsOnlyTheRowsNearTheScreen() {
+    void aLongListHoldsOnlyTheRowsNearTheScreenAndIsSorted() {
         ServiceSpec.Builder spec = Services.spec("many", 600, "true");
         spec.getTaskBuilder().getPlacementBuilder().addConstraints("node.labels.missing==yes");
         browser.go("/services/" + create(spec)).await("Slots 600", "many.1\t");
@@ -131,6 +136,9 @@ class DashboardUsabilityIT {
         }).awaitGone("many.1\t");
 
         assertThat(rows()).isLessThan(100);
+
+        browser.script("scrollTo(0, 0)");
+        browser.await("many.1\t").click("Sort by Task").click("Sort by Task").awaitGone("many.1\t").await("many.600");
     }
 
     @Test

@@ -41,7 +41,6 @@ final class StackAction {
     private final String name;
     private final MemoryLease memory;
     private final PageStackResponse.Builder response = PageStackResponse.newBuilder();
-    private boolean imageIsMissing;
 
     StackAction(Channel api, PageStackRequest request, MemoryLease memory) {
         this.client = OsmiaClient.over(api);
@@ -88,7 +87,7 @@ final class StackAction {
     private StackChanges deployment() {
         DeployOptions options = new DeployOptions(request.getPrune(),
                 request.getKeepDigests() ? DeployOptions.Resolve.CHANGED : DeployOptions.Resolve.ALWAYS,
-                _ -> Optional.empty(), _ -> imageIsMissing = true);
+                _ -> Optional.empty());
         return Stack.read(name, UploadedFiles.input(request.getFilesMap(), memory), response::addWarnings)
                 .changes(client, options, response::addWarnings);
     }
@@ -157,8 +156,8 @@ final class StackAction {
                 .getPlan(GetPlanRequest.newBuilder().addAllChanges(changes.stream().map(StackChange::planned).toList())
                         .build())
                 .toBuilder().clearFindings();
-        if (imageIsMissing && plan.getOutcome() == GetPlanResponse.Outcome.CHANGE) {
-            plan.clearOutcome(); // the leader plans as if every task could start
+        if (response.getWarningsCount() > 0 && plan.getOutcome() == GetPlanResponse.Outcome.CHANGE) {
+            plan.clearOutcome(); // the leader plans as if every task could start, which a warning may deny
         }
         return plan.build();
     }
