@@ -153,6 +153,16 @@ public final class Browser implements AutoCloseable {
         return await("Cancel").click(action).awaitGone("Cancel");
     }
 
+    /** The text in the editor of a stack. */
+    String stackFile() {
+        return await("Variables").script("return document.querySelector('.editor textarea').value").getAsString();
+    }
+
+    /** Replaces a text in the editor of a stack, and asks for the plan. */
+    Browser planEdit(String former, String text) {
+        return type("Compose file", stackFile().replace(former, text)).click("Show the plan");
+    }
+
     public void screenshot(Path png) throws IOException {
         Files.createDirectories(png.toAbsolutePath().getParent());
         Files.write(png, Base64.getDecoder().decode(driver.send("GET", "/screenshot", Map.of()).getAsString()));

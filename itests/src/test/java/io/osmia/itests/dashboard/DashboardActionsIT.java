@@ -5,6 +5,7 @@ import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpHandlers;
 import com.sun.net.httpserver.HttpServer;
 import io.osmia.itests.LongTest;
+import io.osmia.itests.cluster.LabelPolicy;
 import io.osmia.itests.cluster.PluginJars;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -54,6 +55,16 @@ class DashboardActionsIT extends OneManager {
 
         assertThat(browser.go("/nodes").await("Disk used").click("m1").await("Disk space", " free of ", "Heartbeat")
                 .text()).doesNotContain("Last error");
+    }
+
+    @Test
+    void aPluginIsInstalled() throws IOException {
+
+        browser.go("/plugins").await("spread").click("Install")
+                .type("Jar", LabelPolicy.jar(dir, "acme", "1.0.0").toString())
+                .await("would accept the change").click("Roll out").await("1 of 1 node changed").click("Close")
+                .await("acme");
+        osmia("plugin remove --all acme");
     }
 
     @Test

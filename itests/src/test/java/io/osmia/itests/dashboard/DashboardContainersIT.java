@@ -18,7 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 class DashboardContainersIT {
 
     @Test
-    void aContainerIsCountedAndRemovedAndAVolumeIsBackedUp(@TempDir(factory = OnDisk.class) Path dir) throws Exception {
+    void aContainerIsCountedAndRemovedAVolumeIsBackedUpAndATerminalOpens(@TempDir(factory = OnDisk.class) Path dir)
+            throws Exception {
         Wanted.command("restic", "restic");
         try (PrivateDocker engine = PrivateDocker.start();
                 Cluster cluster = Cluster.inJvm(dir);
@@ -31,7 +32,8 @@ class DashboardContainersIT {
                     engine.image(), "sh", "-c", "echo row >/data/table; exec sleep 1000");
             DockerHost.of(node).sh("docker run -d --name cache -m 64m " + engine.image() + " sleep 1000");
 
-            assertThat(browser.open(Links.of(node)).click("Containers").await("cache", "64 MiB").text())
+            assertThat(browser.open(Links.of(node)).click("Containers").await("cache", "64 MiB").picture("containers")
+                    .text())
                     .doesNotContain("db.1");
             browser.click("m1").await("Memory reserved\n64 MiB", "cache").click("Remove").confirm("Remove")
                     .await("Memory reserved\n0 B").awaitGone("cache");
@@ -42,6 +44,11 @@ class DashboardContainersIT {
             Links.run(node, "cluster", "update", "--autolock", "--backup-restic", "backups");
             browser.click("Backups").click("Back up").confirm("Back up")
                     .await("the backup has a time", () -> browser.text().matches("(?s).*db\\.1.* ago.*"));
+            browser.picture("backups");
+
+            browser.go("/services/db").click("db.1").click("Terminal").click("Start").await("/ #")
+                    .type("Terminal input", "echo $((6 * 7))$(cat /data/table)\n").await("42row")
+                    .picture("terminal-container");
             assertThat(browser.errors()).isEmpty();
         }
     }

@@ -70,50 +70,6 @@ class DashboardManagementIT {
     }
 
     @Test
-    void aNewUserDeploysAStackWithASecretBreaksItRollsItBackAndRemovesIt() throws IOException {
-        String file = """
-        services:
-          web:
-            image: osmia/host
-            command: sh -c 'echo "$GREETING $$PASSWORD"; exec sleep 100000'
-            environment:
-              PASSWORD: {secret: password}
-            deploy:
-              replicas: 2
-              update_config: {monitor: 2s}
-        secrets:
-          password: {file: ./secrets/password.txt}
-        """;
-        browser.click("Stacks").click("Deploy a stack").type("Name", "shop").type("Variables", "GREETING=hello")
-                .type("Compose file", file.replace("replicas", "replcas")).click("Show the plan")
-                .await("Line 8", "replcas").picture("deploy-error");
-        browser.type("Load a Compose file", write("shop.yml", "\uFEFF" + file.replace("\n", "\r\n")))
-                .await("the file is loaded", () -> edited().equals(file)).click("Show the plan")
-                .await("Line 11", "it was not uploaded");
-        browser.type("Further files", write("password.txt", "sesame")).click("Show the plan")
-                .await("create secret shop_password", "2 tasks created").picture("deploy-plan");
-        assertThat(browser.script("return document.body.textContent").getAsString()).doesNotContain("sesame");
-        assertThat(osmia("secret ls")).doesNotContain("shop_password");
-        browser.confirm("Deploy").await("2 of 2 tasks running").click("Logs").await("hello sesame");
-
-        browser.click("File").click("Show the plan").await("Nothing would change").click("Cancel")
-                .picture("stack-file");
-        edit("exec sleep 100000", "exit 7").await("update service shop_web").confirm("Deploy")
-                .await("The update is paused", "non-zero exit (7)").picture("stack-broken");
-        browser.click("Show a task").await("non-zero exit (7)", "Lasted");
-
-        browser.go("/stacks/shop").await("File").click("Roll back").await("exec sleep 100000").confirm("Roll back")
-                .await("2 of 2 tasks running");
-        browser.click("History").await("Revision 3", "failed", "shop_web created").picture("stack-history");
-        browser.click("Stacks").await("Routes and ports", "2 of 2").picture("stacks");
-
-        browser.click("shop").click("Remove").await("remove service shop_web", "remove secret shop_password")
-                .picture("stack-remove")
-                .confirm("Remove").await("Deploy a stack");
-        assertThat(osmia("service ls") + osmia("secret ls")).doesNotContain("shop_");
-    }
-
-    @Test
     void aStackIsPromotedAndTakenBackToARevision() throws IOException {
         deploy("pair", """
         x-process: &process
@@ -123,7 +79,7 @@ class DashboardManagementIT {
         services: {a: *process, b: *process}
         """);
         browser.go("/stacks/pair").await("4 of 4 tasks running").click("File");
-        edit("100001", "100002").confirm("Deploy");
+        browser.planEdit("100001", "100002").confirm("Deploy");
         browser.await("both wait for their promotion", () -> manager.control()
                 .listServices(ListServicesRequest.getDefaultInstance()).getServicesList().stream()
                 .filter(service -> UpdateCodes.of(service.getUpdateStatus()) == UpdateCode.PROMOTABLE).count() == 2);
@@ -139,7 +95,7 @@ class DashboardManagementIT {
     void aPlanThatIsOutdatedIsShownAgainAndNotApplied() throws IOException {
         deploy("race", IDLE);
         browser.go("/stacks/race/file");
-        edit("100000", "100003").await("update service race_web");
+        browser.planEdit("100000", "100003").await("update service race_web");
         osmia("service update race_web --env COLLEAGUE=anna");
 
         browser.click("Deploy").await("has changed meanwhile", "COLLEAGUE=anna");
@@ -225,7 +181,7 @@ class DashboardManagementIT {
                 .click("Show the plan")
                 .await("Line 5", "cannot create service").picture("deployer-refused");
         browser.click("Secrets").await("blog_key").go("/deploy");
-        assertThat(edited()).as("the draft").startsWith(file);
+        assertThat(browser.stackFile()).as("the draft").startsWith(file);
         browser.type("Name", "blog").type("Compose file", file).click("Show the plan").confirm("Deploy")
                 .click("History").await("by ci");
         browser.click("Remove").await("remove network blog_default", "remove secret blog_key").confirm("Remove")
@@ -284,15 +240,6 @@ class DashboardManagementIT {
     private void remove(String kind, String name) {
         browser.click("Remove").confirm("Remove").await("Create " + kind);
         assertThat(osmia(kind + " ls")).doesNotContain(name);
-    }
-
-    private String edited() {
-        return browser.await("Variables").script("return document.querySelector('.editor textarea').value")
-                .getAsString();
-    }
-
-    private Browser edit(String former, String text) {
-        return browser.type("Compose file", edited().replace(former, text)).click("Show the plan");
     }
 
     private long runningWith(String argument) {

@@ -2,11 +2,14 @@ package io.osmia.itests.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.itests.LongTest;
+import io.osmia.itests.harness.Node;
+import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -17,14 +20,15 @@ class DashboardRightsIT extends OneManager {
     private static final List<String> FOR_OPERATORS =
             List.of("Containers/RemoveContainer", "Teams/SetTeam", "Teams/RemoveTeam",
                     "Alerts/AddAlert", "Alerts/TestAlert", "Alerts/RemoveAlert", "ClusterBackups/WriteBackups",
-                    "ClusterBackups/VerifyBackups", "LocalVolumes/BackUpVolumes");
+                    "ClusterBackups/VerifyBackups", "LocalVolumes/BackUpVolumes", "Rebalancing/Rebalance",
+                    "NodePlugins/RollOut");
 
     @BeforeAll
     void createTeams() {
         osmia("team create shop --tasks 5");
         osmia("team create blog");
         osmia("service create --name blog_web --label com.docker.stack.namespace=blog --constraint node.labels.disk==ssd osmia/host true");
-        osmia("service create --name running osmia/host sleep 100000");
+        osmia("service create --name blog_worker --label com.docker.stack.namespace=blog osmia/host sleep 100000");
     }
 
     @Test
@@ -68,7 +72,8 @@ class DashboardRightsIT extends OneManager {
             osmia("issuer set people " + url
                     + " --audience osmia --claim email=*@example.org --name-claim email --role deployer --team shop --device");
 
-            browser.click("Sign out").click("Sign in with " + url.substring("http://".length()))
+            browser.click("Sign out").await("Sign in with").picture("sign-in")
+                    .click("Sign in with " + url.substring("http://".length()))
                     .await("Confirm the code")
                     .await("anna@example.org", "deployer of shop", "Nodes ready");
 
@@ -82,11 +87,20 @@ class DashboardRightsIT extends OneManager {
         }
     }
 
-    private void assertActionsAreRefused(String acknowledgement) {
+    private void assertActionsAreRefused(String refusal) {
+        Task task = Awaitility.await().atMost(Node.SOON).until(node::running, tasks -> !tasks.isEmpty()).getFirst();
+        assertThat(
+                browser.api("api.call('TaskExecs/Exec', {start: {taskId: '" + task.getId() + "', command: ['true']}})"))
+                .startsWith(refusal);
+        // Scale, restart, change image, promote and roll back are all this call.
+        String update = """
+        {serviceId: '%s', serviceVersion: {index: 1}, spec: {annotations: {name: 'blog_worker'},
+          task: {container: {image: 'localhost/web'}}, replicated: {}}}""".formatted(task.getServiceId());
+        assertThat(browser.api("api.call('Control/UpdateService', " + update + ")")).startsWith(refusal);
         assertThat(FOR_OPERATORS).allSatisfy(
                 method -> assertThat(browser.api("api.call('" + method + "')")).startsWith("PERMISSION_DENIED"));
         assertThat(browser.api("api.call('Alerts/AcknowledgeProblem', {name: 'blog_web'})"))
-                .startsWith(acknowledgement);
+                .startsWith(refusal);
         assertThat(browser.api("api.runCommand('route enable', {'--no-proxy': ['true']})"))
                 .containsPattern("operator|not allow");
     }
