@@ -72,6 +72,11 @@ public abstract sealed class PrivateEngine implements AutoCloseable permits Priv
         return command;
     }
 
+    /** The command prefix for a program of this machine in the engine's network. */
+    final List<String> inNetwork() {
+        return List.of("nsenter", "--net=/proc/" + namespace.pid() + "/ns/net");
+    }
+
     final Process started(Process engine) {
         process = engine;
         return engine;

@@ -103,7 +103,7 @@ public final class PrivateRegistry implements AutoCloseable {
 
     /** Serves the same data at the same address in the network namespace of an engine. */
     public void serve(PrivateEngine engine) throws IOException {
-        serve(engine.inNamespace());
+        serve(engine.inNetwork());
     }
 
     private void serve(List<String> prefix) throws IOException {
