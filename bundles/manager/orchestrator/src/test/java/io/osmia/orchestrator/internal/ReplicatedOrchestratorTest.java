@@ -8,12 +8,17 @@ import io.osmia.orchestrator.internal.service.ReplicatedOrchestrator;
 import io.osmia.orchestrator.internal.start.RestartHistory;
 import io.osmia.orchestrator.internal.start.RestartRules;
 import io.osmia.orchestrator.internal.task.TaskDiff;
+import io.osmia.store.By;
 import io.osmia.store.Subscription;
+import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Reactor;
 import io.osmia.store.loop.Reconciliation;
+import io.osmia.wire.swarmkit.EndpointSpec;
+import io.osmia.wire.swarmkit.NetworkAttachmentConfig;
 import io.osmia.wire.swarmkit.NodeSpec;
 import io.osmia.wire.swarmkit.NodeStatus;
+import io.osmia.wire.swarmkit.PortConfig;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import java.time.Duration;
@@ -248,6 +253,25 @@ class ReplicatedOrchestratorTest {
         // one more pass, since the service's tasks may have changed meanwhile
         tick(orchestrator, 1);
         assertThat(orchestrator.deadline()).isNull();
+    }
+
+    @Test // rule 2.3
+    void onlyFullStepsWithoutNetworksAndPortsSkipTheAllocator() {
+        String plain = scene.service("plain", TaskDiff.AT_ONCE + 1);
+        String attached = scene.service("attached", TaskDiff.AT_ONCE);
+        String published = scene.service("published", TaskDiff.AT_ONCE);
+        scene.update(attached, spec -> spec.setTask(
+                spec.getTask().toBuilder().addNetworks(NetworkAttachmentConfig.newBuilder().setTarget("net"))));
+        scene.update(published, spec -> spec.setEndpoint(EndpointSpec.newBuilder()
+                .addPorts(PortConfig.newBuilder().setPublishMode(PortConfig.PublishMode.HOST))));
+        Reactor orchestrator = orchestrator();
+        orchestrator.start(scene.sim.store().view(), scene.sim.now());
+
+        tick(orchestrator, 3);
+
+        assertThat(scene.sim.store().view().count(Table.TASKS)).isEqualTo(3 * TaskDiff.AT_ONCE + 1);
+        assertThat(scene.sim.store().view().find(Table.TASKS, By.observed(TaskState.PENDING))).hasSize(TaskDiff.AT_ONCE)
+                .allMatch(task -> task.getServiceId().equals(plain));
     }
 
     @Test

@@ -375,6 +375,9 @@ public abstract class ServiceOrchestrator implements Reconciler {
             return edits(view, service, step.get(), now);
         }
         TaskDiff diff = service == null ? abandon(view, id) : diff(view, service);
+        if (diff.create().size() > TaskDiff.AT_ONCE) {
+            tasks.expect(diff.create().size());
+        }
         List<Edit> edits = new ArrayList<>(edits(view, service, diffs.begin(id, asked, diff), now));
         if (diffs.has(id)) {
             mark(id);
@@ -407,7 +410,10 @@ public abstract class ServiceOrchestrator implements Reconciler {
     final List<Edit> edits(View view, @Nullable Service service, TaskDiff diff, Instant now) {
         List<Edit> edits = new ArrayList<>();
         if (service != null) {
-            starts.create(view, service, diff.create(), now).forEach(task -> edits.add(TaskEdits.create(task)));
+            boolean many = diff.create().size() >= TaskDiff.AT_ONCE;
+            for (Task task : starts.create(view, service, diff.create(), now)) {
+                edits.add(TaskEdits.create(many ? TaskFactory.withoutAllocation(task, service) : task));
+            }
         }
         diff.shutDown().stream()
                 .filter(id -> !lost.keeps(view, view.get(Table.TASKS, id), now))

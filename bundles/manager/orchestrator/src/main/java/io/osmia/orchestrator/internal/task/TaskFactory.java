@@ -2,6 +2,7 @@ package io.osmia.orchestrator.internal.task;
 
 import io.osmia.roles.Ids;
 import io.osmia.store.By;
+import io.osmia.store.NetworkUse;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.swarmkit.Cluster;
@@ -12,21 +13,31 @@ import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskSpec;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.stream.Stream;
 
 /** Creates tasks from the spec of a service (rule 2.9). */
 public final class TaskFactory {
 
     private final Ids ids;
+    private final Queue<String> drawn = new ArrayDeque<>();
 
     public TaskFactory(Ids ids) {
         this.ids = ids;
+    }
+
+    /** Gives the next tasks their random ids in ascending order, in which the store's indices take them several times as fast. */
+    public void expect(int count) {
+        drawn.clear();
+        Stream.generate(ids::next).limit(count).sorted().forEach(drawn::add);
     }
 
     /** A task for the slot, or for the node of a global service. Its status gets its time when it is stored. */
     public Task make(View view, Service service, SlotKey key, TaskState desired) {
         TaskSpec spec = service.getSpec().getTask();
         Task.Builder task = Task.newBuilder()
-                .setId(ids.next())
+                .setId(drawn.isEmpty() ? ids.next() : drawn.remove())
                 .setServiceAnnotations(service.getSpec().getAnnotations())
                 .setSpec(spec)
                 .setServiceId(service.getId())
@@ -45,6 +56,19 @@ public final class TaskFactory {
         }
         addLogDriver(view, spec, task);
         return task.build();
+    }
+
+    /** Makes a new task PENDING if the allocator would change nothing else (rule 2.3). */
+    public static Task withoutAllocation(Task task, Service service) {
+        if (task.getDesiredState() == TaskState.NEW || task.getSpec().getNetworksCount() > 0
+                || !NetworkUse.named(service.getSpec()).isEmpty()
+                || NetworkUse.publishes(service.getSpec()) || service.getSpec().getEndpoint().getPortsCount() > 0
+                || !task.getEndpoint().equals(endpoint(service))) {
+            return task;
+        }
+        return task.toBuilder()
+                .setStatus(TaskStatus.newBuilder().setState(TaskState.PENDING).setMessage("pending task scheduling"))
+                .build();
     }
 
     private static Endpoint endpoint(Service service) {
