@@ -74,6 +74,7 @@ public final class Dispatching implements Reactor {
     private final NodeStates states;
     private final HeartbeatTimers orphaning = new HeartbeatTimers();
     private final Streams streams = new Streams();
+    private final Burst burst;
     private final Evidence evidence;
     private View view;
     /** Time of the last tick. */
@@ -100,6 +101,7 @@ public final class Dispatching implements Reactor {
         this.addresses = new NodeAddresses(messages);
         this.secrets = secrets;
         this.writer = writer;
+        this.burst = new Burst(timing.quiet());
         this.evidence = new Evidence(clock);
         this.view = store.view();
         this.states = new NodeStates(timing, new PeriodChooser(timing.heartbeat(), timing.epsilon(), random));
@@ -150,6 +152,7 @@ public final class Dispatching implements Reactor {
     @Override
     public void commit(Commit commit, Instant now) {
         view = commit.after();
+        burst.committed(commit.changes().size(), now);
         for (Change<?> change : commit.changes()) {
             switch (change.object()) {
                 case Task task -> streams.task(as(change), view);
@@ -193,7 +196,9 @@ public final class Dispatching implements Reactor {
         for (String nodeId : orphaning.expired(now)) {
             orphanTasks(nodeId);
         }
-        streams.flush(view, now);
+        if (burst.admits(now)) {
+            streams.flush(view, now);
+        }
         writer.tick(now);
     }
 
@@ -228,7 +233,7 @@ public final class Dispatching implements Reactor {
 
     @Override
     public @Nullable Instant deadline() {
-        return Earliest.of(states.next(), orphaning.next(), streams.deadline(), writer.deadline());
+        return Earliest.of(states.next(), orphaning.next(), burst.deadline(streams.deadline()), writer.deadline());
     }
 
     /** The list of managers has changed. */
