@@ -1,6 +1,7 @@
 package io.osmia.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -28,10 +29,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -164,12 +167,7 @@ class StackRollbackIT {
         OsmiaClient client = OsmiaClient.over(ClientInterceptors.intercept(second.channel(), new LosingAnswers()));
         for (String version : List.of("v1", "v2")) {
             Path file = Files.writeString(dir.resolve("stack.yml"), FILE.formatted(version, "true"));
-            StackChanges changes = Stack
-                    .read("s", new StackInput(List.of(file), List.of(), Map.of(), InputStream.nullInputStream()),
-                            _ -> {})
-                    .changes(client, new DeployOptions(true, DeployOptions.Resolve.NEVER, _ -> Optional.empty()),
-                            _ -> {});
-            changes.apply(client, change -> {
+            changes(client, file).apply(client, change -> {
                 if (change.name().equals("s_migrate")) {
                     cluster.leadBy(version.equals("v1") ? second : first);
                 }
@@ -178,6 +176,32 @@ class StackRollbackIT {
 
         assertThat(specs()).containsOnlyKeys("s_migrate", "s_web", "s_report", "s_only-v2");
         assertThat(osmia(0, "stack history s").out()).contains("2 (current)");
+    }
+
+    @Test
+    void aRefusalAmongManyNewServicesLeavesOnlyTheReportedOnes() throws IOException {
+        OsmiaClient client = OsmiaClient.over(second.channel());
+        List<String> names = IntStream.range(10, 35).mapToObj(i -> "w" + i).toList();
+        Path file = Files.writeString(dir.resolve("stack.yml"),
+                names.stream().map(name -> "  " + name + ": {image: app, deploy: {replicas: 0}}\n")
+                        .collect(Collectors.joining("", "services:\n", "")));
+        StackChanges changes = changes(client, file);
+        osmia(0, "service create --name s_w22 --replicas 0 --label com.docker.stack.namespace=s osmia/host true");
+        List<String> reported = new ArrayList<>();
+
+        assertThatThrownBy(() -> changes.apply(client, change -> reported.add(change.name())))
+                .hasMessageContaining("s_w22 already exists");
+
+        List<String> stored = names.stream().limit(20).map(name -> "s_" + name).toList();
+        assertThat(specs()).containsOnlyKeys(stored);
+        assertThat(reported).filteredOn(name -> name.startsWith("s_w")).hasSize(19).isSorted().isSubsetOf(stored)
+                .doesNotContain("s_w22");
+    }
+
+    private static StackChanges changes(OsmiaClient client, Path file) {
+        return Stack
+                .read("s", new StackInput(List.of(file), List.of(), Map.of(), InputStream.nullInputStream()), _ -> {})
+                .changes(client, new DeployOptions(true, DeployOptions.Resolve.NEVER, _ -> Optional.empty()), _ -> {});
     }
 
     /** The manager commits each write, and the client sees a lost connection. */

@@ -165,7 +165,7 @@ final class StackAction {
     private void apply(StackChanges changes) {
         Deque<StackChange> left = new ArrayDeque<>(changes.changes());
         try {
-            changes.apply(client, _ -> left.remove());
+            changes.apply(client, left::remove);
             response.setApplied(true);
         } catch (StatusRuntimeException e) {
             throw e.getStatus().withDescription("stopped at '" + left.element() + "' with " + left.size() + " of "

@@ -16,15 +16,12 @@ public record StackChanges(List<StackChange> changes) {
     /**
      * Makes the changes. It outlasts a change of the leader. Another failure ends it; a new deployment then has the changes that are left.
      *
-     * @param done told after each change
+     * @param done told after each change, on this thread; after a failure, a few later services may have been created too
      */
     public void apply(OsmiaClient client, Consumer<StackChange> done) {
         // Without an id, the removal of the last service also removes the history.
         Writer writer = new Writer(client, changes.stream().allMatch(change -> change.action().equals("remove")) ? ""
                 : UUID.randomUUID().toString());
-        for (StackChange change : changes) {
-            writer.write(change);
-            done.accept(change);
-        }
+        writer.write(changes, done);
     }
 }

@@ -52,7 +52,7 @@ import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One command's connection to a node, opened at its first call. Not thread-safe. */
+/** One command's connection to a node, opened at its first call. Only its client is thread-safe, after that call. */
 public final class NodeConnection {
 
     private static final Duration PLUGIN_BOUND = Duration.ofMinutes(2);

@@ -9,7 +9,10 @@ public final class Warning {
     private Warning() {}
 
     public static void print(NodeConnection session, String text) {
-        Words.print(session.err(), "osmia: ", VisibleText.line("warning: " + text));
-        session.err().flush();
+        // The calls of a large deployment end on several threads.
+        synchronized (session) {
+            Words.print(session.err(), "osmia: ", VisibleText.line("warning: " + text));
+            session.err().flush();
+        }
     }
 }

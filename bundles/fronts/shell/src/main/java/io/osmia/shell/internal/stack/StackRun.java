@@ -56,7 +56,10 @@ record StackRun(NodeConnection session, String name) {
     void apply(StackChanges changes, String remedy) {
         Deque<StackChange> left = new ArrayDeque<>(changes.changes());
         try {
-            changes.apply(session.client(), _ -> print(session, left.remove()));
+            changes.apply(session.client(), change -> {
+                left.remove(change);
+                print(session, change);
+            });
         } catch (StatusRuntimeException e) {
             warn("stopped at '" + left.element() + "' with " + left.size() + " of " + changes.changes().size()
                     + " changes left; " + remedy);

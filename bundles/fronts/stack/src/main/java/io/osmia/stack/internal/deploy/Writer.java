@@ -1,5 +1,7 @@
 package io.osmia.stack.internal.deploy;
 
+import com.google.common.base.Throwables;
+import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.osmia.client.OsmiaClient;
@@ -21,13 +23,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /** Makes the changes of one deployment. */
 public final class Writer {
 
     private static final Duration PAUSE = Duration.ofMillis(100);
     private static final int TRIES = 30;
+
+    /** Creations of services at the same time. A shorter series gains little, and keeps the order of its file. */
+    private static final int AT_ONCE = 10;
+
     private static final Set<RefusalCode> REPEATED =
             Set.of(RefusalCode.NAME_TAKEN, RefusalCode.PORT_IN_USE, RefusalCode.STALE_VERSION);
 
@@ -42,13 +52,45 @@ public final class Writer {
         this.writes = OsmiaClient.over(DeploymentId.sending(client.channel(), deployment));
     }
 
-    public void write(StackChange change) {
+    public void write(List<StackChange> changes, Consumer<StackChange> done) {
+        for (int next = 0; next < changes.size();) {
+            List<StackChange> group = changes.subList(next, Math.min(next + AT_ONCE, changes.size()));
+            if (group.size() == AT_ONCE && group.stream().allMatch(change -> change.request().hasCreateService())) {
+                writeTogether(group, done);
+                next += AT_ONCE;
+            } else {
+                StackChange change = changes.get(next++);
+                ids.put(change, write(change));
+                changed.add(change.name());
+                done.accept(change);
+            }
+        }
+    }
+
+    /** The leader puts writes that arrive together into one entry of its log. */
+    private void writeTogether(List<StackChange> group, Consumer<StackChange> done) {
+        List<Future<String>> results;
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            results =
+                    group.stream().map(change -> threads.submit(Context.current().wrap(() -> write(change)))).toList();
+        }
+        List<Throwable> failures = new ArrayList<>();
+        for (int i = 0; i < group.size(); i++) {
+            if (results.get(i).state() == Future.State.SUCCESS) {
+                done.accept(group.get(i));
+            } else {
+                failures.add(results.get(i).exceptionNow());
+            }
+        }
+        failures.forEach(Throwables::throwIfUnchecked);
+    }
+
+    /** Returns the id of the object. */
+    private String write(StackChange change) {
         TrialRequest request = ids.request(change);
         for (int tries = 1;; tries++) {
             try {
-                ids.put(change, writeOnce(request, change));
-                changed.add(change.name());
-                return;
+                return writeOnce(request, change);
             } catch (StatusRuntimeException e) {
 
                 if (tries < TRIES && RefusalCode.STALE_VERSION.is(e) && request.hasUpdateService()) {
