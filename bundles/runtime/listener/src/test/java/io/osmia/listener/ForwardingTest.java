@@ -13,6 +13,8 @@ import io.osmia.wire.swarmkit.ControlGrpc;
 import io.osmia.wire.swarmkit.CreateSecretResponse;
 import io.osmia.wire.swarmkit.DispatcherGrpc;
 import io.osmia.wire.swarmkit.HeartbeatRequest;
+import io.osmia.wire.swarmkit.SessionMessage;
+import io.osmia.wire.swarmkit.SessionRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
@@ -132,6 +134,26 @@ class ForwardingTest extends TwoManagers {
         assertThat(answer.get(10, TimeUnit.SECONDS).getSecret().getId()).isEqualTo("s1");
         // The abandoned call may still have reached the leader.
         assertThat(names).containsOnlyOnce("a");
+    }
+
+    @Test
+    void aNewSessionWaitsForTheNextLeader() throws Exception {
+        leader.services.removeService(leader.services.offers(ListenerKind.LOCAL).getLast().service());
+        leader.offer(new DispatcherGrpc.DispatcherImplBase() {
+            @Override
+            public void session(SessionRequest request, StreamObserver<SessionMessage> answer) {
+                answer.onNext(SessionMessage.newBuilder().setSessionId("one").build());
+            }
+        });
+        membership.leads("deadmanager00000000000001", "127.0.0.1:" + closedPort());
+        var dispatcher = DispatcherGrpc.newBlockingStub(follower.plain("localhost"));
+        var waiting = dispatcher.withDeadlineAfter(30, TimeUnit.SECONDS).session(SessionRequest.getDefaultInstance());
+        refuses(() -> dispatcher.withDeadlineAfter(300, TimeUnit.MILLISECONDS)
+                .session(SessionRequest.getDefaultInstance()).next(), null);
+
+        membership.leads(ListenerFixture.NODE, leader.bound().remoteAddress());
+
+        assertThat(waiting.next().getSessionId()).isEqualTo("one");
     }
 
     /** The leader checks the connection's certificate at each call. */

@@ -2,6 +2,7 @@ package io.osmia.listener.forwarding;
 
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
+import io.grpc.ConnectivityState;
 import io.grpc.Context;
 import io.grpc.Deadline;
 import io.grpc.ManagedChannel;
@@ -15,9 +16,11 @@ import io.osmia.roles.Channels;
 import io.osmia.roles.Membership;
 import io.osmia.roles.Membership.Member;
 import io.osmia.wire.RefusalCode;
+import io.osmia.wire.swarmkit.DispatcherGrpc;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,11 +38,15 @@ public final class LeaderFinder implements AutoCloseable {
 
     private static final long LOOK_EVERY_MILLIS = 20;
 
+    /** Limit for all waiting calls together: during an election each worker has one. */
+    private static final int LOOKS_PER_MILLISECOND = 5;
+
     private final Services services;
     private final String self;
     private final long longestNanos;
     private final LongSupplier nanoTime;
     private final LeaderChannel channel = new LeaderChannel();
+    private final AtomicInteger waiting = new AtomicInteger();
     private volatile boolean closed;
     private final Object leaderlessLock = new Object();
     private @Nullable Long leaderlessSince; // guarded by leaderlessLock
@@ -122,10 +129,13 @@ public final class LeaderFinder implements AutoCloseable {
                 return new Nobody(closed ? stopping() : exhausted(method, unreachable));
             }
             try {
-                TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MILLIS);
+                TimeUnit.MILLISECONDS
+                        .sleep(Math.max(LOOK_EVERY_MILLIS, waiting.incrementAndGet() / LOOKS_PER_MILLISECOND));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 return new Nobody(stopping());
+            } finally {
+                waiting.decrementAndGet();
             }
         }
     }
@@ -170,7 +180,7 @@ public final class LeaderFinder implements AutoCloseable {
                 .filter(tried -> tried.leader().nodeId().equals(leader.get().nodeId()))
                 .filter(tried -> nanoTime.getAsLong() - tried.again() < 0)
                 .isPresent();
-        return tooEarly ? Optional.empty() : there(leader.get(), unreachable.isPresent());
+        return tooEarly ? Optional.empty() : there(leader.get(), method, unreachable.isPresent());
     }
 
     /**
@@ -188,7 +198,7 @@ public final class LeaderFinder implements AutoCloseable {
         return Optional.of(new Nobody(status));
     }
 
-    private Optional<Target> there(Member leader, boolean again) {
+    private Optional<Target> there(Member leader, MethodDescriptor<?, ?> method, boolean again) {
         Optional<Channels> channels = services.channels();
         if (channels.isEmpty() || leader.address().isEmpty()) {
             return Optional.empty();
@@ -197,7 +207,10 @@ public final class LeaderFinder implements AutoCloseable {
         if (again) {
             open.resetConnectBackoff();
         }
-        return Optional.of(new There(leader, open));
+        // A refusal would cost the agent its connection, just before the next leader is elected.
+        boolean waits = method.getFullMethodName().equals(DispatcherGrpc.getSessionMethod().getFullMethodName())
+                && open.getState(true) != ConnectivityState.READY;
+        return waits ? Optional.empty() : Optional.of(new There(leader, open));
     }
 
     /** The leader as raft knows it at this moment. */

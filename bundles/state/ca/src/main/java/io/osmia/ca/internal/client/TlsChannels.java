@@ -20,6 +20,7 @@ import java.net.InetSocketAddress;
 import java.net.UnixDomainSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLException;
@@ -35,6 +36,9 @@ public final class TlsChannels implements Channels {
      * message.
      */
     private static final int WINDOW = 1 << 20;
+
+    /** A silent connection gets a ping after this time, because some firewalls drop it after four minutes. */
+    private static final int PING_MINUTES = 3;
 
     private static final int DIAL_MILLIS = (int) Duration.ofSeconds(5).toMillis();
 
@@ -106,6 +110,9 @@ public final class TlsChannels implements Channels {
                 .overrideAuthority(serverName)
                 .sslContext(context)
                 .flowControlWindow(WINDOW)
+                .keepAliveTime(PING_MINUTES, TimeUnit.MINUTES)
+                .keepAliveWithoutCalls(true)
+                .idleTimeout(Long.MAX_VALUE, TimeUnit.DAYS)
                 .offloadExecutor(Runnable::run) // the steps of a handshake are shorter than a change of threads
                 .maxInboundMessageSize(Integer.MAX_VALUE)
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, DIAL_MILLIS)

@@ -6,6 +6,7 @@ import io.osmia.wire.swarmkit.Peer;
 import io.osmia.wire.swarmkit.SessionMessage;
 import io.osmia.wire.swarmkit.WeightedPeer;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Chooses the manager for the next session: the one on this node, as long as there is one; any other known manager if
  * there is none, or after a session with it has failed (rules 6.11.1, 6.11.12). Used only by the thread of the
- * sessions, except for {@link #own}.
+ * sessions, except for {@link #own} and {@link #alternatives}.
  */
 final class ManagerChooser {
 
@@ -41,6 +42,15 @@ final class ManagerChooser {
     /** Whether the manager's address is still usable: false for this node's own manager once it has stopped. */
     boolean serves(Remote remote) {
         return !remote.nodeId().equals(nodeId) || remote.equals(own);
+    }
+
+    /** The managers that deserve a spare connection; none while this node has its own. */
+    List<Remote> alternatives(Remote present) {
+        return own != null ? List.of()
+                : remotes.all().stream()
+                        .filter(remote -> !remote.address().equals(present.address())
+                                && !remote.nodeId().equals(nodeId))
+                        .toList();
     }
 
     /** The manager to try next; empty when none is known. */

@@ -3,6 +3,7 @@ package io.osmia.agent.internal.session;
 import io.grpc.ManagedChannel;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.hosting.InstalledExecutor;
+import io.osmia.agent.internal.session.SpareConnections.Spare;
 import io.osmia.agent.internal.task.Worker;
 import io.osmia.roles.Channels;
 import io.osmia.roles.Credentials;
@@ -14,6 +15,7 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -34,6 +36,9 @@ final class Sessions implements ExecutorRegistry.Listener, AutoCloseable {
     private static final Duration STEP = Duration.ofMillis(100);
 
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(8);
+    /** Longest time between two renewals of the spare connections. The shortest is half of it, and lets the other workers return first. */
+    private static final Duration RENEWAL = Duration.ofMinutes(1);
+
     private static final int TROUBLES = 100;
     private static final String REMOVED = "removed";
 
@@ -52,6 +57,7 @@ final class Sessions implements ExecutorRegistry.Listener, AutoCloseable {
     private final Reporter reporter;
     private final NodeDescriber describer;
     private final Channels channels;
+    private final SpareConnections spares;
     private final Receivers receivers;
     private final Backoff backoff;
     private final Thread thread;
@@ -63,6 +69,7 @@ final class Sessions implements ExecutorRegistry.Listener, AutoCloseable {
     private int failures;
     private String sessionId = "";
     private boolean everRegistered;
+    private @Nullable Thread renewing;
     /**
      * Problems that were logged since the last successful session. Each is logged once, however many managers are
      * tried.
@@ -86,6 +93,7 @@ final class Sessions implements ExecutorRegistry.Listener, AutoCloseable {
         this.reporter = reporter;
         this.describer = describer;
         this.channels = channels;
+        this.spares = new SpareConnections(channels);
         this.receivers = receivers;
         this.backoff = new Backoff(STEP.negated(), STEP.multipliedBy(2), LONGEST_PAUSE, random);
         this.thread = Thread.ofVirtual().name("agent-session").unstarted(this::run);
@@ -102,12 +110,14 @@ final class Sessions implements ExecutorRegistry.Listener, AutoCloseable {
 
     /** The node's certificate or trusted root changed; its description contains both (rule 6.11.9). */
     void descriptionMayDiffer() {
+        spares.clear();
         post(new SessionEvent.DescriptionMayDiffer());
     }
 
     /** The manager on this node accepts connections: try it at once. A session with another manager continues. */
     void managerHere(String selfAddress) {
         managers.own(selfAddress);
+        spares.clear();
         nudges.release();
     }
 
@@ -155,7 +165,9 @@ final class Sessions implements ExecutorRegistry.Listener, AutoCloseable {
     }
 
     private void session() throws InterruptedException {
-        Optional<Remote> selected = managers.next();
+        // Never two in a row: a firewall may have dropped them all, and each attempt would then take until its timeout.
+        Optional<Spare> spare = failures % 2 == 1 ? spares.take() : Optional.empty();
+        Optional<Remote> selected = spare.map(Spare::remote).or(managers::next);
         if (selected.isEmpty()) {
             trouble("no remote hosts provided");
             failures++;
@@ -163,7 +175,8 @@ final class Sessions implements ExecutorRegistry.Listener, AutoCloseable {
         }
         Remote remote = selected.get();
         try {
-            with(remote);
+            with(remote, spare.map(Spare::channel)
+                    .orElseGet(() -> channels.open(remote.address(), Credentials.MANAGER_NAME)));
         } catch (SessionEndedException e) {
             failed(remote, e);
         } catch (RuntimeException e) {
@@ -172,8 +185,7 @@ final class Sessions implements ExecutorRegistry.Listener, AutoCloseable {
         }
     }
 
-    private void with(Remote remote) throws SessionEndedException, InterruptedException {
-        ManagedChannel channel = channels.open(remote.address(), Credentials.MANAGER_NAME);
+    private void with(Remote remote, ManagedChannel channel) throws SessionEndedException, InterruptedException {
         Session session = new Session(
                 channel, sessionId, worker, reporter, describer, this::heard, () -> registered(remote, channel));
         try {
@@ -183,6 +195,9 @@ final class Sessions implements ExecutorRegistry.Listener, AutoCloseable {
             }
         } finally {
             current = null;
+            if (renewing != null) {
+                renewing.interrupt();
+            }
             receivers.links().down(channel);
             sessionId = session.sessionId();
             managers.ended(remote);
@@ -204,6 +219,18 @@ final class Sessions implements ExecutorRegistry.Listener, AutoCloseable {
         everRegistered = true;
         LOG.info("session with {} at {}", named(remote), remote.address());
         failures = 0;
+        renewing = Thread.ofVirtual().name("agent-spare-connections").start(() -> renewSpares(remote));
+    }
+
+    private void renewSpares(Remote present) {
+        try {
+            while (true) {
+                Thread.sleep(ThreadLocalRandom.current().nextLong(RENEWAL.toMillis() / 2, RENEWAL.toMillis()));
+                spares.renew(managers.alternatives(present));
+            }
+        } catch (InterruptedException e) {
+            // The session has ended.
+        }
     }
 
     /** Names a manager for the log. The manager of {@code --join-addr} has no known id yet. */
@@ -240,6 +267,7 @@ final class Sessions implements ExecutorRegistry.Listener, AutoCloseable {
     @Override
     public void close() {
         closed = true;
+        spares.close();
         nudges.release();
         post(new SessionEvent.Stop());
         try {
