@@ -30,6 +30,7 @@ public final class DockerApiBench {
     private static final int SERVICES = Integer.getInteger("osmia.bench.services", 1_000);
     private static final int REPLICAS = 10;
     private static final int STACK_SERVICES = 50;
+    private static final int WARMING_DEPLOYMENTS = 100;
     private static final int LISTS_AT_ONCE = 8;
     private static final int MANY_TASKS = 100 * SERVICES;
     private static final String SERVICE = """
@@ -63,7 +64,7 @@ public final class DockerApiBench {
             DockerHost osmia = DockerHost.of(node);
             try (Dockerd _ = Dockerd.start(Files.createDirectory(dir.resolve("d")), one.apart())) {
                 DockerApiBench bench = new DockerApiBench(new DockerHost(dir.resolve("d/docker.sock")), osmia);
-                bench.deploy(dir.resolve("stack.yml"));
+                bench.deploy(dir.resolve("stack.yml"), node);
                 bench.lists();
             }
             manyTasks(osmia, node.process());
@@ -73,17 +74,32 @@ public final class DockerApiBench {
         Figures.machine();
     }
 
-    private void deploy(Path file) throws Exception {
+    private void deploy(Path file, Node node) throws Exception {
         Files.writeString(file, IntStream.range(0, STACK_SERVICES)
                 .mapToObj(i -> "  s" + i
                         + ": {image: 'localhost/app:1', deploy: {placement: {constraints: [node.labels.nowhere==true]}}}\n")
                 .collect(Collectors.joining("", "version: '3.8'\nservices:\n", "")));
-        compare("docker stack deploy, " + STACK_SERVICES + " services",
-                host -> host.sh("docker stack deploy --resolve-image never -c " + file + " shop"),
-                host -> {
-                    host.sh("docker stack rm shop");
-                    awaitTasks(host, "", 0);
-                });
+        String deploy = "stack deploy --resolve-image never -c " + file + " shop";
+        Work remove = host -> {
+            host.sh("docker stack rm shop");
+            awaitTasks(host, "", 0);
+        };
+        compare("docker stack deploy, new node", host -> host.sh("docker " + deploy), remove);
+        for (int i = 0; i < WARMING_DEPLOYMENTS; i++) {
+            osmia.sh("docker " + deploy + " && docker stack rm shop");
+        }
+        compare("docker stack deploy, warm", host -> host.sh("docker " + deploy), remove);
+        List<Double> millis = new ArrayList<>();
+        for (int round = 0; round < ROUNDS; round++) {
+            long begin = System.nanoTime();
+            Distribution.Result result = node.installedCli(deploy.split(" "));
+            millis.add(Figures.millisSince(begin));
+            if (result.code() != 0) {
+                throw new IOException(result.err());
+            }
+            remove.on(osmia);
+        }
+        Figures.print("osmia stack deploy, warm", millis, "ms");
     }
 
     private void lists() throws Exception {

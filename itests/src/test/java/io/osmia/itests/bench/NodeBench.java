@@ -39,7 +39,8 @@ public final class NodeBench {
             node.terminate();
             coldStarts(node);
             Figures.print("idle memory, resident", Figures.residentMegabytes(node.process()), "MB");
-            commands(node);
+            command(node, "service", "ls");
+            command(node, "status");
             creates(node);
         }
         try (Cluster cluster = Cluster.in(dir.resolve("cluster"))) {
@@ -98,22 +99,23 @@ public final class NodeBench {
         }
     }
 
-    private static void commands(Node node) throws Exception {
+    private static void command(Node node, String... words) throws Exception {
         List<Double> millis = new ArrayList<>();
         double before = Figures.childrenSeconds();
         for (int i = 0; i < COMMANDS; i++) {
             long begin = System.nanoTime();
-            Distribution.Result result = node.installedCli("service", "ls");
+            Distribution.Result result = node.installedCli(words);
             millis.add((System.nanoTime() - begin) / 1e6);
             if (result.code() != 0) {
                 throw new IllegalStateException(result.err());
             }
         }
-        Figures.print("command 'service ls'", millis, "ms");
+        Figures.print("command '" + String.join(" ", words) + "'", millis, "ms");
         Figures.print("  its processor time, mean", 1e3 * (Figures.childrenSeconds() - before) / COMMANDS, "ms");
     }
 
     private static void creates(Node node) {
+        List<Double> removals = new ArrayList<>();
         List<Double> millis = new ArrayList<>();
         for (int i = 0; i < CREATES; i++) {
             long begin = System.nanoTime();
@@ -127,8 +129,13 @@ public final class NodeBench {
                     .until(() -> node.control().listTasks(request).getTasksList().stream()
                             .anyMatch(task -> task.getStatus().getState() == TaskState.RUNNING));
             millis.add((System.nanoTime() - begin) / 1e6);
+            begin = System.nanoTime();
             node.control().removeService(RemoveServiceRequest.newBuilder().setServiceId(id).build());
+            Awaitility.await().pollInterval(Duration.ofMillis(2)).pollDelay(Duration.ZERO)
+                    .until(() -> node.control().listTasks(request).getTasksCount() == 0);
+            removals.add(Figures.millisSince(begin));
         }
         Figures.print("one replica, create until RUNNING", millis, "ms");
+        Figures.print("  remove until its task is deleted", removals, "ms");
     }
 }

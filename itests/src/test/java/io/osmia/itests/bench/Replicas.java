@@ -23,6 +23,12 @@ record Replicas(Supplier<ControlGrpc.ControlBlockingStub> control, String id) {
     private static final Duration POLL = Duration.ofMillis(50);
 
     static Replicas running(Supplier<ControlGrpc.ControlBlockingStub> control, String name, int count) {
+        Replicas replicas = create(control, name, count);
+        await(() -> replicas.runningTasks() == count);
+        return replicas;
+    }
+
+    static Replicas create(Supplier<ControlGrpc.ControlBlockingStub> control, String name, int count) {
         ServiceSpec.Builder spec = Services.spec(name, count, "sleep", "100000");
         spec.getTaskBuilder().getContainerBuilder().setImage("busybox:latest");
         spec.getTaskBuilder().getPlacementBuilder().addConstraints("node.role==worker");
@@ -30,9 +36,7 @@ record Replicas(Supplier<ControlGrpc.ControlBlockingStub> control, String id) {
                 .createService(CreateServiceRequest.newBuilder().setSpec(spec).build())
                 .getService()
                 .getId();
-        Replicas replicas = new Replicas(control, id);
-        await(() -> replicas.runningTasks() == count);
-        return replicas;
+        return new Replicas(control, id);
     }
 
     void replace(int parallelism) {

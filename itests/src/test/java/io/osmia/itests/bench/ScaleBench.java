@@ -8,20 +8,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
 import org.awaitility.Awaitility;
 
 /**
  * Large clusters of simulated workers. The part {@code sizes} grows one manager's cluster in steps, and prints the cost of each
- * step per worker and task, so that costs that grow with the cluster show. The part {@code leader} kills the leader of three.
+ * step per worker and task, so that costs that grow with the cluster show. The part {@code leader} kills the leader of three, and
+ * {@code replicas} creates one large service.
  */
 public final class ScaleBench {
 
-    private static final List<String> PARTS = List.of("sizes", "leader");
+    private static final List<String> PARTS = List.of("sizes", "replicas", "leader");
     private static final int WORKERS = Integer.getInteger("osmia.bench.agents", 10_000);
     private static final String HEAP = System.getProperty("osmia.bench.heap", "2g");
     private static final int TASKS_PER_WORKER = 30;
     private static final int REPLICAS = 1_000;
+    private static final int MANY = 100_000;
     private static final Duration IDLE = Duration.ofSeconds(20);
     /** Longer than the time for which a new leader declares no node DOWN after a return. */
     private static final Duration AFTER_RETURN = Duration.ofSeconds(40);
@@ -36,6 +39,7 @@ public final class ScaleBench {
                 Node first = cluster.add("m1").environment("OSMIA_HEAP", HEAP).start();
                 switch (part) {
                     case "sizes" -> sizes(cluster, first);
+                    case "replicas" -> replicas(cluster, first);
                     case "leader" -> leader(cluster);
                     default -> throw new IllegalArgumentException("no part " + part + "; there are " + PARTS);
                 }
@@ -79,6 +83,21 @@ public final class ScaleBench {
         service.remove();
     }
 
+    private static void replicas(Cluster cluster, Node manager) throws Exception {
+        try (SimulatedAgents agents = SimulatedAgents.of(cluster)) {
+            agents.join(WORKERS / 100);
+            for (int round = 0; round < 4; round++) {
+                String name = "many-" + round;
+                CountDownLatch arrived = agents.expectAssigned(MANY);
+                Figures.cost(MANY + " replicas ASSIGNED, beside " + round * MANY, manager, 1, () -> {
+                    Replicas.create(manager::control, name, MANY);
+                    arrived.await();
+                });
+            }
+            agents.requireAlive();
+        }
+    }
+
     private static void leader(Cluster cluster) throws Exception {
         for (String name : List.of("m2", "m3")) {
             Node manager = cluster.newcomer(name, cluster.tokens().getManager()).environment("OSMIA_HEAP", HEAP);
@@ -89,6 +108,8 @@ public final class ScaleBench {
         try (SimulatedAgents agents = SimulatedAgents.of(cluster)) {
             agents.join(workers);
             Replicas.running(cluster.leader()::control, "everywhere", workers);
+            agents.renewSpares();
+            LockSupport.parkNanos(IDLE.toNanos());
             agents.requireAlive();
             long begin = System.nanoTime();
             cluster.leader().kill();

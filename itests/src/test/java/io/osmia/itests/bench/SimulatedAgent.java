@@ -2,8 +2,11 @@ package io.osmia.itests.bench;
 
 import io.grpc.ManagedChannel;
 import io.grpc.stub.StreamObserver;
+import io.osmia.agent.internal.session.SpareConnections;
+import io.osmia.agent.internal.session.SpareConnections.Spare;
 import io.osmia.roles.Channels;
 import io.osmia.roles.Credentials;
+import io.osmia.roles.Remotes.Remote;
 import io.osmia.transport.Backoff;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.AssignmentChange;
@@ -20,14 +23,17 @@ import io.osmia.wire.swarmkit.UpdateTaskStatusRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * An agent that behaves like a real one towards the managers: a connection with mutual TLS, a session, assignments and
- * heartbeats, and a new connection to any manager after a failure. It reports each assigned task as running, and runs nothing.
+ * heartbeats, and a spare or new connection after a failure. It reports each assigned task as running, and runs nothing.
  */
 final class SimulatedAgent implements AutoCloseable {
 
@@ -36,9 +42,13 @@ final class SimulatedAgent implements AutoCloseable {
     private static final Backoff BACKOFF =
             new Backoff(Duration.ofMillis(-100), Duration.ofMillis(200), Duration.ofSeconds(8), RANDOM);
 
+    private static final Duration INITIATION = Duration.ofSeconds(5);
+
     private final Channels channels;
+    private final SpareConnections spares;
     private final NodeDescription description;
     private final Consumer<Throwable> lost;
+    private final Predicate<Task> reported;
     private final CompletableFuture<Void> registered = new CompletableFuture<>();
 
     // guarded by this
@@ -48,9 +58,15 @@ final class SimulatedAgent implements AutoCloseable {
     private int failures;
     private boolean closed;
 
-    /** @param lost is told of the failure of each session */
-    SimulatedAgent(Channels channels, String manager, NodeDescription description, Consumer<Throwable> lost) {
+    /**
+     * @param lost is told of the failure of each session
+     * @param reported decides whether a task reaches its desired state
+     */
+    SimulatedAgent(Channels channels, String manager, NodeDescription description, Consumer<Throwable> lost,
+            Predicate<Task> reported) {
+        this.reported = reported;
         this.channels = channels;
+        this.spares = new SpareConnections(channels);
         this.managers = List.of(manager);
         this.description = description;
         this.lost = lost;
@@ -65,6 +81,11 @@ final class SimulatedAgent implements AutoCloseable {
 
     synchronized ManagedChannel channel() {
         return session.channel;
+    }
+
+    synchronized void renewSpares() {
+        spares.renew(managers.stream().filter(address -> !address.equals(session.manager))
+                .map(address -> new Remote("", address)).toList());
     }
 
     /** Number of sessions that a manager has accepted. */
@@ -89,7 +110,9 @@ final class SimulatedAgent implements AutoCloseable {
 
     private synchronized void reconnect() {
         if (!closed) {
-            session = new Session(managers.get(RANDOM.nextInt(managers.size())));
+            Optional<Spare> spare = failures % 2 == 1 ? spares.take() : Optional.empty();
+            session = spare.map(found -> new Session(found.remote().address(), found.channel()))
+                    .orElseGet(() -> new Session(managers.get(RANDOM.nextInt(managers.size()))));
             session.open();
         }
     }
@@ -101,21 +124,33 @@ final class SimulatedAgent implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
+        spares.close();
         session.channel.shutdownNow();
     }
 
     private final class Session {
 
+        private final String manager;
         private final ManagedChannel channel;
         private final DispatcherGrpc.DispatcherStub dispatcher;
         private volatile String id = "";
 
         Session(String manager) {
-            channel = channels.open(manager, Credentials.MANAGER_NAME);
+            this(manager, channels.open(manager, Credentials.MANAGER_NAME));
+        }
+
+        Session(String manager, ManagedChannel channel) {
+            this.manager = manager;
+            this.channel = channel;
             dispatcher = DispatcherGrpc.newStub(channel);
         }
 
         void open() {
+            later(INITIATION, () -> {
+                if (id.isEmpty() && registered.isDone()) {
+                    failed(this, new TimeoutException("no session message"));
+                }
+            });
             dispatcher.session(SessionRequest.newBuilder().setDescription(description).build(), answers(message -> {
                 if (id.isEmpty()) {
                     accepted(message);
@@ -133,7 +168,7 @@ final class SimulatedAgent implements AutoCloseable {
                 Task task = change.getAssignment().getTask();
                 int wanted = Math.min(task.getDesiredStateValue(), TaskState.SHUTDOWN_VALUE);
                 if (change.getAction() == AssignmentChange.AssignmentAction.UPDATE
-                        && task.getStatus().getStateValue() < wanted) {
+                        && task.getStatus().getStateValue() < wanted && reported.test(task)) {
                     request.addUpdatesBuilder().setTaskId(task.getId()).getStatusBuilder()
                             .setStateValue(wanted)
                             .setTimestamp(Times.of(Instant.now()));

@@ -23,20 +23,26 @@ import io.osmia.wire.swarmkit.NodeCertificateStatusRequest;
 import io.osmia.wire.swarmkit.NodeDescription;
 import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.Resources;
+import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
 import java.security.KeyPair;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 
 /** Joins {@linkplain SimulatedAgent simulated agents} to a cluster, each with a certificate of its own. */
 final class SimulatedAgents implements AutoCloseable {
@@ -52,6 +58,7 @@ final class SimulatedAgents implements AutoCloseable {
     private final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
     private final Set<String> ours = ConcurrentHashMap.newKeySet();
     private final AtomicInteger names = new AtomicInteger();
+    private volatile Predicate<Task> reported = _ -> true;
 
     SimulatedAgents(String manager, String token) {
         this.manager = manager;
@@ -98,7 +105,8 @@ final class SimulatedAgents implements AutoCloseable {
         byte[] chain = certificate(keys, anonymous);
         Identity identity = new Identity(root, Certificates.parse(root), Certificates.parse(chain), keys.getPrivate());
         SimulatedAgent agent = new SimulatedAgent(
-                TlsChannels.mutual(new OwnKeyManager(identity), trust), manager, description(), failures::add);
+                TlsChannels.mutual(new OwnKeyManager(identity), trust), manager, description(), failures::add,
+                task -> reported.test(task));
         agents.add(agent);
         agent.start().orTimeout(CALL_SECONDS, TimeUnit.SECONDS).join();
     }
@@ -133,6 +141,16 @@ final class SimulatedAgents implements AutoCloseable {
                 .build();
     }
 
+    /** From now on new tasks stay ASSIGNED. The latch opens when this number of them has arrived. */
+    CountDownLatch expectAssigned(int tasks) {
+        CountDownLatch arrived = new CountDownLatch(tasks);
+        reported = task -> {
+            arrived.countDown();
+            return task.getDesiredState() != TaskState.RUNNING;
+        };
+        return arrived;
+    }
+
     /** Opens a call of each agent, whose answers are ignored. */
     <Q, A> List<StreamObserver<Q>> call(BiFunction<ManagedChannel, StreamObserver<A>, StreamObserver<Q>> method) {
         return agents.stream().map(agent -> method.apply(agent.channel(), new Observer<>())).toList();
@@ -144,6 +162,14 @@ final class SimulatedAgents implements AutoCloseable {
                 .filter(node -> ours.contains(node.getId()))
                 .filter(node -> node.getStatus().getState() == NodeStatus.State.READY)
                 .count();
+    }
+
+    /** Real agents do this about once a minute. The pauses keep the handshakes within the capacity of two processors. */
+    void renewSpares() {
+        for (SimulatedAgent agent : agents) {
+            agent.renewSpares();
+            LockSupport.parkNanos(Duration.ofMillis(25).toNanos());
+        }
     }
 
     /** Number of agents that have got a second session. */
