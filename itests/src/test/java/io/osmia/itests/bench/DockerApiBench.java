@@ -81,7 +81,8 @@ public final class DockerApiBench {
                 .collect(Collectors.joining("", "version: '3.8'\nservices:\n", "")));
         String deploy = "stack deploy --resolve-image never -c " + file + " shop";
         Work remove = host -> {
-            host.sh("docker stack rm shop");
+            // dockerd may refuse to remove the network until it has seen the end of the services.
+host.sh("docker stack rm shop || docker stack rm shop");
             awaitTasks(host, "", 0);
         };
         compare("docker stack deploy, new node", host -> host.sh("docker " + deploy), remove);

@@ -39,7 +39,6 @@ public final class TaskReaper implements Reconciler {
     private final SortedSet<String> cleanup = new TreeSet<>();
 
     private @Nullable Instant deadline;
-    private Instant lastRemoval = Instant.MIN;
 
     public TaskReaper() {
         this(StoreLimits.ofThisProcess().tasks());
@@ -86,11 +85,10 @@ public final class TaskReaper implements Reconciler {
         }
         Service service = after.get(Table.SERVICES, task.getServiceId());
         if (service == null) {
-            // A user may wait for the end of a removed service, so its first batch is not delayed.
+            // A user may wait for the end of a removed service, so its last tasks are not delayed.
             if (!task.getServiceId().isEmpty() && cleanup.contains(task.getId())
-                    && now.isAfter(lastRemoval.plus(BATCH_TIME))) {
-                deadline = now;
-                lastRemoval = now;
+                    && after.find(Table.TASKS, By.service(task.getServiceId())).size() <= cleanup.size()) {
+deadline = now;
             }
             return;
         }
