@@ -82,7 +82,7 @@ public final class DockerApiBench {
         String deploy = "stack deploy --resolve-image never -c " + file + " shop";
         Work remove = host -> {
             // dockerd may refuse to remove the network until it has seen the end of the services.
-host.sh("docker stack rm shop || docker stack rm shop");
+            host.sh("docker stack rm shop || docker stack rm shop");
             awaitTasks(host, "", 0);
         };
         compare("docker stack deploy, new node", host -> host.sh("docker " + deploy), remove);

@@ -43,6 +43,7 @@ final class SimulatedAgent implements AutoCloseable {
             new Backoff(Duration.ofMillis(-100), Duration.ofMillis(200), Duration.ofSeconds(8), RANDOM);
 
     private static final Duration INITIATION = Duration.ofSeconds(5);
+    private static final Duration LONG_INITIATION = Duration.ofSeconds(20);
 
     private final Channels channels;
     private final SpareConnections spares;
@@ -110,10 +111,16 @@ final class SimulatedAgent implements AutoCloseable {
 
     private synchronized void reconnect() {
         if (!closed) {
-            Optional<Spare> spare = failures % 2 == 1 ? spares.take() : Optional.empty();
+            Optional<Spare> spare = spares.take();
             session = spare.map(found -> new Session(found.remote().address(), found.channel()))
                     .orElseGet(() -> new Session(managers.get(RANDOM.nextInt(managers.size()))));
             session.open();
+            Session opened = session;
+            later(spare.isPresent() && failures > 1 ? LONG_INITIATION : INITIATION, () -> {
+                if (opened.id.isEmpty()) {
+                    failed(opened, new TimeoutException("no session message"));
+                }
+            });
         }
     }
 
@@ -146,11 +153,7 @@ final class SimulatedAgent implements AutoCloseable {
         }
 
         void open() {
-            later(INITIATION, () -> {
-                if (id.isEmpty() && registered.isDone()) {
-                    failed(this, new TimeoutException("no session message"));
-                }
-            });
+
             dispatcher.session(SessionRequest.newBuilder().setDescription(description).build(), answers(message -> {
                 if (id.isEmpty()) {
                     accepted(message);

@@ -3,7 +3,6 @@ package io.osmia.orchestrator.internal;
 import static io.osmia.orchestrator.internal.Scene.policy;
 import static io.osmia.orchestrator.internal.Scene.restart;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.orchestrator.internal.reaper.TaskReaper;
 import io.osmia.store.Table;
 import io.osmia.wire.swarmkit.Cluster;
@@ -187,12 +186,12 @@ class TaskReaperTest {
 
     @Test
     void theTasksOfARemovedServiceGoAtOnceWhenTheLastHasEnded() {
-scene.reaper();
-scene.stored("last", "removed", 2, "a", TaskState.REMOVE, TaskState.RUNNING);
-scene.stored("first", "removed", 1, "a", TaskState.REMOVE, TaskState.SHUTDOWN);
-assertThat(scene.exists("first")).isTrue();
-scene.observe("last", TaskState.SHUTDOWN);
-assertThat(scene.tasks("removed")).isEmpty();
+        scene.reaper();
+        scene.stored("last", "removed", 2, "a", TaskState.REMOVE, TaskState.RUNNING);
+        scene.stored("first", "removed", 1, "a", TaskState.REMOVE, TaskState.SHUTDOWN);
+        assertThat(scene.exists("first")).isTrue();
+        scene.observe("last", TaskState.SHUTDOWN);
+        assertThat(scene.tasks("removed")).isEmpty();
     }
 
     @Test

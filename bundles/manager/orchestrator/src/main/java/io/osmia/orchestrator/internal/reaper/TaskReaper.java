@@ -88,7 +88,7 @@ public final class TaskReaper implements Reconciler {
             // A user may wait for the end of a removed service, so its last tasks are not delayed.
             if (!task.getServiceId().isEmpty() && cleanup.contains(task.getId())
                     && after.find(Table.TASKS, By.service(task.getServiceId())).size() <= cleanup.size()) {
-deadline = now;
+                deadline = now;
             }
             return;
         }

@@ -37,7 +37,6 @@ import org.slf4j.LoggerFactory;
 final class Session {
 
     private static final Logger LOG = LoggerFactory.getLogger(Session.class);
-    private static final long INITIATION = TimeUnit.SECONDS.toNanos(5);
     private static final long CALL = TimeUnit.SECONDS.toNanos(5);
     private static final long MIN_HEARTBEAT_TIMEOUT = TimeUnit.SECONDS.toNanos(1);
     private static final long DESCRIBE_EVERY = TimeUnit.SECONDS.toNanos(20);
@@ -107,9 +106,13 @@ final class Session {
         return sessionId;
     }
 
-    /** Runs the session until it ends; returns normally when it was asked to stop. */
-    void run() throws SessionEndedException, InterruptedException {
-        initiateBy = System.nanoTime() + INITIATION;
+    /**
+     * Runs the session until it ends; returns normally when it was asked to stop.
+     *
+     * @param initiation the timeout for the first message
+     */
+    void run(java.time.Duration initiation) throws SessionEndedException, InterruptedException {
+        initiateBy = System.nanoTime() + initiation.toNanos();
         describeAt = System.nanoTime() + DESCRIBE_EVERY;
         announce(describer.describe());
         while (true) {

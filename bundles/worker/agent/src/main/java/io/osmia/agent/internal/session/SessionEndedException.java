@@ -15,11 +15,13 @@ final class SessionEndedException extends Exception {
 
     private final String why;
     private final boolean removed;
+    private final boolean timedOut;
 
     SessionEndedException(String why) {
         super(why);
         this.why = why;
         this.removed = false;
+        this.timedOut = false;
     }
 
     /**
@@ -30,6 +32,7 @@ final class SessionEndedException extends Exception {
         String distrust = distrust();
         this.why = what + ": " + (distrust == null ? text(status) : distrust);
         this.removed = saysRemoved(status);
+        this.timedOut = status.getCode() == Status.Code.DEADLINE_EXCEEDED;
     }
 
     private static String text(Status status) {
@@ -45,6 +48,11 @@ final class SessionEndedException extends Exception {
             case UNKNOWN -> code == RefusalCode.NODE_UNKNOWN;
             default -> false;
         };
+    }
+
+    /** Whether a call got no answer. */
+    boolean timedOut() {
+        return timedOut;
     }
 
     String why() {

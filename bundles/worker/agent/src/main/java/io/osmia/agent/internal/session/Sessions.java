@@ -28,6 +28,10 @@ final class Sessions implements ExecutorRegistry.Listener, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Sessions.class);
     private static final Duration CLOSING = Duration.ofSeconds(2);
+    private static final Duration INITIATION = Duration.ofSeconds(5);
+
+    /** For the second spare connection: the managers are probably busy with other workers, and a new connection would add to that. */
+    private static final Duration LONG_INITIATION = Duration.ofSeconds(20);
 
     /**
      * Back-off between sessions: the upper bound of the random wait starts at this value, and becomes twice its former
@@ -165,8 +169,7 @@ final class Sessions implements ExecutorRegistry.Listener, AutoCloseable {
     }
 
     private void session() throws InterruptedException {
-        // Never two in a row: a firewall may have dropped them all, and each attempt would then take until its timeout.
-        Optional<Spare> spare = failures % 2 == 1 ? spares.take() : Optional.empty();
+        Optional<Spare> spare = spares.take();
         Optional<Remote> selected = spare.map(Spare::remote).or(managers::next);
         if (selected.isEmpty()) {
             trouble("no remote hosts provided");
@@ -176,7 +179,8 @@ final class Sessions implements ExecutorRegistry.Listener, AutoCloseable {
         Remote remote = selected.get();
         try {
             with(remote, spare.map(Spare::channel)
-                    .orElseGet(() -> channels.open(remote.address(), Credentials.MANAGER_NAME)));
+                    .orElseGet(() -> channels.open(remote.address(), Credentials.MANAGER_NAME)),
+                    spare.isPresent() && failures > 1 ? LONG_INITIATION : INITIATION);
         } catch (SessionEndedException e) {
             failed(remote, e);
         } catch (RuntimeException e) {
@@ -185,13 +189,14 @@ final class Sessions implements ExecutorRegistry.Listener, AutoCloseable {
         }
     }
 
-    private void with(Remote remote, ManagedChannel channel) throws SessionEndedException, InterruptedException {
+    private void with(Remote remote, ManagedChannel channel, Duration initiation)
+            throws SessionEndedException, InterruptedException {
         Session session = new Session(
                 channel, sessionId, worker, reporter, describer, this::heard, () -> registered(remote, channel));
         try {
             current = new Running(session, remote);
             if (!closed && managers.serves(remote)) {
-                session.run();
+                session.run(initiation);
             }
         } finally {
             current = null;
@@ -240,6 +245,10 @@ final class Sessions implements ExecutorRegistry.Listener, AutoCloseable {
 
     private void failed(Remote remote, SessionEndedException e) {
         failures++;
+        if (e.timedOut()) {
+            // This node's address may have changed, and each attempt on an old connection would take until its timeout.
+            spares.keepOne();
+        }
         @Nullable String distrust = e.distrust();
         if (distrust != null && !everRegistered && remote.nodeId().isEmpty()) {
             receivers.untrusted().accept("node " + nodeId + " does not trust the manager at " + remote.address() + ": "

@@ -63,6 +63,10 @@ public final class SpareConnections implements AutoCloseable {
         return spares.isEmpty() ? Optional.empty() : Optional.of(spares.removeFirst());
     }
 
+    synchronized void keepOne() {
+        closeIf(spare -> !spare.equals(spares.getFirst()));
+    }
+
     synchronized void clear() {
         closeIf(_ -> true);
     }
