@@ -37,6 +37,8 @@ class DashboardContainersIT {
                     .doesNotContain("db.1");
             browser.click("m1").await("Memory reserved\n64 MiB", "cache").click("Remove").confirm("Remove")
                     .await("Memory reserved\n0 B").awaitGone("cache");
+            browser.click("Engine").await("docker").picture("node-engine");
+            browser.go("/nodes/" + node.id().orElseThrow() + "/events").await("Change").picture("node-events");
 
             Path restic = Files.writeString(dir.resolve("restic.env"),
                     "RESTIC_REPOSITORY=" + Files.createDirectory(dir.resolve("repository")) + "\nRESTIC_PASSWORD=x\n");
