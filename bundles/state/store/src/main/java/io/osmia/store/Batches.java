@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Groups many small changes into few transactions (rule 1.2.3). */
 public final class Batches {
 
-    private static final int MAX_CHANGES = 200;
+    public static final int MAX_CHANGES = 200;
     private static final int MAX_BYTES = 1_179_648;
     /** Most transactions of a batch that wait for their commit. More would only delay other writers. */
     private static final int MOST_AHEAD = 8;

@@ -1,5 +1,6 @@
 package io.osmia.dispatcher.internal;
 
+import io.osmia.store.Batches;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Burst {
 
-    private static final int LARGE_COMMIT = 200;
+    private static final int LARGE_COMMIT = Batches.MAX_CHANGES;
 
     /** More commits than one wave of a usual rolling update has. */
     private static final int LONG_SERIES = 20;

@@ -1,6 +1,7 @@
 package io.osmia.orchestrator.internal.task;
 
 import io.osmia.roles.Ids;
+import io.osmia.settings.Dependencies;
 import io.osmia.store.By;
 import io.osmia.store.NetworkUse;
 import io.osmia.store.Table;
@@ -27,7 +28,7 @@ public final class TaskFactory {
         this.ids = ids;
     }
 
-    /** Gives the next tasks their random ids in ascending order, in which the store's indices take them several times as fast. */
+    /** Gives the next tasks their random ids in ascending order, in which the store's indices insert them faster. */
     public void expect(int count) {
         drawn.clear();
         Stream.generate(ids::next).limit(count).sorted().forEach(drawn::add);
@@ -60,7 +61,7 @@ public final class TaskFactory {
 
     /** Makes a new task PENDING if the allocator would change nothing else (rule 2.3). */
     public static Task withoutAllocation(Task task, Service service) {
-        if (task.getDesiredState() == TaskState.NEW || task.getSpec().getNetworksCount() > 0
+        if (Dependencies.isHeld(task) || task.getSpec().getNetworksCount() > 0
                 || !NetworkUse.named(service.getSpec()).isEmpty()
                 || NetworkUse.publishes(service.getSpec()) || service.getSpec().getEndpoint().getPortsCount() > 0
                 || !task.getEndpoint().equals(endpoint(service))) {
