@@ -46,6 +46,7 @@
     <module>bundles/manager/plans</module>
     <module>bundles/manager/dispatcher</module>
     <module>bundles/manager/containers</module>
+    <module>bundles/manager/localdata</module>
     <module>bundles/manager/drivers</module>
     <module>bundles/manager/orchestrator</module>
     <module>bundles/manager/scheduler</module>

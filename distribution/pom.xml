@@ -55,6 +55,7 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-ca</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-checks</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-containers</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-localdata</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-http</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-importer</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-containment</artifactId></dependency>

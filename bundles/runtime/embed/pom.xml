@@ -24,6 +24,7 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-ca</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-client</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-containers</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-localdata</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-control</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-dashboard</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-dispatcher</artifactId></dependency>

@@ -36,6 +36,7 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-volumes</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-model</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-containers</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-localdata</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-wire</artifactId></dependency>
     <dependency><groupId>org.osgi</groupId><artifactId>osgi.core</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>

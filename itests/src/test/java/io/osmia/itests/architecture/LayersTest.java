@@ -61,6 +61,7 @@ class LayersTest {
             uses("plans", "allocator", "control", "drivers", "orchestrator", "scheduler"),
             uses("overview", "control", "orchestrator", "scheduler"),
             uses("containers", "control", "dispatcher", "scheduler"),
+            uses("localdata", "control", "orchestrator", "scheduler"),
             uses("dispatcher", "drivers"),
             uses("backups", "raft"),
             // A renewed secret can begin an update.

@@ -5,7 +5,7 @@ import io.osmia.autoscaler.internal.Autoscaler;
 import io.osmia.autoscaler.internal.Measurer;
 import io.osmia.autoscaler.internal.MetricSources;
 import io.osmia.containers.internal.tasks.ContainerSupervisor;
-import io.osmia.containers.internal.volumes.HomeTracker;
+import io.osmia.localdata.internal.HomeTracker;
 import io.osmia.containment.Attempts;
 import io.osmia.dispatcher.internal.Dispatching;
 import io.osmia.dispatcher.internal.Pace;

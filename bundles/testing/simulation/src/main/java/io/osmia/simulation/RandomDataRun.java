@@ -1,8 +1,8 @@
 package io.osmia.simulation;
 
 import static io.osmia.simulation.Rules.require;
-import io.osmia.containers.internal.volumes.SlotEdits;
-import io.osmia.containers.internal.volumes.VolumeSlot;
+import io.osmia.localdata.internal.SlotEdits;
+import io.osmia.localdata.internal.VolumeSlot;
 import io.osmia.control.RefusedException;
 import io.osmia.store.SlotHomes;
 import io.osmia.wire.osmia.SlotVolumes;

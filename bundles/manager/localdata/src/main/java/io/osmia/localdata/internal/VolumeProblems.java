@@ -1,4 +1,4 @@
-package io.osmia.containers.internal.volumes;
+package io.osmia.localdata.internal;
 
 import io.osmia.api.notification.Problem;
 import io.osmia.api.notification.ProblemReports;

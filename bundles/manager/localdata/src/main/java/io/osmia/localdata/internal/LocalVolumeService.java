@@ -1,6 +1,6 @@
-package io.osmia.containers.internal.volumes;
+package io.osmia.localdata.internal;
 
-import static io.osmia.containers.internal.volumes.VolumeNodes.order;
+import static io.osmia.localdata.internal.VolumeNodes.order;
 import io.grpc.BindableService;
 import io.osmia.api.notification.ProblemReports;
 import io.osmia.control.UnaryService;

@@ -1,4 +1,4 @@
-package io.osmia.containers.internal.volumes;
+package io.osmia.localdata.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.store.LocalStore;

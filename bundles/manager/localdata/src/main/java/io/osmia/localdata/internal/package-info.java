@@ -1,5 +1,5 @@
 /** Keeps track of the local volumes of slots, and moves, saves and restores them. */
 @NullMarked
-package io.osmia.containers.internal.volumes;
+package io.osmia.localdata.internal;
 
 import org.jspecify.annotations.NullMarked;

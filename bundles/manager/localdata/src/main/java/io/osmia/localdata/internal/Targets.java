@@ -1,4 +1,4 @@
-package io.osmia.containers.internal.volumes;
+package io.osmia.localdata.internal;
 
 import io.osmia.model.FeatureLevel;
 import io.osmia.model.Rejections;
