@@ -1,0 +1,61 @@
+package io.osmia.itests.volumes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.engines.PrivateEngine;
+import io.osmia.itests.harness.Distribution;
+import io.osmia.itests.harness.Wanted;
+import io.osmia.itests.network.Images;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * An image of this machine's PostgreSQL. As the official one, it fills an empty {@link #DATA}, listens on port 5432, and has psql,
+ * pg_isready, pg_dump and pg_dumpall. The user postgres needs no password. SIGINT stops it at once; SIGTERM waits for the clients.
+ */
+public final class PostgresImage {
+
+    public static final String NAME = "localhost/postgres";
+    public static final String DATA = "/var/lib/postgresql/data";
+
+    private static final String FILES = """
+            cd "$0"
+            home=$(ls -d /usr/lib/postgresql/* | tail -1)
+            mkdir -p bin tmp var/run/postgresql
+            chmod 1777 tmp var/run/postgresql
+            for name in postgres initdb psql pg_isready pg_dump pg_dumpall; do
+                cp -uL --parents $home/bin/$name $(ldd $home/bin/$name | grep -o '/[^ ]*') .
+                ln -s $home/bin/$name bin
+            done
+            cp -r --parents $home/lib/plpgsql.so $home/lib/dict_snowball.so /usr/share/postgresql/${home##*/} .
+            cp -L --parents /usr/share/zoneinfo/UTC .
+            """;
+
+    private static final String START = """
+            export PGDATA=${PGDATA:-%s}
+            mkdir -p $PGDATA
+            chown nobody $PGDATA
+            chmod 700 $PGDATA
+            if [ ! -e $PGDATA/PG_VERSION ]; then
+                su nobody -c 'initdb --username postgres --auth trust --no-sync --wal-segsize 1'
+                echo 'host all all all trust' >>$PGDATA/pg_hba.conf
+            fi
+            exec su nobody -c 'exec postgres -h 0.0.0.0 -c jit=off'
+            """.formatted(DATA);
+
+    private PostgresImage() {}
+
+    /** @param dir for the files of the image; several engines may share it */
+    public static void build(PrivateEngine engine, Path dir) throws IOException, InterruptedException {
+        Wanted.command("pg_ctlcluster", "postgresql");
+        Path root = dir.resolve("postgres-image");
+        if (!Files.exists(root)) {
+            Files.writeString(Files.createDirectories(root).resolve("start"), START);
+            Distribution.Result copied = Distribution.run(Map.of(), List.of("sh", "-ec", FILES, root.toString()));
+            assertThat(copied.code()).as(copied.err()).isZero();
+        }
+        new Images(engine, dir).build(NAME, root, "sh", "-e", "/start");
+    }
+}
