@@ -31,6 +31,7 @@
     <module>bundles/base/settings</module>
     <module>bundles/base/text</module>
     <module>bundles/base/transport</module>
+    <module>bundles/base/csi</module>
     <module>bundles/base/http</module>
     <module>bundles/base/wire</module>
     <module>bundles/base/model</module>
@@ -47,7 +48,7 @@
     <module>bundles/manager/dispatcher</module>
     <module>bundles/manager/containers</module>
     <module>bundles/manager/localdata</module>
-    <module>bundles/manager/drivers</module>
+    <module>bundles/manager/secrets</module>
     <module>bundles/manager/orchestrator</module>
     <module>bundles/manager/scheduler</module>
     <module>bundles/manager/volumes</module>

@@ -62,11 +62,11 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-listener</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-client</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-control</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-csi</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-dispatcher</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-metrics</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-dashboard</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-docker-api</artifactId></dependency>
-    <dependency><groupId>io.osmia</groupId><artifactId>osmia-drivers</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-embed</artifactId>
       <!-- osmia-lib-slf4j contains it. -->
       <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></exclusion></exclusions>
@@ -83,6 +83,7 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-roles</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-settings</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-scheduler</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-secrets</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-shell</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-stack</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-console</artifactId></dependency>

@@ -22,7 +22,7 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-ca</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-roles</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-transport</artifactId></dependency>
-    <dependency><groupId>io.osmia</groupId><artifactId>osmia-drivers</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-secrets</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-templates</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-model</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-wire</artifactId></dependency>

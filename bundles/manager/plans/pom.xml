@@ -17,7 +17,7 @@
   <dependencies>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-allocator</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-control</artifactId></dependency>
-    <dependency><groupId>io.osmia</groupId><artifactId>osmia-drivers</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-secrets</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-lib-grpc</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-orchestrator</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-roles</artifactId></dependency>

@@ -12,10 +12,11 @@
 
   <artifactId>osmia-volumes</artifactId>
   <name>osmia-volumes</name>
-  <description>Cluster volumes: their storage drivers, and what the leader has them do.</description>
+  <description>Creates, publishes and deletes cluster volumes on the leader.</description>
 
   <dependencies>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-store</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-csi</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-roles</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-transport</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-model</artifactId></dependency>

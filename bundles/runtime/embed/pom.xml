@@ -41,6 +41,7 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-proxy</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-raft</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-roles</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-transport</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-settings</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-scheduler</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-text</artifactId></dependency>

@@ -22,14 +22,15 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-model</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-wire</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-api</artifactId></dependency>
-    <dependency><groupId>io.osmia</groupId><artifactId>osmia-volumes</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-csi</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-lib-grpc</artifactId></dependency>
     <dependency><groupId>org.osgi</groupId><artifactId>osgi.core</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><scope>provided</scope></dependency>
     <!-- for tests of the agent with the real dispatcher -->
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-dispatcher</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>io.osmia</groupId><artifactId>osmia-drivers</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-secrets</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-store</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-volumes</artifactId><scope>test</scope></dependency>
     <!-- for a storage driver -->
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-engines</artifactId><scope>test</scope></dependency>
   </dependencies>

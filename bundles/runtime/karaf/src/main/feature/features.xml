@@ -44,10 +44,10 @@
     <bundle start-level="78">mvn:io.osmia/osmia-localdata/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-containment/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-control/${project.version}</bundle>
+    <bundle start-level="78">mvn:io.osmia/osmia-csi/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-dashboard/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-dispatcher/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-docker-api/${project.version}</bundle>
-    <bundle start-level="78">mvn:io.osmia/osmia-drivers/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-http/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-importer/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-lib-docker/${project.version}</bundle>
@@ -67,6 +67,7 @@
     <bundle start-level="78">mvn:io.osmia/osmia-roles/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-settings/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-scheduler/${project.version}</bundle>
+    <bundle start-level="78">mvn:io.osmia/osmia-secrets/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-shell/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-stack/${project.version}</bundle>
     <bundle start-level="78">mvn:io.osmia/osmia-store/${project.version}</bundle>

@@ -52,22 +52,21 @@ class LayersTest {
             uses("settings", "api", "model", "templates", "text"),
             uses("templates", "model"),
             uses("transport", "roles"),
+            uses("csi", "transport"),
             uses("containment", "roles"),
             uses("http", "roles", "text", "transport"),
             // The constraint enforcer and global services use the scheduler's placement rules.
             uses("orchestrator", "scheduler"),
             // It asks orchestrator which tasks are up to date, and ca for the root after a changed configuration.
-            uses("control", "ca", "drivers", "orchestrator", "scheduler"),
-            uses("plans", "allocator", "control", "drivers", "orchestrator", "scheduler"),
+            uses("control", "ca", "secrets", "orchestrator", "scheduler"),
+            uses("plans", "allocator", "control", "secrets", "orchestrator", "scheduler"),
             uses("overview", "control", "orchestrator", "scheduler"),
             uses("containers", "control", "dispatcher", "scheduler"),
             uses("localdata", "control", "orchestrator", "scheduler"),
-            uses("dispatcher", "drivers"),
+            uses("dispatcher", "secrets"),
             uses("backups", "raft"),
             // A renewed secret can begin an update.
-            uses("drivers", "orchestrator"),
-            // The leader has storage drivers make volumes, the agent has them mount volumes.
-            uses("agent", "volumes"),
+            uses("secrets", "orchestrator"),
             uses("node", "agent"),
             uses("embed", "client"),
             uses("plugins", "client"),

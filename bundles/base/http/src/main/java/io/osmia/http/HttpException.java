@@ -1,6 +1,6 @@
 package io.osmia.http;
 
-import io.osmia.roles.memory.MemoryRefusal;
+import io.osmia.transport.memory.MemoryRefusal;
 import java.io.IOException;
 import java.io.Serial;
 

@@ -8,7 +8,7 @@ import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.osmia.http.ApiAccess;
-import io.osmia.roles.memory.MemoryShare;
+import io.osmia.transport.memory.MemoryShare;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;

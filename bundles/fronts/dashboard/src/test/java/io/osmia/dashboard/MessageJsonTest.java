@@ -2,8 +2,8 @@ package io.osmia.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
-import io.osmia.roles.memory.MemoryBudget;
-import io.osmia.roles.memory.MemoryShare;
+import io.osmia.transport.memory.MemoryBudget;
+import io.osmia.transport.memory.MemoryShare;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;

@@ -10,7 +10,7 @@ import io.osmia.settings.PortAddresses;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.StagingLabels;
 import io.osmia.store.By;
-import io.osmia.store.ServiceRecords;
+import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.osmia.StagedUpdate;
@@ -38,7 +38,7 @@ public final class Revision {
      * @param read the service version that the client has read, which becomes the spec version
      */
     public static Service of(View view, Service stored, ServiceSpec given, Version read, DirtyCheck check) {
-        StagedUpdate staged = ServiceRecords.STAGED_UPDATE.get(view, stored.getId());
+        StagedUpdate staged = RecordKind.STAGED_UPDATE.get(view, stored.getId());
         ServiceSpec spec = Autoscale.bounded(given);
         Service.Builder changed = stored.toBuilder().setSpec(spec).setSpecVersion(read);
         UpdateState state = stored.getUpdateStatus().getState();

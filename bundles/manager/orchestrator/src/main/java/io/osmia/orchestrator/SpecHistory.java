@@ -1,7 +1,7 @@
 package io.osmia.orchestrator;
 
-import static io.osmia.store.ServiceRecords.FORMER_SPECS;
-import static io.osmia.store.ServiceRecords.REVISIONS;
+import static io.osmia.store.RecordKind.FORMER_SPECS;
+import static io.osmia.store.RecordKind.REVISIONS;
 import com.google.protobuf.CodedOutputStream;
 import io.osmia.model.TaskCredentials;
 import io.osmia.store.Table;
@@ -83,7 +83,7 @@ public final class SpecHistory {
 
     /** The edits that remove the histories of services that a leader of an earlier version has removed. */
     public static List<Edit> leftovers(View view) {
-        return REVISIONS.serviceIds(view).stream()
+        return REVISIONS.keys(view).stream()
                 .filter(id -> view.get(Table.SERVICES, id) == null)
                 .map(SpecHistory::removal)
                 .toList();

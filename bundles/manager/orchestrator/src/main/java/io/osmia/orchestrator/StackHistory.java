@@ -2,7 +2,7 @@ package io.osmia.orchestrator;
 
 import io.osmia.settings.Schedule;
 import io.osmia.store.By;
-import io.osmia.store.ServiceRecords;
+import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record StackHistory(String author, String deployment) {
 
-    private static final ServiceRecords<StackRevisions> RECORDS =
-            new ServiceRecords<>("osmia.stack-revisions", "histories of stacks", StackRevisions.getDefaultInstance());
+    private static final RecordKind<StackRevisions> RECORDS =
+            new RecordKind<>("osmia.stack-revisions", "histories of stacks", StackRevisions.getDefaultInstance());
     private static final int LENGTH = 10;
     /** The record has to fit into the transaction of a service. */
     private static final int MOST_BYTES = 128 * 1024;
@@ -127,7 +127,7 @@ public record StackHistory(String author, String deployment) {
     private static boolean hasRun(View view, Service service) {
         ServiceSpec spec = service.getSpec();
         if (service.getUpdateStatus().getState() == UpdateState.PAUSED
-                || Staging.isUnpromoted(ServiceRecords.STAGED_UPDATE.get(view, service.getId()))) {
+                || Staging.isUnpromoted(RecordKind.STAGED_UPDATE.get(view, service.getId()))) {
             return false;
         }
         if (Schedule.isPeriodic(spec) || (spec.hasReplicated() && spec.getReplicated().getReplicas() == 0)) {
@@ -183,7 +183,7 @@ public record StackHistory(String author, String deployment) {
 
     /** The specs of removed services that a rollback of their stack would create again. */
     public static Stream<ServiceSpec> removedServices(View view, boolean lastRevisionOnly) {
-        return RECORDS.serviceIds(view).stream()
+        return RECORDS.keys(view).stream()
                 .flatMap(key -> RECORDS.get(view, key).getRevisionsList().reversed().stream()
                         .limit(lastRevisionOnly ? 1 : Long.MAX_VALUE))
                 .flatMap(revision -> revision.getChangesList().stream())

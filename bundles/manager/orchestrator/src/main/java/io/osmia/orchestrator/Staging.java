@@ -1,6 +1,6 @@
 package io.osmia.orchestrator;
 
-import static io.osmia.store.ServiceRecords.STAGED_UPDATE;
+import static io.osmia.store.RecordKind.STAGED_UPDATE;
 import io.osmia.model.TaskFacts;
 import io.osmia.model.TaskRole;
 import io.osmia.settings.DockerSocket;

@@ -8,8 +8,8 @@ import io.osmia.listener.access.InProcessCallers;
 import io.osmia.listener.services.ListenerKind;
 import io.osmia.roles.ApiUser;
 import io.osmia.roles.AuditTrail;
-import io.osmia.roles.Endpoints;
-import io.osmia.roles.memory.MemoryShare;
+import io.osmia.transport.Endpoints;
+import io.osmia.transport.memory.MemoryShare;
 import java.util.concurrent.Executor;
 
 /**

@@ -7,7 +7,7 @@ import io.grpc.Status;
 import io.osmia.listener.access.Quotas;
 import io.osmia.roles.ApiUser;
 import io.osmia.roles.Credentials;
-import io.osmia.roles.memory.MemoryShare;
+import io.osmia.transport.memory.MemoryShare;
 import io.osmia.wire.ClientRole;
 import io.osmia.wire.osmia.AuditGrpc;
 import io.osmia.wire.osmia.ListAuditRecordsRequest;

@@ -1,11 +1,11 @@
 package io.osmia.metrics;
 
-import static io.osmia.store.ServiceRecords.JOB_RUNS;
+import static io.osmia.store.RecordKind.JOB_RUNS;
 import io.osmia.roles.WorkerRole;
-import io.osmia.roles.memory.MemoryBudget;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.transport.memory.MemoryBudget;
 import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.TaskState;
@@ -81,7 +81,7 @@ final class Gauges {
         GaugeSnapshot.Builder gauge = GaugeSnapshot.builder()
                 .name("osmia_job_last_success_timestamp_seconds")
                 .help("End of the last successful run of a periodic job");
-        state.ifPresent(view -> JOB_RUNS.serviceIds(view).forEach(id -> {
+        state.ifPresent(view -> JOB_RUNS.keys(view).forEach(id -> {
             Service job = view.get(Table.SERVICES, id);
             if (job != null) {
                 gauge.dataPoint(GaugeDataPointSnapshot.builder()

@@ -162,10 +162,10 @@ public record Feature(int level, String text) {
         if (!view.find(Table.SECRETS, By.namePrefix(RegistryAuth.SECRET_PREFIX)).isEmpty()) {
             used.add(REGISTRY_LOGIN);
         }
-        if (!ServiceRecords.PLUGIN_SETTINGS.serviceIds(view).isEmpty()) {
+        if (!RecordKind.PLUGIN_SETTINGS.keys(view).isEmpty()) {
             used.add(PLUGIN_SETTINGS);
         }
-        if (!ServiceRecords.ISSUERS.serviceIds(view).isEmpty()) {
+        if (!RecordKind.ISSUERS.keys(view).isEmpty()) {
             used.add(ISSUERS);
         }
         if (view.find(Table.RESOURCES, By.ALL).stream().anyMatch(one -> PrivateResources.is(one.getAnnotations()))) {

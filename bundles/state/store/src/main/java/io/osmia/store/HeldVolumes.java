@@ -16,8 +16,8 @@ import java.util.TreeMap;
 public final class HeldVolumes {
 
     /** The keys are ids of nodes. */
-    public static final ServiceRecords<NodeVolumeList> RECORDS =
-            new ServiceRecords<>("osmia.node-volumes", "local volumes of nodes", NodeVolumeList.getDefaultInstance());
+    public static final RecordKind<NodeVolumeList> RECORDS =
+            new RecordKind<>("osmia.node-volumes", "local volumes of nodes", NodeVolumeList.getDefaultInstance());
 
     private HeldVolumes() {}
 

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 public final class SlotHomes {
 
     /** The keys are the id of the service and the slot. */
-    public static final ServiceRecords<SlotVolumes> RECORDS =
-            new ServiceRecords<>("osmia.slot-volumes", "local volumes of slots", SlotVolumes.getDefaultInstance());
+    public static final RecordKind<SlotVolumes> RECORDS =
+            new RecordKind<>("osmia.slot-volumes", "local volumes of slots", SlotVolumes.getDefaultInstance());
 
     private static final Comparator<Task> BY_CREATION =
             Comparator.comparing(SlotHomes::created).thenComparing(Task::getId);
@@ -133,7 +133,7 @@ public final class SlotHomes {
     }
 
     public static List<SlotVolumes> all(View view) {
-        return RECORDS.serviceIds(view).stream().map(key -> RECORDS.get(view, key)).toList();
+        return RECORDS.keys(view).stream().map(key -> RECORDS.get(view, key)).toList();
     }
 
     public static Collection<SlotVolumes> ofService(View view, String serviceId) {

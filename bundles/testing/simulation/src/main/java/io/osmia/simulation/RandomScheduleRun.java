@@ -1,6 +1,6 @@
 package io.osmia.simulation;
 
-import static io.osmia.store.ServiceRecords.JOB_RUNS;
+import static io.osmia.store.RecordKind.JOB_RUNS;
 import com.google.protobuf.Timestamp;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.time.Duration;
@@ -54,7 +54,7 @@ final class RandomScheduleRun extends SeededRun {
         UnaryOperator<ServiceSpec.Builder> wanted = spec -> Settings.set(Settings.set(spec, settings), mode);
         if (users.hasService(job)) {
             users.update(job, wanted);
-        } else if (!users.hasRemains(job) && !JOB_RUNS.serviceIds(cluster.view()).contains(job)) {
+        } else if (!users.hasRemains(job) && !JOB_RUNS.keys(cluster.view()).contains(job)) {
             users.create(job, false, wanted);
         }
     }

@@ -1,6 +1,6 @@
 package io.osmia.simulation;
 
-import static io.osmia.store.ServiceRecords.STAGED_UPDATE;
+import static io.osmia.store.RecordKind.STAGED_UPDATE;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,8 +31,8 @@ final class RandomStagingRun extends SeededRun {
         SERVICES.forEach(
                 service -> users.set(service, "image=steady-last", "on-failure=continue", "promote-after=10s"));
         Outcome.await(cluster);
-        Rules.require(STAGED_UPDATE.serviceIds(cluster.view()).isEmpty(), "a staged update leaves no record",
-                STAGED_UPDATE.serviceIds(cluster.view()));
+        Rules.require(STAGED_UPDATE.keys(cluster.view()).isEmpty(), "a staged update leaves no record",
+                STAGED_UPDATE.keys(cluster.view()));
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.osmia.simulation;
 
 import static io.osmia.simulation.Rules.require;
-import static io.osmia.store.ServiceRecords.SCALE_HISTORY;
+import static io.osmia.store.RecordKind.SCALE_HISTORY;
 import io.osmia.settings.Autoscale;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.store.Change;

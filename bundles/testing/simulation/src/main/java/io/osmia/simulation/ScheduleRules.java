@@ -1,7 +1,7 @@
 package io.osmia.simulation;
 
 import static io.osmia.simulation.Rules.require;
-import static io.osmia.store.ServiceRecords.JOB_RUNS;
+import static io.osmia.store.RecordKind.JOB_RUNS;
 import io.osmia.settings.Schedule;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.store.Change;
@@ -30,7 +30,7 @@ final class ScheduleRules {
         View after = commit.after();
         for (Change<?> change : commit.changes()) {
             if (change.object() instanceof Resource resource) {
-                JOB_RUNS.serviceId(resource).map(id -> after.get(Table.SERVICES, id)).ifPresent(job -> recorded(
+                JOB_RUNS.key(resource).map(id -> after.get(Table.SERVICES, id)).ifPresent(job -> recorded(
                         job, JOB_RUNS.get(before, job.getId()), JOB_RUNS.get(after, job.getId()),
                         Times.of(resource.getMeta().getUpdatedAt())));
             } else if (change.object() instanceof Service job && Schedule.isPeriodic(job.getSpec())

@@ -1,10 +1,10 @@
 package io.osmia.simulation;
 
-import static io.osmia.store.ServiceRecords.JOB_RUNS;
+import static io.osmia.store.RecordKind.JOB_RUNS;
 import io.osmia.model.TaskRole;
 import io.osmia.orchestrator.SpecHistory;
 import io.osmia.store.By;
-import io.osmia.store.ServiceRecords;
+import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.Node;
@@ -174,8 +174,8 @@ public final class Script {
     }
 
     private List<String> scaling() {
-        return ServiceRecords.SCALE_HISTORY.serviceIds(cluster.view()).stream()
-                .flatMap(id -> ServiceRecords.SCALE_HISTORY.get(cluster.view(), id).getChangesList().stream()
+        return RecordKind.SCALE_HISTORY.keys(cluster.view()).stream()
+                .flatMap(id -> RecordKind.SCALE_HISTORY.get(cluster.view(), id).getChangesList().stream()
                         .map(change -> id + " "
                                 + LocalTime.ofInstant(Times.of(change.getTime()), ZoneOffset.UTC).withNano(0) + " "
                                 + change.getFrom() + " to " + change.getTo() + ": " + change.getReason()))
@@ -191,7 +191,7 @@ public final class Script {
     }
 
     private List<String> runs() {
-        return JOB_RUNS.serviceIds(cluster.view()).stream()
+        return JOB_RUNS.keys(cluster.view()).stream()
                 .flatMap(id -> JOB_RUNS.get(cluster.view(), id).getRunsList().stream()
                         .map(run -> id + " " + LocalTime.ofInstant(Times.of(run.getDue()), ZoneOffset.UTC) + " "
                                 + run.getResult()))

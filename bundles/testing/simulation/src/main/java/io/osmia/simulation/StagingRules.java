@@ -1,7 +1,7 @@
 package io.osmia.simulation;
 
 import static io.osmia.simulation.Rules.require;
-import static io.osmia.store.ServiceRecords.STAGED_UPDATE;
+import static io.osmia.store.RecordKind.STAGED_UPDATE;
 import io.osmia.model.TaskFacts;
 import io.osmia.model.TaskRole;
 import io.osmia.orchestrator.Staging;
@@ -37,7 +37,7 @@ final class StagingRules {
     static boolean isLive(Commit commit, Task task) {
         return role(commit.after(), task) == TaskRole.LIVE && commit.changes().stream()
                 .noneMatch(change -> change.kind() == Change.Kind.REMOVE && change.object() instanceof Resource resource
-                        && STAGED_UPDATE.serviceId(resource).equals(Optional.of(task.getServiceId())));
+                        && STAGED_UPDATE.key(resource).equals(Optional.of(task.getServiceId())));
     }
 
     void look(Commit commit) {

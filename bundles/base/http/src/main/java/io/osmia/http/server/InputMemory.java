@@ -3,10 +3,10 @@ package io.osmia.http.server;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.osmia.roles.memory.MemoryBudget;
-import io.osmia.roles.memory.MemoryLease;
-import io.osmia.roles.memory.MemoryRefusal;
-import io.osmia.roles.memory.MemoryShare;
+import io.osmia.transport.memory.MemoryBudget;
+import io.osmia.transport.memory.MemoryLease;
+import io.osmia.transport.memory.MemoryRefusal;
+import io.osmia.transport.memory.MemoryShare;
 import java.util.function.Consumer;
 
 /**

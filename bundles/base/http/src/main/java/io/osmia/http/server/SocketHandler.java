@@ -1,7 +1,7 @@
 package io.osmia.http.server;
 
 import io.grpc.Channel;
-import io.osmia.roles.memory.MemoryShare;
+import io.osmia.transport.memory.MemoryShare;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;

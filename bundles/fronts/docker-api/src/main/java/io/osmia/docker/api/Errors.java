@@ -5,7 +5,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.osmia.client.LookupException;
 import io.osmia.http.HttpException;
-import io.osmia.roles.memory.MemoryRefusal;
+import io.osmia.transport.memory.MemoryRefusal;
 import java.util.Objects;
 
 /** Docker's statuses and texts for failed gRPC calls. Clients recognize some errors by their text. */

@@ -1,6 +1,6 @@
 package io.osmia.autoscaler.internal;
 
-import static io.osmia.store.ServiceRecords.SCALE_HISTORY;
+import static io.osmia.store.RecordKind.SCALE_HISTORY;
 import io.osmia.settings.Autoscale;
 import io.osmia.store.By;
 import io.osmia.store.Change;
@@ -53,7 +53,7 @@ public final class Autoscaler implements Reconciler {
         scalers.clear();
         edits.clear();
         view.find(Table.SERVICES, By.ALL).forEach(service -> track(service, now));
-        SCALE_HISTORY.serviceIds(view).stream().filter(id -> !scalers.containsKey(id)).map(Autoscaler::dropHistory)
+        SCALE_HISTORY.keys(view).stream().filter(id -> !scalers.containsKey(id)).map(Autoscaler::dropHistory)
                 .forEach(edits::add);
     }
 

@@ -1,6 +1,6 @@
 package io.osmia.autoscaler.internal;
 
-import static io.osmia.store.ServiceRecords.SCALE_HISTORY;
+import static io.osmia.store.RecordKind.SCALE_HISTORY;
 import io.osmia.settings.Autoscale;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;

@@ -5,7 +5,7 @@ import io.osmia.model.TaskFacts;
 import io.osmia.model.TaskRole;
 import io.osmia.settings.Autoscale;
 import io.osmia.store.By;
-import io.osmia.store.ServiceRecords;
+import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.Times;
@@ -72,7 +72,7 @@ final class ServiceScaler {
     }
 
     Probe probe(View view, Instant now) {
-        StagedUpdate staged = ServiceRecords.STAGED_UPDATE.get(view, service.getId());
+        StagedUpdate staged = RecordKind.STAGED_UPDATE.get(view, service.getId());
         List<Task> tasks = view.find(Table.TASKS, By.service(service.getId())).stream()
                 .filter(task -> TaskRole.of(staged, task).getsTraffic())
                 .filter(task -> TaskFacts.isWanted(task) && !task.getNodeId().isEmpty())

@@ -9,7 +9,7 @@ import io.osmia.orchestrator.Staging;
 import io.osmia.settings.Autoscale;
 import io.osmia.settings.StagingLabels;
 import io.osmia.store.By;
-import io.osmia.store.ServiceRecords;
+import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
 import io.osmia.store.Teams;
 import io.osmia.store.Tx;
@@ -147,7 +147,7 @@ public final class TeamQuotas {
             size = Math.max(size, measure.of(task));
         }
         ServiceSpec previous = service.getPreviousSpec();
-        boolean twoSets = Staging.hasTwoSets(ServiceRecords.STAGED_UPDATE.get(view, service.getId()));
+        boolean twoSets = Staging.hasTwoSets(RecordKind.STAGED_UPDATE.get(view, service.getId()));
         if (twoSets) {
             // The old set keeps its own replicas.
             tasks = Math.max(tasks, LongMath.saturatedAdd(replicas(view, previous), stagedTasks(view, spec)));

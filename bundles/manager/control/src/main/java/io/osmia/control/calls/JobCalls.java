@@ -3,7 +3,7 @@ package io.osmia.control.calls;
 import io.osmia.control.Refusal;
 import io.osmia.orchestrator.JobIteration;
 import io.osmia.orchestrator.periodic.PeriodicJob;
-import io.osmia.store.ServiceRecords;
+import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
 import io.osmia.store.TeamScope;
 import io.osmia.store.Tx;
@@ -29,7 +29,7 @@ public final class JobCalls {
         return ListJobRunsResponse.newBuilder()
                 .addAllJobs(request.getServiceIdsList().stream()
                         .filter(id -> scope.owns(view, Table.SERVICES, id))
-                        .map(id -> ServiceRecords.JOB_RUNS.get(view, id))
+                        .map(id -> RecordKind.JOB_RUNS.get(view, id))
                         .filter(runs -> !runs.getServiceId().isEmpty())
                         .toList())
                 .build();

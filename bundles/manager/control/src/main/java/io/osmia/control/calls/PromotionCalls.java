@@ -1,6 +1,6 @@
 package io.osmia.control.calls;
 
-import static io.osmia.store.ServiceRecords.STAGED_UPDATE;
+import static io.osmia.store.RecordKind.STAGED_UPDATE;
 import io.osmia.control.Refusal;
 import io.osmia.orchestrator.Staging;
 import io.osmia.store.By;
@@ -52,7 +52,7 @@ public final class PromotionCalls {
         View view = store.view();
         List<String> ids =
                 store.scope().limited() ? view.find(Table.SERVICES, By.ALL).stream().map(Service::getId).toList()
-                        : STAGED_UPDATE.serviceIds(view);
+                        : STAGED_UPDATE.keys(view);
         return ListStagedUpdatesResponse.newBuilder()
                 .addAllUpdates(ids.stream().map(id -> STAGED_UPDATE.get(view, id))
                         .filter(update -> !update.getServiceId().isEmpty()).toList())
@@ -61,7 +61,7 @@ public final class PromotionCalls {
 
     /** The services whose old set has a spec that meets the condition. */
     static Stream<Service> withOldSet(View view, Predicate<ServiceSpec> condition) {
-        return STAGED_UPDATE.serviceIds(view).stream()
+        return STAGED_UPDATE.keys(view).stream()
                 .filter(id -> Staging.hasTwoSets(STAGED_UPDATE.get(view, id)))
                 .flatMap(id -> Stream.ofNullable(view.get(Table.SERVICES, id)))
                 .filter(service -> condition.test(service.getPreviousSpec()));

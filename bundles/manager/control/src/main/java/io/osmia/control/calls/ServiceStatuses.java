@@ -3,7 +3,7 @@ package io.osmia.control.calls;
 import io.osmia.model.TaskRole;
 import io.osmia.orchestrator.JobIteration;
 import io.osmia.store.By;
-import io.osmia.store.ServiceRecords;
+import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.osmia.StagedUpdate;
@@ -31,7 +31,7 @@ final class ServiceStatuses {
 
     private ServiceStatus counted(ServiceStatus.Builder status, Service service) {
         boolean job = JobIteration.isJob(service.getSpec());
-        StagedUpdate staged = ServiceRecords.STAGED_UPDATE.get(view, service.getId());
+        StagedUpdate staged = RecordKind.STAGED_UPDATE.get(view, service.getId());
         List<Task> tasks = view.find(Table.TASKS, By.service(service.getId())).stream()
                 .filter(task -> TaskRole.of(staged, task).getsTraffic())
                 .filter(task -> !job || isCurrent(task, service))

@@ -2,7 +2,7 @@ package io.osmia.control.calls;
 
 import static io.osmia.control.internal.TestCluster.refusalOf;
 import static io.osmia.control.internal.TestCluster.spec;
-import static io.osmia.store.ServiceRecords.STAGED_UPDATE;
+import static io.osmia.store.RecordKind.STAGED_UPDATE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.osmia.control.RefusedException;

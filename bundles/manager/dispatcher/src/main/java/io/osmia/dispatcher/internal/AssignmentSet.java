@@ -1,8 +1,8 @@
 package io.osmia.dispatcher.internal;
 
 import io.osmia.dispatcher.internal.Dependencies.Key;
-import io.osmia.drivers.SecretValues;
 import io.osmia.model.TaskFacts;
+import io.osmia.secrets.SecretValues;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Table;

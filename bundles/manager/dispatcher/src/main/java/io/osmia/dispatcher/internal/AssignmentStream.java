@@ -1,6 +1,6 @@
 package io.osmia.dispatcher.internal;
 
-import io.osmia.drivers.SecretValues;
+import io.osmia.secrets.SecretValues;
 import io.osmia.store.Change;
 import io.osmia.store.View;
 import io.osmia.wire.swarmkit.AssignmentsMessage;

@@ -2,7 +2,6 @@ package io.osmia.dispatcher.internal;
 
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
-import io.osmia.drivers.SecretValues;
 import io.osmia.model.Subnet;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Credentials;
@@ -10,6 +9,7 @@ import io.osmia.roles.Ids;
 import io.osmia.roles.Leadership;
 import io.osmia.roles.Membership;
 import io.osmia.roles.Registration;
+import io.osmia.secrets.SecretValues;
 import io.osmia.store.Store;
 import io.osmia.store.loop.StoreLoop;
 import java.net.InetAddress;

@@ -1,10 +1,10 @@
 package io.osmia.dispatcher.internal;
 
 import com.google.protobuf.ByteString;
-import io.osmia.drivers.SecretValue;
-import io.osmia.drivers.SecretValues;
 import io.osmia.model.ProvidedSecrets;
 import io.osmia.roles.Registration;
+import io.osmia.secrets.SecretValue;
+import io.osmia.secrets.SecretValues;
 import io.osmia.wire.swarmkit.Secret;
 import io.osmia.wire.swarmkit.Task;
 import java.util.ArrayList;

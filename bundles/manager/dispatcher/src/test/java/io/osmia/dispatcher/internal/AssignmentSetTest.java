@@ -1,7 +1,7 @@
 package io.osmia.dispatcher.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.drivers.SecretValues;
+import io.osmia.secrets.SecretValues;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
 import io.osmia.store.LocalStore;

@@ -2,9 +2,9 @@ package io.osmia.dispatcher.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.grpc.Status;
-import io.osmia.drivers.SecretValue;
 import io.osmia.roles.Membership;
 import io.osmia.roles.Registration;
+import io.osmia.secrets.SecretValue;
 import io.osmia.store.LocalStore;
 import io.osmia.store.Table;
 import io.osmia.store.loop.Simulation;

@@ -2,7 +2,7 @@ package io.osmia.dispatcher.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
-import io.osmia.drivers.SecretValue;
+import io.osmia.secrets.SecretValue;
 import io.osmia.wire.swarmkit.AssignmentChange;
 import io.osmia.wire.swarmkit.AssignmentChange.AssignmentAction;
 import io.osmia.wire.swarmkit.AssignmentsMessage;

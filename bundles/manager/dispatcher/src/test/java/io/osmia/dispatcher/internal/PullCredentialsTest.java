@@ -2,9 +2,9 @@ package io.osmia.dispatcher.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
-import io.osmia.drivers.SecretValues;
 import io.osmia.model.ExecutorClaims;
 import io.osmia.model.RegistryAuth;
+import io.osmia.secrets.SecretValues;
 import io.osmia.store.LocalStore;
 import io.osmia.wire.swarmkit.Assignment;
 import io.osmia.wire.swarmkit.Node;

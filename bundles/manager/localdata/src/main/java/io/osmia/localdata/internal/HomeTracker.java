@@ -64,7 +64,7 @@ public final class HomeTracker implements Reconciler {
     public void start(View view, Instant now) {
         touch(SlotHomes.all(view));
         view.find(Table.SERVICES, By.ALL).forEach(service -> touchTasks(view, service));
-        HeldVolumes.RECORDS.serviceIds(view).stream().filter(id -> view.get(Table.NODES, id) == null)
+        HeldVolumes.RECORDS.keys(view).stream().filter(id -> view.get(Table.NODES, id) == null)
                 .forEach(removedNodes::add);
     }
 
@@ -84,7 +84,7 @@ public final class HomeTracker implements Reconciler {
                         removedNodes.add(node.getId());
                     }
                 }
-                case Resource resource -> SlotHomes.RECORDS.serviceId(resource)
+                case Resource resource -> SlotHomes.RECORDS.key(resource)
                         .ifPresent(key -> touched.add(VolumeSlot.of(SlotHomes.RECORDS.get(view, key))));
                 case Cluster cluster -> start(view, now);
                 default -> {}

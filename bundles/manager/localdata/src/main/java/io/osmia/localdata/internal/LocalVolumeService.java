@@ -183,7 +183,7 @@ public final class LocalVolumeService extends UnaryService {
                 "has to run on an active node before its former copies are deleted");
         SlotVolumes changed =
                 access.write(tx -> SlotHomes.put(tx, slot.require(tx).toBuilder().clearSourceNodeId().build()));
-        for (String node : HeldVolumes.RECORDS.serviceIds(view)) {
+        for (String node : HeldVolumes.RECORDS.keys(view)) {
             record.getVolumesList().stream().filter(volume -> HeldVolumes.isOutdated(access.view(), node, volume))
                     .filter(volume -> SlotHomes.withVolume(access.view(), volume).stream()
                             .noneMatch(other -> other.getSourceNodeId().equals(node)

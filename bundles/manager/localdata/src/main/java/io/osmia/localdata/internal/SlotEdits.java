@@ -6,7 +6,7 @@ import io.osmia.model.TaskFacts;
 import io.osmia.model.TaskRole;
 import io.osmia.roles.Ids;
 import io.osmia.store.HeldVolumes;
-import io.osmia.store.ServiceRecords;
+import io.osmia.store.RecordKind;
 import io.osmia.store.SlotHomes;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
@@ -150,7 +150,7 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
         boolean updating = placed.stream()
                 .anyMatch(old -> !slot.tasks(tx, task -> Succession.awaitedId(task).equals(old.getId())).isEmpty());
         slot.refuseIf(tx, placed.size() > 1 || updating, "has two tasks; try again when its update has ended");
-        StagedUpdate staged = ServiceRecords.STAGED_UPDATE.get(tx, slot.serviceId());
+        StagedUpdate staged = RecordKind.STAGED_UPDATE.get(tx, slot.serviceId());
         for (Task old : placed) {
             tx.update(Table.TASKS, old.toBuilder().setDesiredState(TaskState.SHUTDOWN).build());
             if (slot.tasks(tx, task -> TaskFacts.isAlive(task) && TaskRole.of(staged, task) == TaskRole.of(staged, old))

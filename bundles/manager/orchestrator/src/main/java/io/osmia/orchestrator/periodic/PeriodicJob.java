@@ -1,6 +1,6 @@
 package io.osmia.orchestrator.periodic;
 
-import static io.osmia.store.ServiceRecords.JOB_RUNS;
+import static io.osmia.store.RecordKind.JOB_RUNS;
 import io.osmia.orchestrator.JobIteration;
 import io.osmia.settings.Schedule;
 import io.osmia.store.Table;

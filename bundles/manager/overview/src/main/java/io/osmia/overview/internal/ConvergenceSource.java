@@ -8,7 +8,7 @@ import io.osmia.settings.ConvergenceRules;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
-import io.osmia.store.ServiceRecords;
+import io.osmia.store.RecordKind;
 import io.osmia.store.Store;
 import io.osmia.store.Subscription;
 import io.osmia.store.Table;
@@ -84,7 +84,7 @@ final class ConvergenceSource implements FeedLoop.Source<ConvergenceSource.Round
         if (service == null) {
             throw Status.NOT_FOUND.withDescription("service " + serviceId + " not found").asRuntimeException();
         }
-        StagedUpdate staged = ServiceRecords.STAGED_UPDATE.get(view, serviceId);
+        StagedUpdate staged = RecordKind.STAGED_UPDATE.get(view, serviceId);
         return ConvergenceRules.evaluate(
                 service,
                 view.find(Table.TASKS, By.service(serviceId)).stream()

@@ -5,7 +5,7 @@ import io.osmia.roles.Membership;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
-import io.osmia.store.ServiceRecords;
+import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.osmia.ClusterSummary;
@@ -131,7 +131,7 @@ final class Overview {
                 }
                 case Resource resource when resource.getKind().equals(ProblemMessages.STORED.kind()) ->
                     problems.recordsChanged();
-                case Resource resource -> ServiceRecords.JOB_RUNS.serviceId(resource).ifPresent(services::add);
+                case Resource resource -> RecordKind.JOB_RUNS.key(resource).ifPresent(services::add);
                 default -> {
                     // other objects only have events
                 }

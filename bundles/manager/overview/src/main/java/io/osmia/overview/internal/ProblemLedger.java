@@ -68,7 +68,7 @@ final class ProblemLedger {
     }
 
     private List<String> ended(View view, Instant now) {
-        Set<String> absent = ProblemMessages.STORED.serviceIds(view).stream().filter(key -> !firstSeen.containsKey(key))
+        Set<String> absent = ProblemMessages.STORED.keys(view).stream().filter(key -> !firstSeen.containsKey(key))
                 .collect(Collectors.toSet());
         absentSince.keySet().retainAll(absent);
         return absent.stream().filter(key -> Ticker.hasPassed(CALM, absentSince.computeIfAbsent(key, _ -> now), now)

@@ -1,7 +1,7 @@
 package io.osmia.overview.internal;
 
 import io.osmia.api.notification.Problem;
-import io.osmia.store.ServiceRecords;
+import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
 import io.osmia.store.TeamScope;
 import io.osmia.store.View;
@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 public final class ProblemMessages {
 
     /** The problems that the leader has recorded, by their keys. */
-    public static final ServiceRecords<Concern> STORED =
-            new ServiceRecords<>("osmia.problem", "problems of the cluster", Concern.getDefaultInstance());
+    public static final RecordKind<Concern> STORED =
+            new RecordKind<>("osmia.problem", "problems of the cluster", Concern.getDefaultInstance());
 
     public static final Comparator<Concern> ORDER = Comparator.comparing(Concern::hasAcknowledgement)
             .thenComparing(Concern::getSeverity, Comparator.reverseOrder())
@@ -68,7 +68,7 @@ public final class ProblemMessages {
 
     static Map<String, Concern> stored(View view) {
         Map<String, Concern> all = new HashMap<>();
-        STORED.serviceIds(view).forEach(key -> all.put(key, STORED.get(view, key)));
+        STORED.keys(view).forEach(key -> all.put(key, STORED.get(view, key)));
         all.values().removeIf(one -> !isValid(one));
         return all;
     }

@@ -7,7 +7,7 @@ import io.osmia.settings.ConvergenceRules;
 import io.osmia.settings.Schedule;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.store.By;
-import io.osmia.store.ServiceRecords;
+import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.Times;
@@ -129,7 +129,7 @@ final class ServiceProblems {
     }
 
     private Optional<Concern> unpromoted() {
-        StagedUpdate staged = ServiceRecords.STAGED_UPDATE.get(facts.view(), service.getId());
+        StagedUpdate staged = RecordKind.STAGED_UPDATE.get(facts.view(), service.getId());
         if (UpdateCodes.of(service.getUpdateStatus()) != UpdateCode.PROMOTABLE || !staged.hasSince()
                 || !isLongAgo(staged.getSince()) || ServiceSettings.PROMOTE_AFTER.find(service.getSpec()).isPresent()) {
             return Optional.empty();
@@ -153,7 +153,7 @@ final class ServiceProblems {
     }
 
     private Optional<JobRun> lastRun() {
-        return ServiceRecords.JOB_RUNS.get(facts.view(), service.getId()).getRunsList().reversed().stream()
+        return RecordKind.JOB_RUNS.get(facts.view(), service.getId()).getRunsList().reversed().stream()
                 .filter(run -> run.hasEnded() && run.getResult() != JobRun.Result.REPLACED)
                 .findFirst();
     }

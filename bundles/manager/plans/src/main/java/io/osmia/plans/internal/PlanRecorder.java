@@ -1,6 +1,5 @@
 package io.osmia.plans.internal;
 
-import io.osmia.roles.memory.MemoryLease;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
@@ -9,6 +8,7 @@ import io.osmia.store.TeamScope;
 import io.osmia.store.View;
 import io.osmia.store.loop.Reactor;
 import io.osmia.transport.Caller;
+import io.osmia.transport.memory.MemoryLease;
 import io.osmia.wire.HeapSize;
 import io.osmia.wire.osmia.ObjectChange;
 import io.osmia.wire.swarmkit.Node;

@@ -1,6 +1,6 @@
 package io.osmia.plans.internal;
 
-import static io.osmia.store.ServiceRecords.STAGED_UPDATE;
+import static io.osmia.store.RecordKind.STAGED_UPDATE;
 import com.google.protobuf.Timestamp;
 import io.osmia.control.Refusal;
 import io.osmia.control.calls.StoreAccess;

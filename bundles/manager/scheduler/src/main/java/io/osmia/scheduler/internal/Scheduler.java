@@ -156,8 +156,8 @@ public final class Scheduler implements Reconciler {
                 case Service service when NamedVolumes.anyWritten(service.getSpec().getTask()) ->
                     queue.due(service.getId());
                 case Service service -> {}
-                case Resource resource when SlotHomes.RECORDS.serviceId(resource).isPresent()
-                        || HeldVolumes.RECORDS.serviceId(resource).isPresent() ->
+                case Resource resource when SlotHomes.RECORDS.key(resource).isPresent()
+                        || HeldVolumes.RECORDS.key(resource).isPresent() ->
                     queue.allDue();
                 case Cluster cluster -> everythingDue();
                 case Volume volume when change.former() instanceof Volume former && !matters(former, volume) -> {}

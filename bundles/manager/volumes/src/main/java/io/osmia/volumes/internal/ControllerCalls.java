@@ -1,13 +1,13 @@
 package io.osmia.volumes.internal;
 
 import io.grpc.Status;
+import io.osmia.csi.CsiConversions;
+import io.osmia.csi.DriverException;
+import io.osmia.csi.StorageDriver;
+import io.osmia.csi.StorageDrivers;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
-import io.osmia.volumes.CsiConversions;
-import io.osmia.volumes.DriverException;
-import io.osmia.volumes.StorageDriver;
-import io.osmia.volumes.StorageDrivers;
 import io.osmia.wire.VolumeKeys;
 import io.osmia.wire.csi.CapacityRange;
 import io.osmia.wire.csi.ControllerGetCapabilitiesRequest;

@@ -1,5 +1,6 @@
 package io.osmia.volumes.internal;
 
+import io.osmia.csi.DriverException;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
@@ -10,7 +11,6 @@ import io.osmia.store.Tx;
 import io.osmia.store.View;
 import io.osmia.store.loop.Reactor;
 import io.osmia.transport.Backoff;
-import io.osmia.volumes.DriverException;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Volume;
 import io.osmia.wire.swarmkit.VolumePublishStatus.State;

@@ -2,13 +2,13 @@ package io.osmia.volumes.internal;
 
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
+import io.osmia.csi.StorageDrivers;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Leadership;
 import io.osmia.roles.NodeSettings;
 import io.osmia.store.Store;
 import io.osmia.store.loop.Reconciliation;
 import io.osmia.store.loop.StoreLoop;
-import io.osmia.volumes.StorageDrivers;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;

@@ -1,7 +1,7 @@
 package io.osmia.listener.access;
 
 import io.osmia.roles.Credentials;
-import io.osmia.roles.memory.MemoryShare;
+import io.osmia.transport.memory.MemoryShare;
 import io.osmia.wire.ClientRole;
 
 /** The rights of a caller. Each rank has audit files of its own. */

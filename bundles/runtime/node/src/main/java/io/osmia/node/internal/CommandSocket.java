@@ -1,11 +1,11 @@
 package io.osmia.node.internal;
 
-import io.osmia.roles.Endpoints;
 import io.osmia.roles.NodeSettings;
 import io.osmia.roles.ThinClients;
 import io.osmia.store.Store;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.transport.Endpoints;
 import io.osmia.transport.SocketFile;
 import io.osmia.transport.UnixSockets;
 import java.io.IOException;

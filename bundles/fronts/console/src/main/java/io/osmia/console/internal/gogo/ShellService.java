@@ -2,10 +2,10 @@ package io.osmia.console.internal.gogo;
 
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import io.osmia.roles.Endpoints;
 import io.osmia.roles.NodeSettings;
 import io.osmia.roles.PluginConfiguration;
 import io.osmia.shell.EmbeddedShell;
+import io.osmia.transport.Endpoints;
 import io.osmia.wire.osmia.ShellInput;
 import io.osmia.wire.osmia.ShellOutput;
 import io.osmia.wire.osmia.ShellsGrpc;

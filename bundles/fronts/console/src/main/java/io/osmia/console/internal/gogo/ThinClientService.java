@@ -2,11 +2,11 @@ package io.osmia.console.internal.gogo;
 
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
-import io.osmia.roles.Endpoints;
 import io.osmia.roles.NodeSettings;
 import io.osmia.roles.ThinClients;
 import io.osmia.shell.EmbeddedShell;
 import io.osmia.shell.Shell;
+import io.osmia.transport.Endpoints;
 import io.osmia.wire.ClientRole;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,11 +1,11 @@
 package io.osmia.console.internal.ssh;
 
+import io.osmia.console.internal.gogo.ShellService;
 import io.osmia.roles.AuditTrail;
-import io.osmia.roles.Endpoints;
 import io.osmia.roles.NodeSettings;
 import io.osmia.roles.StartFailure;
-import io.osmia.console.internal.gogo.ShellService;
 import io.osmia.text.HostPort;
+import io.osmia.transport.Endpoints;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,10 +3,10 @@ package io.osmia.shell.internal.command;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.grpc.Channel;
-import io.osmia.roles.memory.CountedAnswers;
-import io.osmia.roles.memory.MemoryBudget;
-import io.osmia.roles.memory.MemoryLease;
-import io.osmia.roles.memory.MemoryShare;
+import io.osmia.transport.memory.CountedAnswers;
+import io.osmia.transport.memory.MemoryBudget;
+import io.osmia.transport.memory.MemoryLease;
+import io.osmia.transport.memory.MemoryShare;
 import io.osmia.wire.ClientRole;
 
 /** The memory of one command that runs inside a manager. */

@@ -1,6 +1,6 @@
 package io.osmia.dispatcher.internal.networks;
 
-import static io.osmia.store.ServiceRecords.STAGED_UPDATE;
+import static io.osmia.store.RecordKind.STAGED_UPDATE;
 import io.osmia.model.Rejections;
 import io.osmia.model.Subnet;
 import io.osmia.model.TaskNetworking;

@@ -1,6 +1,6 @@
 package io.osmia.dispatcher.internal.networks;
 
-import static io.osmia.store.ServiceRecords.STAGED_UPDATE;
+import static io.osmia.store.RecordKind.STAGED_UPDATE;
 import io.grpc.Status;
 import io.osmia.dispatcher.internal.Sink;
 import io.osmia.dispatcher.internal.networks.NetworkFacts.Key;
@@ -114,7 +114,7 @@ final class NetworkFeed implements Reactor {
                         networks.forEach(network -> changed(Key.preview(network, service.getId())));
                     }
                 }
-                case Resource resource -> STAGED_UPDATE.serviceId(resource).ifPresent(this::rolesChanged);
+                case Resource resource -> STAGED_UPDATE.key(resource).ifPresent(this::rolesChanged);
                 case Node node -> node(node, change.former() instanceof Node former ? former : null, change);
                 default -> {
                 }

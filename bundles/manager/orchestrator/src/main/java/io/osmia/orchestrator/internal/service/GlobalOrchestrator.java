@@ -1,6 +1,6 @@
 package io.osmia.orchestrator.internal.service;
 
-import static io.osmia.store.ServiceRecords.STAGED_UPDATE;
+import static io.osmia.store.RecordKind.STAGED_UPDATE;
 import io.osmia.orchestrator.internal.task.PlacementCheck;
 import io.osmia.orchestrator.internal.task.TaskDiff;
 import io.osmia.orchestrator.internal.task.TaskEdits;

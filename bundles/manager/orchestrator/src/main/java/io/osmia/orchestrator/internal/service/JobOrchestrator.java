@@ -13,7 +13,7 @@ import io.osmia.settings.Schedule;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
-import io.osmia.store.ServiceRecords;
+import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
@@ -80,7 +80,7 @@ public final class JobOrchestrator extends ServiceOrchestrator {
         super.commit(commit, now);
         for (Change<?> change : commit.changes()) {
             if (change.object() instanceof Resource resource) {
-                ServiceRecords.JOB_RUNS.serviceId(resource).ifPresent(this::mark);
+                RecordKind.JOB_RUNS.key(resource).ifPresent(this::mark);
             } else if (change.object() instanceof Node node) {
                 finishing.nodeTouched(node, change.kind() == Change.Kind.REMOVE, now);
             } else if (change.object() instanceof Service job && change.former() instanceof Service former

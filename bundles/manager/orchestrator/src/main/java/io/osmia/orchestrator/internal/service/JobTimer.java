@@ -1,6 +1,6 @@
 package io.osmia.orchestrator.internal.service;
 
-import static io.osmia.store.ServiceRecords.JOB_RUNS;
+import static io.osmia.store.RecordKind.JOB_RUNS;
 import io.osmia.orchestrator.periodic.PeriodicJob;
 import io.osmia.roles.Clock;
 import io.osmia.settings.Schedule;
@@ -46,7 +46,7 @@ public final class JobTimer implements Reconciler {
     @Override
     public void start(View view, Instant now) {
         wallTimes.clear();
-        changed.addAll(JOB_RUNS.serviceIds(view));
+        changed.addAll(JOB_RUNS.keys(view));
         view.find(Table.SERVICES, By.ALL).forEach(this::touched);
     }
 
@@ -54,7 +54,7 @@ public final class JobTimer implements Reconciler {
     public void commit(Commit commit, Instant now) {
         for (Change<?> change : commit.changes()) {
             if (change.object() instanceof Resource resource) {
-                JOB_RUNS.serviceId(resource).ifPresent(changed::add);
+                JOB_RUNS.key(resource).ifPresent(changed::add);
             } else if (change.object() instanceof Service service) {
                 touched(service);
                 if (change.former() instanceof Service former) {

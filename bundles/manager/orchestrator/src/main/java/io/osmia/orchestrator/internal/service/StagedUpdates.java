@@ -1,6 +1,6 @@
 package io.osmia.orchestrator.internal.service;
 
-import static io.osmia.store.ServiceRecords.STAGED_UPDATE;
+import static io.osmia.store.RecordKind.STAGED_UPDATE;
 import com.google.protobuf.Timestamp;
 import io.osmia.model.TaskRole;
 import io.osmia.orchestrator.Staging;

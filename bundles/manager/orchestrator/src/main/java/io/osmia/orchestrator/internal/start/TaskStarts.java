@@ -1,6 +1,6 @@
 package io.osmia.orchestrator.internal.start;
 
-import static io.osmia.store.ServiceRecords.STAGED_UPDATE;
+import static io.osmia.store.RecordKind.STAGED_UPDATE;
 import io.osmia.model.TaskRole;
 import io.osmia.orchestrator.Staging;
 import io.osmia.orchestrator.internal.task.Jobs;

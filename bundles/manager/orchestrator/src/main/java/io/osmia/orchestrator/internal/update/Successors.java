@@ -10,7 +10,7 @@ import io.osmia.orchestrator.internal.task.SlotKey;
 import io.osmia.orchestrator.internal.task.TaskEdits;
 import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.settings.MinRunning;
-import io.osmia.store.ServiceRecords;
+import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
@@ -130,7 +130,7 @@ public final class Successors {
         return state != UpdateState.PAUSED && state != UpdateState.ROLLBACK_PAUSED
                 && !check.dirty(view, service, task)
                 && !UpdateRules.of(service).startFirst()
-                && !Staging.hasTwoSets(ServiceRecords.STAGED_UPDATE.get(view, service.getId()))
+                && !Staging.hasTwoSets(RecordKind.STAGED_UPDATE.get(view, service.getId()))
                 && !holds.skips(view, service, new Slot(SlotKey.of(service, task), old), now);
     }
 

@@ -1,7 +1,7 @@
 package io.osmia.overview.internal.alerts;
 
 import io.osmia.overview.internal.ProblemMessages;
-import io.osmia.store.ServiceRecords;
+import io.osmia.store.RecordKind;
 import io.osmia.store.Store;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
@@ -17,8 +17,8 @@ import java.util.function.Consumer;
 /** Keeps the state of one {@link Outbox} in the store during one leadership, with a record for each problem. Not thread-safe. */
 final class OutboxRecords {
 
-    private static final ServiceRecords<AlertedProblem> RECORDS =
-            new ServiceRecords<>("osmia.alerted", "problems that receivers were told of",
+    private static final RecordKind<AlertedProblem> RECORDS =
+            new RecordKind<>("osmia.alerted", "problems that receivers were told of",
                     AlertedProblem.getDefaultInstance());
 
     private final Store store;
@@ -32,7 +32,7 @@ final class OutboxRecords {
         this.term = term;
         this.prefix = receiver + ".";
         View view = store.view();
-        RECORDS.serviceIds(view).stream().filter(id -> id.startsWith(prefix)).map(id -> RECORDS.get(view, id))
+        RECORDS.keys(view).stream().filter(id -> id.startsWith(prefix)).map(id -> RECORDS.get(view, id))
                 .filter(record -> ProblemMessages.isValid(record.getProblem()))
                 .forEach(record -> saved.put(record.getProblem().getKey(), record));
     }
@@ -59,7 +59,7 @@ final class OutboxRecords {
 
     /** Removes the records of all other receivers. */
     static void retain(Store store, long term, Set<String> receivers) {
-        List<Consumer<Tx>> edits = RECORDS.serviceIds(store.view()).stream()
+        List<Consumer<Tx>> edits = RECORDS.keys(store.view()).stream()
                 .filter(id -> !receivers.contains(id.split("\\.", 2)[0]))
                 .<Consumer<Tx>>map(id -> tx -> RECORDS.remove(tx, id))
                 .toList();

@@ -4,7 +4,7 @@ import io.grpc.ManagedChannel;
 import io.osmia.client.OsmiaClient;
 import io.osmia.plugins.internal.jar.JarReader;
 import io.osmia.roles.ApiUser;
-import io.osmia.roles.Endpoints;
+import io.osmia.transport.Endpoints;
 import io.osmia.wire.ClientRole;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.osmia.plugins.internal.settings;
 
 import static io.osmia.roles.PluginConfiguration.SECRET;
-import static io.osmia.store.ServiceRecords.PLUGIN_SETTINGS;
+import static io.osmia.store.RecordKind.PLUGIN_SETTINGS;
 import io.osmia.plugins.internal.PluginWatch;
 import io.osmia.roles.Clock;
 import io.osmia.store.By;
@@ -41,7 +41,7 @@ public final class StoredSettings implements Reactor {
     }
 
     public static List<PluginValues> in(View view) {
-        return PLUGIN_SETTINGS.serviceIds(view).stream().map(plugin -> PLUGIN_SETTINGS.get(view, plugin)).toList();
+        return PLUGIN_SETTINGS.keys(view).stream().map(plugin -> PLUGIN_SETTINGS.get(view, plugin)).toList();
     }
 
     /** The secret that a value names, if the cluster stores its data. */

@@ -1,7 +1,7 @@
 package io.osmia.ca.internal.login;
 
 import static com.google.common.base.Preconditions.checkArgument;
-import static io.osmia.store.ServiceRecords.ISSUERS;
+import static io.osmia.store.RecordKind.ISSUERS;
 import com.google.protobuf.Timestamp;
 import io.grpc.BindableService;
 import io.grpc.Status;
@@ -92,7 +92,7 @@ public final class LoginService extends LoginsGrpc.LoginsImplBase {
     @Override
     public void removeIssuer(IssuerName request, StreamObserver<IssuerName> answer) {
         reply(answer, store.update(term, tx -> {
-            if (!ISSUERS.serviceIds(tx).contains(request.getName())) {
+            if (!ISSUERS.keys(tx).contains(request.getName())) {
                 throw Status.NOT_FOUND
                         .withDescription("issuer " + request.getName() + " not found; 'osmia issuer ls' lists them")
                         .asRuntimeException();
@@ -110,7 +110,7 @@ public final class LoginService extends LoginsGrpc.LoginsImplBase {
     /** @param name empty for all */
     private List<TrustedIssuer> issuers(String name) {
         View view = store.view();
-        return ISSUERS.serviceIds(view).stream().filter(one -> name.isEmpty() || one.equals(name)).sorted()
+        return ISSUERS.keys(view).stream().filter(one -> name.isEmpty() || one.equals(name)).sorted()
                 .map(one -> ISSUERS.get(view, one)).toList();
     }
 

@@ -1,11 +1,11 @@
 package io.osmia.agent.internal.volumes;
 
 import io.grpc.Status;
-import io.osmia.volumes.CsiConversions;
-import io.osmia.volumes.DriverException;
-import io.osmia.volumes.DriverPaths;
-import io.osmia.volumes.StorageDriver;
-import io.osmia.volumes.StorageDrivers;
+import io.osmia.csi.CsiConversions;
+import io.osmia.csi.DriverException;
+import io.osmia.csi.DriverPaths;
+import io.osmia.csi.StorageDriver;
+import io.osmia.csi.StorageDrivers;
 import io.osmia.wire.csi.NodeGetCapabilitiesRequest;
 import io.osmia.wire.csi.NodeGetInfoResponse;
 import io.osmia.wire.csi.NodePublishVolumeRequest;

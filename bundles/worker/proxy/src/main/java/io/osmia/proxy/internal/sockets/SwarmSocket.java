@@ -6,7 +6,7 @@ import io.osmia.http.server.Exchange;
 import io.osmia.http.server.SocketHandler;
 import io.osmia.roles.ApiUser;
 import io.osmia.roles.DockerSockets;
-import io.osmia.roles.Endpoints;
+import io.osmia.transport.Endpoints;
 import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
 import java.util.Optional;

@@ -1,0 +1,22 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.osmia</groupId>
+    <artifactId>osmia</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>osmia-csi</artifactId>
+  <name>osmia-csi</name>
+  <description>The client for storage drivers, which managers and workers share.</description>
+
+  <dependencies>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-transport</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-wire</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-lib-grpc</artifactId></dependency>
+  </dependencies>
+</project>

@@ -1,5 +1,0 @@
-/** How plugins are found and spoken to. */
-@NullMarked
-package io.osmia.drivers.internal;
-
-import org.jspecify.annotations.NullMarked;
