@@ -16,5 +16,6 @@
 
   <dependencies>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-wire</artifactId></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><scope>provided</scope></dependency>
   </dependencies>
 </project>

@@ -11,6 +11,7 @@ public enum NodeCondition {
     DISK_LOW("osmia.condition.disk-low"),
     /** The node gets no new tasks. */
     DISK_FULL("osmia.condition.disk-full"),
+    LOOP_FAILING("osmia.condition.loop-failing"),
     MEMORY_LOW("osmia.condition.memory-low"),
     CLOCK_OFF("osmia.condition.clock-off");
 

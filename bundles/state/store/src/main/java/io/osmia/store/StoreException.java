@@ -1,5 +1,6 @@
 package io.osmia.store;
 
+import io.osmia.roles.loops.Ticker;
 import io.osmia.wire.RefusalCode;
 import java.io.Serial;
 
@@ -7,7 +8,7 @@ import java.io.Serial;
  * The store has refused a transaction, and nothing of it was stored. The exception is {@link Reason#OUTCOME_UNKNOWN}:
  * then the store cannot tell whether it will be committed.
  */
-public class StoreException extends RuntimeException {
+public class StoreException extends RuntimeException implements Ticker.Temporary {
 
     @Serial
     private static final long serialVersionUID = 1L;
@@ -77,6 +78,11 @@ public class StoreException extends RuntimeException {
             case STOPPED -> RefusalCode.STORE_STOPPED;
             default -> RefusalCode.OTHER;
         };
+    }
+
+    @Override
+    public boolean isTemporary() {
+        return reason.passes();
     }
 
     public Reason reason() {

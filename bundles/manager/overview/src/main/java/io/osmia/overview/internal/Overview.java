@@ -2,6 +2,7 @@ package io.osmia.overview.internal;
 
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.roles.Membership;
+import io.osmia.roles.loops.Ticker;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
@@ -45,13 +46,13 @@ final class Overview {
     /**
      * One state, with the differences from the last round.
      *
-     * @param concerns all of them; the summary has only the first ones
+     * @param problems all of them; the summary has only the first ones
      * @param nodes ids of nodes whose summary or tasks may have changed
      * @param services the same for services
      * @param specsChanged whether a service object has changed, which can make tasks on any node outdated
      * @param hostnamesChanged whether a node has come, gone or changed its name, which tasks of any service may show
      */
-    record Round(View view, Summaries summaries, ClusterSummary cluster, List<Concern> concerns, Set<String> nodes,
+    record Round(View view, Summaries summaries, ClusterSummary cluster, List<Concern> problems, Set<String> nodes,
             Set<String> services,
             boolean specsChanged, boolean hostnamesChanged, List<EventLog.Item> events,
             Function<TaskList.Key, TaskList> lists) {}
@@ -185,12 +186,12 @@ final class Overview {
         judgeServices(now);
         judgeCluster();
         services.addAll(problems.merge(view, reported, codesOfLeader()));
-        List<Concern> concerns = problems.all();
+        List<Concern> all = problems.all();
         if (hostnamesChanged) {
             lists.keySet().removeIf(key -> key.order() == Order.HOSTNAME);
         }
         Round round =
-                new Round(view, summaries, cluster(concerns), concerns, nodes, services, specsChanged, hostnamesChanged,
+                new Round(view, summaries, cluster(all), all, nodes, services, specsChanged, hostnamesChanged,
                         events,
                         key -> lists.computeIfAbsent(key, _ -> new TaskList(key, view)));
         nodes = new HashSet<>();

@@ -5,6 +5,7 @@ import io.osmia.api.notification.ProblemReports;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Leadership;
 import io.osmia.roles.PluginFaults;
+import io.osmia.roles.loops.Ticker;
 import io.osmia.store.Store;
 import io.osmia.store.TeamScope;
 import io.osmia.wire.osmia.Concern;

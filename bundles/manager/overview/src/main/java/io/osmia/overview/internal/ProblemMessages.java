@@ -16,7 +16,10 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Converts between the two forms of a problem: {@link Problem} of the plugin interface, and {@link Concern} of the protocol. */
+/**
+ * A problem as a message. Rules and plugins make a {@link Problem}; {@link Concern} is its released name in the protocol and in
+ * the store, where it also has a key, a source and an acknowledgement. Only this class converts between them.
+ */
 public final class ProblemMessages {
 
     /** The problems that the leader has recorded, by their keys. */
@@ -48,12 +51,12 @@ public final class ProblemMessages {
                 .build();
     }
 
-    public static Problem toProblem(Concern concern) {
-        return new Problem(concern.getCode(),
-                concern.getSeverity() == Concern.Severity.CRITICAL ? Problem.Severity.CRITICAL
+    public static Problem toProblem(Concern problem) {
+        return new Problem(problem.getCode(),
+                problem.getSeverity() == Concern.Severity.CRITICAL ? Problem.Severity.CRITICAL
                         : Problem.Severity.WARNING,
-                concern.getKind(), concern.getId(), concern.getName(), concern.getReason(), concern.getNextStep(),
-                concern.getCommand(), Times.of(concern.getSince()));
+                problem.getKind(), problem.getId(), problem.getName(), problem.getReason(), problem.getNextStep(),
+                problem.getCommand(), Times.of(problem.getSince()));
     }
 
     /** Clients may change resources, so a stored problem can be anything. */
@@ -84,7 +87,7 @@ public final class ProblemMessages {
 
     /** A caller with teams sees only the problems of their objects. */
     static List<Concern> within(TeamScope scope, Overview.Round round) {
-        return round.concerns().stream().filter(problem -> !scope.limited() || Table.ALL.stream().anyMatch(
+        return round.problems().stream().filter(problem -> !scope.limited() || Table.ALL.stream().anyMatch(
                 table -> table.kind().equals(problem.getKind()) && scope.owns(round.view(), table, problem.getId())))
                 .toList();
     }

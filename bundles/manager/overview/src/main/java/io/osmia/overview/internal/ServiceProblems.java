@@ -113,14 +113,14 @@ final class ServiceProblems {
                 .filter(task -> task.getSpec().equals(service.getSpec().getTask()) != code.equals(ROLLED_BACK))
                 .max(BY_END);
         String cause = what + ": " + failed.map(this::failure).orElse(service.getUpdateStatus().getMessage());
-        return concern(problem(code, counts.getRunning() == 0, cause).next(step, command(verb)), failed.orElse(null));
+        return withTask(problem(code, counts.getRunning() == 0, cause).next(step, command(verb)), failed.orElse(null));
     }
 
     private Optional<Concern> blocked() {
         for (String dependency : ServiceSettings.DEPENDS_ON.find(service.getSpec()).orElse(List.of())) {
             if (facts.view().find(Table.SERVICES, By.name(dependency)).stream().filter(ConvergenceRules::isJob)
                     .anyMatch(job -> new ServiceProblems(facts, job).failedInThisRun().isPresent())) {
-                return concern(problem(UPDATE_BLOCKED, counts.getRunning() == 0,
+                return withTask(problem(UPDATE_BLOCKED, counts.getRunning() == 0,
                         "The update waits for the job " + dependency + ", which has failed.")
                         .next("Correct the job, or roll this service back.", "osmia service logs " + dependency), null);
             }
@@ -134,7 +134,7 @@ final class ServiceProblems {
                 || !isLongAgo(staged.getSince()) || ServiceSettings.PROMOTE_AFTER.find(service.getSpec()).isPresent()) {
             return Optional.empty();
         }
-        return concern(problem(UPDATE_UNPROMOTED, false, "The new tasks have waited for their promotion " + tooLong())
+        return withTask(problem(UPDATE_UNPROMOTED, false, "The new tasks have waited for their promotion " + tooLong())
                 .next("Promote the update, or roll it back.", command("promote")), null);
     }
 
@@ -148,7 +148,7 @@ final class ServiceProblems {
                 .map(run -> run.getResult() == JobRun.Result.TIMED_OUT ? "it was stopped at its time limit."
                         : failuresOf(run.getIteration()).max(BY_END).map(this::failure).orElse("its tasks are gone."))
                 .or(() -> failed.map(this::failure))
-                .flatMap(cause -> concern(problem(RUN_FAILED, false, "The last run has not succeeded: " + cause)
+                .flatMap(cause -> withTask(problem(RUN_FAILED, false, "The last run has not succeeded: " + cause)
                         .next("See its runs, and their output.", command("runs")), failed.orElse(null)));
     }
 
@@ -214,11 +214,11 @@ final class ServiceProblems {
         if (!tasks.held.isEmpty()) {
             Task task = tasks.held.firstEntry().getValue();
             String many = tasks.held.size() == 1 ? "1 task waits: " : tasks.held.size() + " tasks wait: ";
-            return concern(problem(TASKS_WAITING, critical, many + task.getStatus().getErr())
+            return withTask(problem(TASKS_WAITING, critical, many + task.getStatus().getErr())
                     .next("See the reason for each node.", "osmia task why " + task.getId()), task);
         }
         return tasks.starting.values().stream().findFirst().filter(task -> isLongAgo(task.getMeta().getUpdatedAt()))
-                .flatMap(task -> concern(problem(TASKS_WAITING, critical,
+                .flatMap(task -> withTask(problem(TASKS_WAITING, critical,
                         Texts.name(task, facts.view()) + " has been " + task.getStatus().getState() + " " + tooLong())
                         .next("Look at its image, its health check and its node.",
                                 "osmia task inspect " + task.getId()),
@@ -228,7 +228,7 @@ final class ServiceProblems {
     private Optional<Concern> lost() {
         int lost = facts.index().lost(service);
         return lost == 0 ? Optional.empty()
-                : concern(problem(TASKS_LOST, lost == counts.getRunning(),
+                : withTask(problem(TASKS_LOST, lost == counts.getRunning(),
                         lost + " of " + counts.getRunning() + " tasks are on nodes that are down.")
                         .next("Start those nodes again, or remove them.", command("ps")), null);
     }
@@ -267,10 +267,10 @@ final class ServiceProblems {
     }
 
     private Optional<Concern> withLogs(Problem problem, Task failed) {
-        return concern(problem.next("Read the output of the failed task.", command("logs")), failed);
+        return withTask(problem.next("Read the output of the failed task.", command("logs")), failed);
     }
 
-    private static Optional<Concern> concern(Problem problem, @Nullable Task example) {
+    private static Optional<Concern> withTask(Problem problem, @Nullable Task example) {
         return Optional
                 .of(ProblemMessages.of(problem).toBuilder().setTaskId(example == null ? "" : example.getId()).build());
     }

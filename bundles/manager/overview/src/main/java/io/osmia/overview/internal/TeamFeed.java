@@ -17,14 +17,14 @@ record TeamFeed<M>(Feed<Overview.Round, M> feed, TeamScope scope) implements Fee
     public void update(Overview.Round whole) {
         View view = scope.view(whole.view());
         List<Service> services = view.find(Table.SERVICES, By.ALL);
-        List<Concern> concerns = ProblemMessages.within(scope, whole);
+        List<Concern> problems = ProblemMessages.within(scope, whole);
         ClusterSummary cluster = whole.cluster().toBuilder()
                 .setServices(services.size())
                 .setTasks(whole.summaries().tasksOf(services))
-                .clearConcerns().addAllConcerns(concerns.stream().limit(Overview.MOST_PROBLEMS).toList())
-                .setConcernsTotal(ProblemMessages.unacknowledged(concerns))
+                .clearConcerns().addAllConcerns(problems.stream().limit(Overview.MOST_PROBLEMS).toList())
+                .setConcernsTotal(ProblemMessages.unacknowledged(problems))
                 .build();
-        feed.update(new Overview.Round(view, whole.summaries().within(scope), cluster, concerns, whole.nodes(),
+        feed.update(new Overview.Round(view, whole.summaries().within(scope), cluster, problems, whole.nodes(),
                 whole.services(), whole.specsChanged(), whole.hostnamesChanged(),
                 whole.events().stream().filter(item -> scope.sees(item.change().object())).toList(),
                 key -> new TaskList(key, view)));

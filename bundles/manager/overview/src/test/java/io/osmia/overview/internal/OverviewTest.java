@@ -177,7 +177,7 @@ class OverviewTest {
     }
 
     @Test
-    void concernsComeWithTheirNextStepTheMostSevereFirst() throws InterruptedException {
+    void problemsComeWithTheirNextStepTheMostSevereFirst() throws InterruptedException {
         members = List.of(member("a", true, true), member("b", false, true), member("c", false, false));
         node("c", NodeStatus.State.READY);
         node("d", NodeStatus.State.DOWN);
@@ -192,8 +192,8 @@ class OverviewTest {
         task("t5", "recovered", 1, "a", TaskState.RUNNING, "", true);
 
         assertThat(round().cluster().getConcernsList())
-                .allMatch(concern -> concern.getReason().length() <= Texts.LONGEST && !concern.getNextStep().isEmpty())
-                .extracting(concern -> concern.getSeverity() + " " + concern.getCommand())
+                .allMatch(problem -> problem.getReason().length() <= Texts.LONGEST && !problem.getNextStep().isEmpty())
+                .extracting(problem -> problem.getSeverity() + " " + problem.getCommand())
                 .containsExactly("CRITICAL osmia node inspect d", "CRITICAL osmia service logs fails",
                         "CRITICAL osmia task why t2",
                         "WARNING osmia cluster status", "WARNING osmia node inspect c",
@@ -221,21 +221,21 @@ class OverviewTest {
         }
         task("t", "web", 1, "a", TaskState.RUNNING, "", true);
         now = NOW.plusSeconds(39);
-        assertThat(round().concerns()).extracting(Concern::getReason)
+        assertThat(round().problems()).extracting(Concern::getReason)
                 .containsExactly("Crash loop: 0 of 1 tasks run; web.1 has failed: exit 3");
         assertThat(round().summaries().service("web").orElseThrow().getState()).isEqualTo("failing");
         now = NOW.plusSeconds(45);
         assertThat(round().services()).containsExactly("web");
-        assertThat(round().concerns()).isEmpty();
+        assertThat(round().problems()).isEmpty();
     }
 
     @Test
     void aTaskThatStartsForLongIsAProblem() throws InterruptedException {
         service("web", 1, "one", UpdateStatus.UpdateState.UNKNOWN);
         task("t", "web", 1, "a", TaskState.PREPARING, "", true);
-        assertThat(round().concerns()).isEmpty();
+        assertThat(round().problems()).isEmpty();
         now = NOW.plus(Duration.ofMinutes(31));
-        assertThat(round().concerns()).extracting(Concern::getCode).containsExactly("tasks-waiting");
+        assertThat(round().problems()).extracting(Concern::getCode).containsExactly("tasks-waiting");
     }
 
     @Test
@@ -248,9 +248,9 @@ class OverviewTest {
         reported = Map.of();
         lead(30);
         assertThat(store.view().version()).isEqualTo(version);
-        assertThat(round().concerns()).containsExactly(stale.toBuilder().setSince(Times.of(NOW)).build());
+        assertThat(round().problems()).containsExactly(stale.toBuilder().setSince(Times.of(NOW)).build());
 
-        Concern.Builder known = round().concerns().getFirst().toBuilder();
+        Concern.Builder known = round().problems().getFirst().toBuilder();
         known.getAcknowledgementBuilder().setUntil(Times.of(now.plusSeconds(20)));
         store.batch(TERM, List.of(tx -> ProblemMessages.STORED.put(tx, stale.getKey(), known.build())));
         lead(20);
@@ -267,7 +267,7 @@ class OverviewTest {
     private void lead(int seconds) throws InterruptedException {
         ProblemLedger ledger = new ProblemLedger();
         for (int i = 0; i < seconds; i++) {
-            store.batch(TERM, ledger.step(round().concerns(), store.view(), now).edits());
+            store.batch(TERM, ledger.step(round().problems(), store.view(), now).edits());
             now = now.plusSeconds(1);
         }
     }
@@ -278,11 +278,11 @@ class OverviewTest {
         assertThat(round().cluster().getConcernsList()).isEmpty();
         node("c", NodeStatus.State.DOWN);
         assertThat(round().cluster().getConcernsList())
-                .anyMatch(concern -> concern.getReason().startsWith("2 of 3 managers"));
+                .anyMatch(problem -> problem.getReason().startsWith("2 of 3 managers"));
     }
 
     @Test
-    void theNewestCertificateOfAClientIsAConcernInItsLastTenth() {
+    void theNewestCertificateOfAClientIsAProblemInItsLastTenth() {
         put(Table.CLUSTERS, Cluster.newBuilder().setId("c")
                 .putBlacklistedCertificates("revoked", BlacklistedCertificate.getDefaultInstance()).build());
         put(Table.EXTENSIONS, Extension.newBuilder().setId("e").setAnnotations(named("osmia.certificate")).build());

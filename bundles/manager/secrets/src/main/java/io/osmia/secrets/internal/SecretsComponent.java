@@ -6,6 +6,7 @@ import io.osmia.api.secrets.SecretProvider;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Leadership;
 import io.osmia.roles.Registration;
+import io.osmia.roles.loops.Ticker;
 import io.osmia.secrets.DriverException;
 import io.osmia.secrets.SecretDrivers;
 import io.osmia.secrets.SecretValue;
@@ -19,7 +20,6 @@ import io.osmia.wire.swarmkit.SecretSpec;
 import io.osmia.wire.swarmkit.Task;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
@@ -39,6 +39,9 @@ public final class SecretsComponent implements SecretDrivers, SecretValues {
     /** A shorter failure is no problem: a provider may just be replaced. */
     private static final Duration LASTING = Duration.ofSeconds(3);
 
+    /** The problems of the former leader stay until this one has had its first answers. */
+    private static final int TICKS_BEFORE_REPORTS = 20;
+
     private final SecretProviders providers;
     private final RenewalRestarts restarts = new RenewalRestarts();
     private final ProvidedValues values;
@@ -46,14 +49,14 @@ public final class SecretsComponent implements SecretDrivers, SecretValues {
     private final Clock clock;
     private final long term;
     private final Instant leadingSince;
-    private final AtomicBoolean reporting = new AtomicBoolean();
-    private final Thread reporter = Thread.ofVirtual().name("secret-problems").unstarted(this::reportProblems);
+    private long ticks; // only for the reporter's thread
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL)
     private volatile @Nullable ProblemReports reports;
 
     // the following are guarded by this
     private @Nullable StoreLoop loop;
+    private @Nullable Ticker reporter;
     private boolean closed;
 
     @Activate
@@ -112,31 +115,28 @@ public final class SecretsComponent implements SecretDrivers, SecretValues {
 
     @Override
     public Registration watch(Secret secret, Task task, Consumer<SecretValue> listener) {
-        if (reporting.compareAndSet(false, true)) {
-            reporter.start();
-        }
+        startReporter();
         return values.watch(secret, task, listener);
     }
 
+    private synchronized void startReporter() {
+        if (reporter == null && !closed) {
+            reporter = new Ticker("secret-problems", Duration.ofSeconds(1), this::reportProblems);
+        }
+    }
+
     private void reportProblems() {
-        try {
-            // The problems of the former leader stay until this one has had its first answers.
-            Thread.sleep(Duration.ofSeconds(20));
-            while (true) {
-                if (reports instanceof ProblemReports present) {
-                    present.report("secrets", values.problems(LASTING));
-                }
-                Thread.sleep(Duration.ofSeconds(1));
-            }
-        } catch (InterruptedException deactivated) {
-            Thread.currentThread().interrupt();
+        if (++ticks >= TICKS_BEFORE_REPORTS && reports instanceof ProblemReports present) {
+            present.report("secrets", values.problems(LASTING));
         }
     }
 
     @Deactivate
     synchronized void close() {
         closed = true;
-        reporter.interrupt();
+        if (reporter != null) {
+            reporter.close();
+        }
         values.close();
         if (loop != null) {
             loop.close();

@@ -7,6 +7,7 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.Status;
 import io.osmia.listener.calls.EndableCall;
+import io.osmia.roles.loops.Ticker;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -22,7 +23,7 @@ public final class OpenCalls implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
     private final Set<Checked<?, ?>> calls = ConcurrentHashMap.newKeySet();
-    private final Thread checker = Thread.ofVirtual().name("osmia-grpc-rights").start(this::checkAll);
+    private final Ticker checker = new Ticker("osmia-grpc-rights", INTERVAL, () -> calls.forEach(Checked::check));
 
     /** @param refusal why the caller may not make the call at this moment */
     public <Q, A> ServerCall.Listener<Q> start(
@@ -38,20 +39,10 @@ public final class OpenCalls implements AutoCloseable {
         return checked.start(next, headers);
     }
 
-    private void checkAll() {
-        try {
-            while (true) {
-                Thread.sleep(INTERVAL);
-                calls.forEach(Checked::check);
-            }
-        } catch (InterruptedException stopped) {
-            calls.clear();
-        }
-    }
-
     @Override
     public void close() {
-        checker.interrupt();
+        checker.close();
+        calls.clear();
     }
 
     private final class Checked<Q, A> extends EndableCall<Q, A> {

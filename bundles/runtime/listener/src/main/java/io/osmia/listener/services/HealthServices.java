@@ -5,17 +5,16 @@ import io.grpc.Status;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.grpc.stub.StreamObserver;
+import io.osmia.roles.loops.Ticker;
 import io.osmia.store.loop.Trouble;
 import io.osmia.wire.swarmkit.ControlGrpc;
 import io.osmia.wire.swarmkit.HealthCheckRequest;
 import io.osmia.wire.swarmkit.HealthCheckResponse;
 import io.osmia.wire.swarmkit.HealthGrpc;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -79,7 +78,7 @@ public final class HealthServices {
         private final Runnable watcher = this::refresh;
         private @Nullable HealthStatusManager manager; // guarded by this
         private final Trouble trouble = new Trouble(); // guarded by this
-        private @Nullable ScheduledExecutorService looks; // guarded by this
+        private @Nullable Ticker looks; // guarded by this
 
         public Standard(Services services) {
             this.services = services;
@@ -91,10 +90,7 @@ public final class HealthServices {
                 known = new HealthStatusManager();
                 manager = known;
                 services.watch(watcher);
-                ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
-                        Thread.ofPlatform().name("health").daemon().factory());
-                thread.scheduleWithFixedDelay(watcher, 0, LOOK_EVERY_MILLIS, TimeUnit.MILLISECONDS);
-                looks = thread;
+                looks = new Ticker("health", Duration.ofMillis(LOOK_EVERY_MILLIS), watcher::run);
                 refresh();
             }
             return known.getHealthService();
@@ -141,7 +137,7 @@ public final class HealthServices {
         public synchronized void close() {
             services.unwatch(watcher);
             if (looks != null) {
-                looks.shutdownNow();
+                looks.close();
             }
             if (manager != null) {
                 manager.enterTerminalState();

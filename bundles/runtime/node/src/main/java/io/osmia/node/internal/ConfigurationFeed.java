@@ -1,6 +1,7 @@
 package io.osmia.node.internal;
 
 import io.osmia.raft.StateException;
+import io.osmia.roles.loops.Ticker;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -62,7 +63,11 @@ public final class ConfigurationFeed
     private final ConfigurationAdmin admin;
     private final Settings settings;
     private final BundleTracker<Map<String, SortedMap<String, DeclaredSetting>>> bundles;
-    private final Thread watch;
+    private final Ticker watch;
+
+    // only for the ticker's thread
+    private ConfStamp taken;
+    private ConfStamp before;
     // the following are guarded by this
     private final SortedMap<String, SortedMap<String, DeclaredSetting>> known = new TreeMap<>();
     private SortedMap<String, SortedMap<String, Setting>> values = new TreeMap<>();
@@ -86,14 +91,15 @@ public final class ConfigurationFeed
                 context, Bundle.INSTALLED | Bundle.RESOLVED | Bundle.STARTING | Bundle.ACTIVE, this);
         // First collects the declarations of the installed bundles.
         bundles.open();
-        ConfStamp stamp = settings.confStamp();
+        taken = settings.confStamp();
+        before = taken;
         take(settings.conf(), false);
-        this.watch = Thread.ofVirtual().name("settings").start(() -> watch(stamp));
+        this.watch = new Ticker("settings", LOOK, this::checkFiles);
     }
 
     @Deactivate
     void close() {
-        watch.interrupt();
+        watch.close();
         bundles.close();
     }
 
@@ -166,23 +172,14 @@ public final class ConfigurationFeed
         }
     }
 
-    private void watch(ConfStamp first) {
-        ConfStamp taken = first;
-        ConfStamp before = first;
-        try {
-            while (true) {
-                Thread.sleep(LOOK);
-                ConfStamp now = settings.confStamp();
-                if (now.equals(before) && !now.equals(taken)) {
-                    taken = now;
-                    takeAgain();
-                }
-                before = now;
-                tellStrangers();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+    private void checkFiles() {
+        ConfStamp now = settings.confStamp();
+        if (now.equals(before) && !now.equals(taken)) {
+            taken = now;
+            takeAgain();
         }
+        before = now;
+        tellStrangers();
     }
 
     private void takeAgain() {

@@ -1,6 +1,7 @@
 package io.osmia.store.loop;
 
 import io.osmia.roles.Clock;
+import io.osmia.roles.loops.LoopFailures;
 import io.osmia.store.Store;
 import io.osmia.store.StoreException;
 import io.osmia.store.Subscription;
@@ -36,6 +37,7 @@ public final class StoreLoop implements AutoCloseable {
 
     /* Only accessed by the loop's thread. */
     private final Trouble trouble = new Trouble();
+    private final LoopFailures failures;
     private Instant failedAt = Instant.MIN;
 
     /**
@@ -43,6 +45,7 @@ public final class StoreLoop implements AutoCloseable {
      */
     public StoreLoop(String name, Store store, Clock clock, Reactor reactor) {
         this.name = name;
+        this.failures = new LoopFailures(name);
         this.store = store;
         this.clock = clock.steady();
         this.reactor = reactor;
@@ -66,6 +69,14 @@ public final class StoreLoop implements AutoCloseable {
     }
 
     private void run() {
+        try {
+            follow();
+        } finally {
+            failures.clear();
+        }
+    }
+
+    private void follow() {
         @Nullable View from = subscription.start();
         while (!closed) {
             try {
@@ -98,6 +109,9 @@ public final class StoreLoop implements AutoCloseable {
     private void failed(Throwable e) {
         failedAt = clock.now();
         boolean expected = e instanceof StoreException refusal && refusal.reason().passes();
+        if (!expected) {
+            failures.add(e);
+        }
         if (!trouble.begins(expected ? String.valueOf(e.getMessage()) : e.toString())) {
             return;
         }
@@ -111,6 +125,7 @@ public final class StoreLoop implements AutoCloseable {
     private void worked() {
         if (failedAt != Instant.MIN && Duration.between(failedAt, clock.now()).compareTo(OVER_AFTER) >= 0) {
             failedAt = Instant.MIN;
+            failures.clear();
             LOG.info("{}: works again, it had failed {} times", name, trouble.ends());
         }
     }

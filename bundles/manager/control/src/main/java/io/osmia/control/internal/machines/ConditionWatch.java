@@ -4,6 +4,7 @@ import io.osmia.api.notification.Problem;
 import io.osmia.api.notification.ProblemReports;
 import io.osmia.control.calls.StoreAccess;
 import io.osmia.model.NodeCondition;
+import io.osmia.roles.loops.Ticker;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.transport.NodeCallRegistry;
@@ -20,6 +21,8 @@ import org.slf4j.LoggerFactory;
 /** Measures all nodes regularly, stores their conditions, and reports them as problems. */
 final class ConditionWatch implements AutoCloseable {
 
+    /** Problem: periodic work or a control loop of a node has failed five times in a row. */
+    private static final String LOOP_FAILING_CODE = "loop-failing";
     /** Problem: a node's disk is filling. */
     private static final String DISK_LOW_CODE = "disk-low";
     /** Problem: a node has no space for new tasks. */
@@ -40,34 +43,28 @@ final class ConditionWatch implements AutoCloseable {
     private final StoreAccess store;
     private final NodeCallRegistry<MachineCall> calls;
     private final ProblemReports reports;
-    private final Semaphore changes = new Semaphore(1);
-    private final Thread thread;
+    private final Semaphore changes = new Semaphore(0);
+    private final Ticker ticker;
+    private long due = System.nanoTime() + PERIOD.toNanos(); // only for the ticker's thread
 
     ConditionWatch(StoreAccess store, NodeCallRegistry<MachineCall> calls, ProblemReports reports) {
         this.store = store;
         this.calls = calls;
         this.reports = reports;
-        this.thread = Thread.ofVirtual().name("node-conditions").start(this::run);
+        this.ticker = new Ticker("node-conditions", BATCH, this::reportAndWait);
     }
 
     void wake() {
         changes.release();
     }
 
-    private void run() {
-        try {
-            for (long due = System.nanoTime() + PERIOD.toNanos(); !calls.isClosed();) {
-                if (!changes.tryAcquire(due - System.nanoTime(), TimeUnit.NANOSECONDS)) {
-                    calls.all().forEach(MachineCall::measure);
-                    due = System.nanoTime() + PERIOD.toNanos();
-                }
-                Thread.sleep(BATCH);
-                changes.drainPermits();
-                reports.report("machines", store.view().find(Table.NODES, By.ALL).stream()
-                        .map(this::updated).flatMap(ConditionWatch::problems).toList());
-            }
-        } catch (InterruptedException closed) {
-            // The leadership has ended.
+    private void reportAndWait() throws InterruptedException {
+        changes.drainPermits();
+        reports.report("machines", store.view().find(Table.NODES, By.ALL).stream()
+                .map(this::updated).flatMap(ConditionWatch::problems).toList());
+        if (!changes.tryAcquire(due - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+            calls.all().forEach(MachineCall::measure);
+            due = System.nanoTime() + PERIOD.toNanos();
         }
     }
 
@@ -102,6 +99,8 @@ final class ConditionWatch implements AutoCloseable {
             case DISK_FULL ->
                 Problem.critical(DISK_FULL_CODE, "node", id, name, cause + ", so the node gets no new tasks")
                         .next("See why its images stay, or make room on the machine.", "osmia node prune --plan " + id);
+            case LOOP_FAILING -> Problem.warning(LOOP_FAILING_CODE, "node", id, name, cause)
+                    .next("The log of that node has the exception. Report it, and restart the node.", "");
             case MEMORY_LOW -> Problem.warning(MEMORY_LOW_CODE, "node", id, name, cause)
                     .next("See which tasks use the memory.", "osmia node top " + id);
             case CLOCK_OFF -> Problem.warning(CLOCK_OFF_CODE, "node", id, name, cause)
@@ -111,6 +110,6 @@ final class ConditionWatch implements AutoCloseable {
 
     @Override
     public void close() {
-        thread.interrupt();
+        ticker.close();
     }
 }

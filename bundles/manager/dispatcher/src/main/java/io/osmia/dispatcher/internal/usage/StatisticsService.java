@@ -7,6 +7,7 @@ import io.osmia.model.TaskFacts;
 import io.osmia.roles.Clock;
 import io.osmia.roles.ClusterUsage;
 import io.osmia.roles.Leadership;
+import io.osmia.roles.loops.Ticker;
 import io.osmia.store.By;
 import io.osmia.store.Store;
 import io.osmia.store.Table;
@@ -47,14 +48,14 @@ public final class StatisticsService extends StatisticsGrpc.StatisticsImplBase i
 
     private final Store store;
     private final UsageRecorder recorder;
-    private final Thread recording;
+    private final Ticker recording;
     private final NodeCallRegistry<QueriedNode<UsageReport, UsageQuery>> nodes = new NodeCallRegistry<>();
 
     @Activate
     public StatisticsService(@Reference Leadership leadership, @Reference Store store, @Reference Clock clock) {
         this.store = store;
         this.recorder = new UsageRecorder(store, this::askNodes, clock);
-        this.recording = Thread.ofVirtual().name("usage-history").start(recorder::run);
+        this.recording = new Ticker("usage-history", UsageRecorder.PERIOD, recorder::recordIfDue);
     }
 
     @Override
@@ -132,7 +133,7 @@ public final class StatisticsService extends StatisticsGrpc.StatisticsImplBase i
     /** The nodes then call the next leader. */
     @Deactivate
     public void close() {
-        recording.interrupt();
+        recording.close();
         nodes.close(NodeCallRegistry.NOT_LEADING);
     }
 }

@@ -68,18 +68,6 @@ final class UsageRecorder {
         }
     }
 
-    /** Records until the thread is interrupted. */
-    void run() {
-        try {
-            while (true) {
-                Thread.sleep(PERIOD);
-                recordIfDue();
-            }
-        } catch (InterruptedException leadershipHasEnded) {
-            // The next leader begins its own history.
-        }
-    }
-
     void recordIfDue() {
         // The size of this list comes from an index, without reading a task.
         List<Task> running = store.view().find(Table.TASKS, By.observed(TaskState.RUNNING));

@@ -110,8 +110,8 @@ final class Notifiers implements Courier.Sender, AutoCloseable {
         return new Receiver(alert.getName(), alert.getAddress(), alert.getOptionsMap());
     }
 
-    private static List<Problem> problems(List<Concern> concerns) {
-        return concerns.stream().map(ProblemMessages::toProblem).toList();
+    private static List<Problem> problems(List<Concern> problems) {
+        return problems.stream().map(ProblemMessages::toProblem).toList();
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.osmia.roles.DesiredPlugins;
 import io.osmia.roles.Ids;
 import io.osmia.roles.Leadership;
 import io.osmia.roles.PluginPolicy;
+import io.osmia.roles.loops.Ticker;
 import io.osmia.store.Store;
 import io.osmia.wire.osmia.PluginRules;
 import java.time.Duration;
@@ -14,14 +15,10 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Serves {@code osmia.v1.NodePlugins}, on the leader. */
 @Component(service = BindableService.class)
 public final class NodePluginsComponent implements BindableService {
-
-    private static final Logger LOG = LoggerFactory.getLogger(NodePluginsComponent.class);
 
     /** Interval at which changed plugin rules are sent to the nodes. */
     private static final Duration LATE = Duration.ofSeconds(1);
@@ -30,7 +27,7 @@ public final class NodePluginsComponent implements BindableService {
     private static final Duration COMING = Duration.ofSeconds(2);
 
     private final NodePluginsService service;
-    private final Thread rules;
+    private final Ticker rules;
 
     @Activate
     public NodePluginsComponent(
@@ -40,22 +37,7 @@ public final class NodePluginsComponent implements BindableService {
                 () -> PluginRules.newBuilder().setSigned(policy.signed()).addAllDesired(desired.list())
                         .addAllSettings(StoredSettings.in(store.view())).build(),
                 new DesiredPluginWriter(leadership.term(), desired, ids::next), GATHERING, COMING);
-        rules = Thread.ofVirtual().name("plugin-rules").start(this::tellRules);
-    }
-
-    private void tellRules() {
-        try {
-            while (true) {
-                Thread.sleep(LATE);
-                try {
-                    service.tellRules();
-                } catch (RuntimeException e) {
-                    LOG.error("plugins: the plugin rules cannot be sent to the nodes, trying again", e);
-                }
-            }
-        } catch (InterruptedException e) {
-            LOG.debug("plugins: this manager does not lead any more");
-        }
+        rules = new Ticker("plugin-rules", LATE, service::tellRules);
     }
 
     @Override
@@ -65,7 +47,7 @@ public final class NodePluginsComponent implements BindableService {
 
     @Deactivate
     void stop() {
-        rules.interrupt();
+        rules.close();
         service.close();
     }
 }

@@ -8,6 +8,7 @@ import io.osmia.agent.internal.task.Worker;
 import io.osmia.roles.Channels;
 import io.osmia.roles.Credentials;
 import io.osmia.roles.Remotes.Remote;
+import io.osmia.roles.loops.Ticker;
 import io.osmia.transport.Backoff;
 import io.osmia.wire.swarmkit.SessionMessage;
 import java.time.Duration;
@@ -73,7 +74,7 @@ final class Sessions implements ExecutorRegistry.Listener, AutoCloseable {
     private int failures;
     private String sessionId = "";
     private boolean everRegistered;
-    private @Nullable Thread renewing;
+    private @Nullable Ticker renewing;
     /**
      * Problems that were logged since the last successful session. Each is logged once, however many managers are
      * tried.
@@ -201,7 +202,7 @@ final class Sessions implements ExecutorRegistry.Listener, AutoCloseable {
         } finally {
             current = null;
             if (renewing != null) {
-                renewing.interrupt();
+                renewing.close();
             }
             receivers.links().down(channel);
             sessionId = session.sessionId();
@@ -224,18 +225,10 @@ final class Sessions implements ExecutorRegistry.Listener, AutoCloseable {
         everRegistered = true;
         LOG.info("session with {} at {}", named(remote), remote.address());
         failures = 0;
-        renewing = Thread.ofVirtual().name("agent-spare-connections").start(() -> renewSpares(remote));
-    }
-
-    private void renewSpares(Remote present) {
-        try {
-            while (true) {
-                Thread.sleep(ThreadLocalRandom.current().nextLong(RENEWAL.toMillis() / 2, RENEWAL.toMillis()));
-                spares.renew(managers.alternatives(present));
-            }
-        } catch (InterruptedException e) {
-            // The session has ended.
-        }
+        renewing = new Ticker("agent-spare-connections", RENEWAL.dividedBy(2), () -> {
+            Thread.sleep(ThreadLocalRandom.current().nextLong(RENEWAL.toMillis() / 2));
+            spares.renew(managers.alternatives(remote));
+        });
     }
 
     /** Names a manager for the log. The manager of {@code --join-addr} has no known id yet. */

@@ -13,6 +13,7 @@ import io.osmia.api.executor.TaskHandle;
 import io.osmia.model.ImageReference;
 import io.osmia.roles.Clock;
 import io.osmia.roles.NodeSettings;
+import io.osmia.roles.loops.Ticker;
 import io.osmia.transport.StandingCall;
 import io.osmia.transport.StandingCall.Pauses;
 import io.osmia.wire.Times;
@@ -82,7 +83,7 @@ public final class SpaceComponent implements TaskLeftovers {
     private final ImageCleaning cleaning;
     private final KeptOutput output;
     private final SessionCall call;
-    private final List<Thread> chores;
+    private final List<Ticker> chores;
     private volatile @Nullable MachineStream leader;
 
     /** The conditions that were announced last; only the thread "space" uses them. */
@@ -111,17 +112,13 @@ public final class SpaceComponent implements TaskLeftovers {
                 repeat("kept-output", Duration.ofMinutes(1), () -> output.expire(clock.now())));
     }
 
-    private static Thread repeat(String name, Duration period, Chore chore) {
-        return Thread.ofVirtual().name(name).start(() -> {
-            while (true) {
-                try {
-                    Thread.sleep(period);
-                    chore.run();
-                } catch (IOException | RuntimeException e) {
-                    LOG.debug("{}: failed, and is repeated", name, e);
-                } catch (InterruptedException stopped) {
-                    return;
-                }
+    /** An I/O error is due to the engine or the disk, which have problems of their own. */
+    private static Ticker repeat(String name, Duration period, Chore chore) {
+        return new Ticker(name, period, () -> {
+            try {
+                chore.run();
+            } catch (IOException | StatusRuntimeException e) {
+                LOG.debug("{}: failed, and is repeated", name, e);
             }
         });
     }
@@ -181,7 +178,7 @@ public final class SpaceComponent implements TaskLeftovers {
 
     @Deactivate
     void stop() {
-        chores.forEach(Thread::interrupt);
+        chores.forEach(Ticker::close);
         agent.removeLinkListener(call);
         call.close();
         executors.use(TaskLeftovers.NONE);

@@ -1,0 +1,33 @@
+package io.osmia.roles.loops;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+class TickerTest {
+
+    @Test
+    void workThatKeepsFailingGoesOnAndIsNamedUntilItSucceeds() throws InterruptedException {
+        BlockingQueue<String> beforeEachRun = new LinkedBlockingQueue<>();
+        AtomicInteger runs = new AtomicInteger();
+        List<String> seen = new ArrayList<>();
+        try (var _ = new Ticker("sweep", Duration.ofMillis(1), () -> {
+            beforeEachRun.add(LoopFailures.summary().orElse(""));
+            if (runs.incrementAndGet() <= 5) {
+                throw new IllegalStateException("password");
+            }
+        })) {
+            while (seen.size() < 7) {
+                seen.add(beforeEachRun.poll(30, TimeUnit.SECONDS));
+            }
+        }
+        assertThat(seen).containsExactly("", "", "", "", "",
+                "work inside the node keeps failing: sweep (IllegalStateException)", "");
+    }
+}
