@@ -46,6 +46,11 @@ public record HostPort(String host, int port) {
                 : "stop what listens there, or give another address";
     }
 
+    /** Whether the host stands for all interfaces. A machine that connects to such an address reaches itself. */
+    public boolean isWildcard() {
+        return host.equals("0.0.0.0") || host.chars().allMatch(c -> c == '0' || c == ':');
+    }
+
     public HostPort withHost(String other) {
         return new HostPort(other, port);
     }

@@ -21,6 +21,7 @@ import io.osmia.store.StoreMachine;
 import io.osmia.store.Subscription;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
+import io.osmia.text.HostPort;
 import io.osmia.wire.osmia.StateCheck;
 import java.io.IOException;
 import java.time.Duration;
@@ -68,8 +69,13 @@ public final class RaftNode
         this.members = new Members(log, this::self);
         this.changes = new GroupChanges(log, members::list, this::self);
         this.barrier = new ReadIndexBarrier(log);
-        this.announcing =
-                new AddressAnnouncer(() -> log.leads() && !joined(), () -> changes.add(self()), ANNOUNCE_EVERY);
+        this.announcing = new AddressAnnouncer(this::hasAddressesToStore, () -> changes.add(self()), ANNOUNCE_EVERY);
+    }
+
+    /** A manager can lead before its listener is bound, and then does not know its own address yet. */
+    private boolean hasAddressesToStore() {
+        return log.leads() && !log.alone() && !HostPort.parse(address).isWildcard()
+                && (!members.announced() || members.hasWildcards());
     }
 
     /**
@@ -121,7 +127,7 @@ public final class RaftNode
 
     /** host:port where other members reach this one's raft port; empty as long as this member has no others, and so no port. */
     public String raftAddress() {
-        return log.raftAddress();
+        return log.raftAddress(address);
     }
 
     /**
@@ -234,7 +240,7 @@ public final class RaftNode
                 config.identity().raftId(),
                 config.identity().nodeId(),
                 address,
-                log.raftAddress(),
+                raftAddress(),
                 log.leads(),
                 true);
     }

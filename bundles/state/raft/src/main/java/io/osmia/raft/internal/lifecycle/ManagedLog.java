@@ -88,14 +88,14 @@ public final class ManagedLog {
         return instances.members();
     }
 
-    /** Host and port where other members reach this one; empty while it has no port. */
-    public String raftAddress() {
-        return port.address();
+    /** See {@link RaftPort#address}. */
+    public String raftAddress(String api) {
+        return port.address(api);
     }
 
     /** Whether this member has no raft port, because it has no other members. */
     public boolean alone() {
-        return port.address().isEmpty();
+        return !port.isOpen();
     }
 
     /** Opens the raft port; writes wait until the future completes. */

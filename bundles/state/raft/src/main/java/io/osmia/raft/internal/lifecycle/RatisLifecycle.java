@@ -87,7 +87,7 @@ public final class RatisLifecycle {
         directory.prepare();
         boolean forced = config.start() == RaftConfig.Start.FORCE_NEW;
         port.use(!forced && directory.hasOthers() ? RaftPort.Use.WITH_OTHERS : RaftPort.Use.NONE);
-        port.was(directory.formerPort());
+        directory.formerAddress().ifPresent(port::was);
         try {
             open();
             if (forced) {

@@ -2,6 +2,7 @@ package io.osmia.raft.internal.members;
 
 import io.osmia.raft.internal.disk.PeerName;
 import io.osmia.raft.internal.lifecycle.ManagedLog;
+import io.osmia.raft.internal.ratis.PeerAddresses;
 import io.osmia.raft.internal.ratis.RatisGroup;
 import io.osmia.raft.internal.ratis.RatisServer;
 import io.osmia.roles.Membership.Member;
@@ -70,13 +71,19 @@ public final class Members {
                 name.raftId(),
                 name.nodeId(),
                 text(peer.getClientAddress()),
-                text(peer.getAddress()),
+                text(PeerAddresses.usable(peer).getAddress()),
                 leads,
                 reachable);
     }
 
     private static String text(@Nullable String address) {
         return address == null ? "" : address;
+    }
+
+    /** Whether the configuration has an address that {@link PeerAddresses#usable} corrects. */
+    public boolean hasWildcards() {
+        List<RaftPeer> stored = log.members();
+        return PeerListChange.differs(stored, stored.stream().map(PeerAddresses::usable).toList());
     }
 
     /** Whether the configuration has this member with its present addresses. */

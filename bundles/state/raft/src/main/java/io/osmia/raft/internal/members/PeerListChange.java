@@ -1,6 +1,7 @@
 package io.osmia.raft.internal.members;
 
 import io.osmia.raft.internal.disk.PeerName;
+import io.osmia.raft.internal.ratis.PeerAddresses;
 import io.osmia.roles.Membership.Member;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +46,7 @@ final class PeerListChange {
     private List<RaftPeer> settled(List<RaftPeer> after) {
         RaftPeerId own = PeerName.of(self).peerId();
         List<RaftPeer> updated =
-                after.stream().map(peer -> peer.getId().equals(own) ? peer(self) : peer).toList();
+                after.stream().map(peer -> peer.getId().equals(own) ? peer(self) : PeerAddresses.usable(peer)).toList();
         int priority = before.isEmpty() ? 0 : before.getFirst().getPriority();
         boolean onlyAddresses = sameIds(before, updated) && differs(before, updated);
         return prioritized(updated, onlyAddresses ? 1 - priority : priority);

@@ -1,5 +1,6 @@
 package io.osmia.raft.internal.ratis;
 
+import io.osmia.text.HostPort;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Collection;
@@ -16,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * Makes Ratis connect to the current addresses of members. Ratis keeps the first address of a member for as long as it
  * runs, and has no interface to change it.
  */
-final class PeerAddresses {
+public final class PeerAddresses {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerAddresses.class);
 
@@ -26,6 +27,21 @@ final class PeerAddresses {
     PeerAddresses(RaftServer server, RaftPeerId self) {
         this.server = server;
         this.self = self;
+    }
+
+    /**
+     * The member with an address that others can dial. Up to feature level 4, a leader stored the wildcard on which it listened;
+     * the host of its remote API takes that place.
+     */
+    public static RaftPeer usable(RaftPeer peer) {
+        String api = peer.getClientAddress();
+        if (api == null || api.isEmpty() || peer.getAddress().isEmpty()) {
+            return peer;
+        }
+        HostPort stored = HostPort.parse(peer.getAddress());
+        return stored.isWildcard()
+                ? RaftPeer.newBuilder(peer).setAddress(stored.withHost(HostPort.parse(api).host()).toString()).build()
+                : peer;
     }
 
     /**
@@ -50,17 +66,22 @@ final class PeerAddresses {
     private static <P extends Closeable> void dial(PeerProxyMap<P> connections, RaftPeer peer) {
         try {
             Map<?, ?> byMember = (Map<?, ?>) RatisField.CONNECTIONS.read(connections);
-            Object connection = byMember.get(peer.getId());
-            if (connection != null
-                    && RatisField.CONNECTION_PEER.read(connection) instanceof RaftPeer before
-                    && !String.valueOf(peer.getAddress()).equals(before.getAddress())) {
+            P former;
+            // Under this lock Ratis replaces a failed connection, with its former address.
+            synchronized (RatisField.CONNECTIONS_LOCK.read(connections)) {
+                Object connection = byMember.get(peer.getId());
+                if (connection == null
+                        || !(RatisField.CONNECTION_PEER.read(connection) instanceof RaftPeer before)
+                        || String.valueOf(peer.getAddress()).equals(before.getAddress())) {
+                    return;
+                }
                 LOG.info("raft: member {} is now at {}, was at {}", peer.getId(), peer.getAddress(),
                         before.getAddress());
-                P former = connections.getProxy(peer.getId());
+                former = connections.getProxy(peer.getId());
                 byMember.remove(peer.getId());
                 connections.computeIfAbsent(peer);
-                former.close();
             }
+            former.close();
         } catch (ReflectiveOperationException | IOException e) {
             LOG.warn(
                     "raft: member {} is dialed at {} only after a restart: {}",

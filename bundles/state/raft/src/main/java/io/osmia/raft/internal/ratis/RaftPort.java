@@ -5,8 +5,11 @@ import io.osmia.raft.RaftConfig.Addresses;
 import io.osmia.roles.Credentials;
 import io.osmia.text.HostPort;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.net.ServerSocket;
+import java.net.SocketException;
 import org.jspecify.annotations.Nullable;
 
 /** Where a manager listens for other members, and where they reach it. */
@@ -36,16 +39,30 @@ public final class RaftPort {
     private Use use = Use.NONE;
     private int port;
 
-    /** The advertised address of the raft port; empty while there is no port. */
-    private volatile String address = "";
+    /** The address of the raft port by the flags, possibly a wildcard; null while there is no port. */
+    private volatile @Nullable HostPort address;
+
+    /** The host at which the others know this member, if this machine still has it; empty otherwise. */
+    private volatile String knownHost = "";
 
     public RaftPort(RaftConfig config) {
         this.config = config;
     }
 
-    /** Sets the port of the last run; 0 when it is not known. */
-    public void was(int former) {
-        port = former;
+    /** Sets the address that the other members know. */
+    public void was(HostPort former) {
+        port = former.port();
+        knownHost = isOfThisMachine(former) ? former.host() : "";
+    }
+
+    private static boolean isOfThisMachine(HostPort address) {
+        try {
+            InetAddress host = InetAddress.ofLiteral(address.host());
+            return !address.isWildcard() && !host.isLoopbackAddress()
+                    && NetworkInterface.getByInetAddress(host) != null;
+        } catch (IllegalArgumentException | SocketException e) {
+            return false;
+        }
     }
 
     /** Sets the use for the next start of Ratis. */
@@ -88,24 +105,39 @@ public final class RaftPort {
             use = Use.WITH_OTHERS;
         }
         port = boundPort == 0 ? port : boundPort;
-        address = boundPort == 0 ? "" : reachedAt(config.addresses(), port);
+        address = boundPort == 0 ? null : reachedAt(config.addresses(), port);
     }
 
     /** Where others will reach a member that has no port yet; with port 0 when it takes any free one. */
     static String expected(Addresses addresses) {
-        return reachedAt(addresses, HostPort.parse(addresses.listenRaft()).port());
+        return reachedAt(addresses, HostPort.parse(addresses.listenRaft()).port()).toString();
     }
 
-    private static String reachedAt(Addresses addresses, int bound) {
+    private static HostPort reachedAt(Addresses addresses, int bound) {
         String advertised = addresses.advertiseRaft();
         HostPort at = advertised.isEmpty()
                 ? HostPort.parse(addresses.api()).withPort(bound)
                 : HostPort.parse(advertised);
-        return (at.port() == 0 ? at.withPort(bound) : at).toString();
+        String host = at.isWildcard() ? HostPort.parse(addresses.listenRaft()).host() : at.host();
+        return new HostPort(host, at.port() == 0 ? bound : at.port());
     }
 
-    /** Host and port where other members reach this one; empty while it has no port. */
-    public String address() {
-        return address;
+    public boolean isOpen() {
+        return address != null;
+    }
+
+    /**
+     * Host and port where other members reach this one; empty while it has no port. If no flag names a host, the known one stays,
+     * since a firewall may close the port on the machine's other addresses.
+     *
+     * @param api the advertised address of the remote API, whose host is the default
+     */
+    public String address(String api) {
+        HostPort at = address;
+        if (at == null) {
+            return "";
+        }
+        return (at.isWildcard() ? at.withHost(knownHost.isEmpty() ? HostPort.parse(api).host() : knownHost) : at)
+                .toString();
     }
 }

@@ -23,6 +23,7 @@ enum RatisField {
 
     // Needed to replace the connection to a member whose address has changed: see PeerAddresses.
     CONNECTIONS("util.PeerProxyMap", "peers", Map.class),
+    CONNECTIONS_LOCK("util.PeerProxyMap", "resetLock", Object.class),
     CONNECTION_PEER("util.PeerProxyMap$PeerAndProxy", "peer", RaftPeer.class);
 
     private final String owner;

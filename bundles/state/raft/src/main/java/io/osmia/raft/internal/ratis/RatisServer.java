@@ -229,7 +229,8 @@ public final class RatisServer {
                     division.getRaftConf(),
                     self,
                     division.getInfo().getCurrentTerm(),
-                    peer -> others == null ? CompletableFuture.failedFuture(ALONE) : others.term(peer));
+                    peer -> others == null ? CompletableFuture.failedFuture(ALONE)
+                            : others.term(PeerAddresses.usable(peer)));
         } catch (IOException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -255,7 +256,7 @@ public final class RatisServer {
             Peers others = peers;
             return leader == null || others == null || self.equals(leads)
                     ? CompletableFuture.failedFuture(new IOException("the leader is not known"))
-                    : index.apply(others, leader);
+                    : index.apply(others, PeerAddresses.usable(leader));
         } catch (IOException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -291,7 +292,7 @@ public final class RatisServer {
      * @param members called under the lock, so that the newest addresses are set last
      */
     public synchronized void dial(Supplier<? extends Collection<RaftPeer>> members) {
-        Collection<RaftPeer> now = members.get();
+        Collection<RaftPeer> now = members.get().stream().map(PeerAddresses::usable).toList();
         addresses.are(now);
         if (peers != null) {
             peers.are(now);

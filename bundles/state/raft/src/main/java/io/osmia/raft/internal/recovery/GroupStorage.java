@@ -113,16 +113,15 @@ public final class GroupStorage {
                 || (members == 0 && !IdentityFile.of(config.stateDir()).founder());
     }
 
-    /** The raft port of this member that the others know; 0 when they know none. */
-    public int formerPort() {
+    /** The raft address of this member that the others know. */
+    public Optional<HostPort> formerAddress() {
         String self = PeerName.of(config.identity()).peerId().toString();
         return hasOthers()
                 ? newestMembers().getConfigurationEntry().getPeersList().stream()
                         .filter(peer -> peer.getId().toStringUtf8().equals(self))
                         .findFirst()
-                        .map(peer -> HostPort.parse(peer.getAddress()).port())
-                        .orElse(0)
-                : 0;
+                        .map(peer -> HostPort.parse(peer.getAddress()))
+                : Optional.empty();
     }
 
     /** The newest configuration that was applied; empty when there is none. */

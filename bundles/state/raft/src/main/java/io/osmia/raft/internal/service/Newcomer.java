@@ -5,12 +5,9 @@ import io.osmia.roles.Membership.Member;
 import io.osmia.text.HostPort;
 import io.osmia.transport.Caller;
 import io.osmia.wire.osmia.JoinRequest;
-import java.util.Set;
 
 /** Reads the identity and the addresses of a joining manager from its request (rule 8.4.2). */
 final class Newcomer {
-
-    private static final Set<String> UNSPECIFIED = Set.of("", "0.0.0.0", "::", "0:0:0:0:0:0:0:0");
 
     private Newcomer() {}
 
@@ -37,7 +34,7 @@ final class Newcomer {
         if (given.port() == 0) {
             throw invalid(address);
         }
-        return UNSPECIFIED.contains(given.host())
+        return given.isWildcard()
                 ? given.withHost(parse(caller.remoteAddress()).host()).toString()
                 : given.toString();
     }

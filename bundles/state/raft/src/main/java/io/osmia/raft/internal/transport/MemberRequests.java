@@ -38,6 +38,7 @@ import org.slf4j.LoggerFactory;
  * <ul>
  * <li>A request is checked and its entries enter the log in one step, so that no vote or snapshot comes between the two.
  * <li>Entries are acknowledged only when the log has them and is synced that far; a vote only when its folder is synced.
+ * <li>A request for another member is refused. After a wrong address, Ratis would count a vote twice, or follow itself.
  * <li>A repeated or late request changes nothing.
  * <li>A snapshot replaces the whole log, unless the log has the snapshot's last entry. The members change only with it.
  * </ul>
@@ -86,23 +87,24 @@ final class MemberRequests {
     }
 
     private RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
+        RaftServer.Division member = member(request.getServerRequest());
         RequestVoteReplyProto reply;
         synchronized (entry) {
             reply = server.requestVote(request);
         }
         if (reply.getServerReply().getSuccess() && !request.getPreVote()) {
-            DurableFiles.sync(files(member(request.getServerRequest())).log());
+            DurableFiles.sync(files(member).log());
         }
         return reply;
     }
 
     private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException {
+        RaftServer.Division member = member(request.getServerRequest());
         if (request.getEntriesCount() == 0) {
             synchronized (entry) {
                 return server.appendEntriesAsync(request);
             }
         }
-        RaftServer.Division member = member(request.getServerRequest());
         RaftLog log = member.getRaftLog();
         TermIndex last = TermIndex.valueOf(request.getEntriesList().getLast());
         boolean repeated;
@@ -243,6 +245,9 @@ final class MemberRequests {
     }
 
     private RaftServer.Division member(RaftRpcRequestProto request) throws IOException {
+        if (!request.getReplyId().equals(server.getId().toByteString())) {
+            throw new IOException("this is not " + request.getReplyId().toStringUtf8() + " but " + server.getId());
+        }
         return server.getDivision(RaftGroupId.valueOf(request.getRaftGroupId().getId()));
     }
 
