@@ -7,8 +7,9 @@ import io.osmia.embed.NodeState;
 import io.osmia.embed.Osmia;
 import io.osmia.embed.flags.CertificateFolder;
 import io.osmia.embed.flags.FlagRules;
-import io.osmia.embed.flags.NodeFlag;
 import io.osmia.embed.flags.UsageException;
+import io.osmia.settings.node.NodeSetting;
+import io.osmia.shell.Pages;
 import io.osmia.text.Terminal;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -59,13 +60,13 @@ public final class Launcher {
             return USAGE;
         }
         if (line.help()) {
-            Help.print(System.out);
+            System.out.print(Pages.nodeHelp());
             return 0;
         }
         try {
-            Map<NodeFlag, String> flags = new EnumMap<>(line.values());
+            Map<NodeSetting, String> flags = new EnumMap<>(line.values());
             UnlockPrompt.complete(flags, stateDir, System.console());
-            Logging.configure(flags.getOrDefault(NodeFlag.LOG_LEVEL, "info"));
+            Logging.configure(flags.getOrDefault(NodeSetting.LOG_LEVEL, NodeSetting.LOG_LEVEL.fallback()));
             NodeBuilder builder = Osmia.node().installation(Path.of(System.getProperty("osmia.home", ".")));
             flags.forEach((flag, value) -> builder.flag(flag.flag(), value));
             return runUntilEnd(builder.stateDir(stateDir).launch(), err);

@@ -1,8 +1,8 @@
 package io.osmia.launcher;
 
 import io.osmia.embed.flags.FlagRules;
-import io.osmia.embed.flags.NodeFlag;
 import io.osmia.embed.flags.UsageException;
+import io.osmia.settings.node.NodeSetting;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * @param help whether only help was requested
  * @param values the given values by flag; {@code true} for flags without argument
  */
-record NodeCommandLine(boolean help, Map<NodeFlag, String> values) {
+record NodeCommandLine(boolean help, Map<NodeSetting, String> values) {
 
     /** Flags of SwarmKit's {@code swarmd} that Osmia does not support yet. */
     private static final List<String> LATER = List.of(
@@ -28,17 +28,9 @@ record NodeCommandLine(boolean help, Map<NodeFlag, String> values) {
     /** The short flags of {@code swarmd}. */
     private static final Map<String, String> SHORT = Map.of("-d", "--state-dir", "-l", "--log-level");
 
-    /**
-     * @param env environment variables, which may contain secrets
-     * @throws UsageException when an argument, a value or their combination is invalid
-     */
-    static NodeCommandLine parse(List<String> args, Map<String, String> env) throws UsageException {
-        return read(args).complete(env, false);
-    }
-
     /** Parses the arguments only; {@link #complete} validates the values. */
     static NodeCommandLine read(List<String> args) throws UsageException {
-        Map<NodeFlag, String> values = new EnumMap<>(NodeFlag.class);
+        Map<NodeSetting, String> values = new EnumMap<>(NodeSetting.class);
         return new NodeCommandLine(words(args, values), values);
     }
 
@@ -52,12 +44,12 @@ record NodeCommandLine(boolean help, Map<NodeFlag, String> values) {
         if (help) {
             return this;
         }
-        Map<NodeFlag, String> all = new EnumMap<>(NodeFlag.class);
+        Map<NodeSetting, String> all = new EnumMap<>(NodeSetting.class);
         all.putAll(values);
         Map<String, String> secrets = new TreeMap<>(env);
         if (joined) {
-            all.remove(NodeFlag.JOIN_TOKEN);
-            secrets.remove(NodeFlag.JOIN_TOKEN.variable());
+            all.remove(NodeSetting.JOIN_TOKEN);
+            secrets.remove(NodeSetting.JOIN_TOKEN.variable());
         }
         SecretFlags.complete(all, secrets);
         FlagRules.checkAll(all);
@@ -65,7 +57,7 @@ record NodeCommandLine(boolean help, Map<NodeFlag, String> values) {
     }
 
     /** Adds the arguments to the values; returns whether help was requested. */
-    private static boolean words(List<String> args, Map<NodeFlag, String> values) throws UsageException {
+    private static boolean words(List<String> args, Map<NodeSetting, String> values) throws UsageException {
         boolean help = args.isEmpty();
         for (int i = 0; i < args.size(); i++) {
             String arg = args.get(i);
@@ -75,7 +67,7 @@ record NodeCommandLine(boolean help, Map<NodeFlag, String> values) {
             }
             int equals = arg.startsWith("--") ? arg.indexOf('=') : -1;
             String name = equals < 0 ? arg : arg.substring(0, equals);
-            NodeFlag flag = known(name);
+            NodeSetting flag = known(name);
             String value;
             if (!flag.takesArgument()) {
                 value = equals < 0 ? "true" : arg.substring(equals + 1);
@@ -92,16 +84,16 @@ record NodeCommandLine(boolean help, Map<NodeFlag, String> values) {
         return help;
     }
 
-    private static NodeFlag known(String name) throws UsageException {
+    private static NodeSetting known(String name) throws UsageException {
         if (LATER.contains(name)) {
             throw new UsageException(name + " is not supported yet");
         }
-        return NodeFlag.named(SHORT.getOrDefault(name, name));
+        return FlagRules.named(SHORT.getOrDefault(name, name));
     }
 
     /** The state directory: the given one; else /var/lib/osmia for root; else a folder below XDG_STATE_HOME. */
     Path stateDir(Map<String, String> env, String user, String home) {
-        String given = values.get(NodeFlag.STATE_DIR);
+        String given = values.get(NodeSetting.STATE_DIR);
         if (given != null) {
             return Path.of(given).toAbsolutePath().normalize();
         }

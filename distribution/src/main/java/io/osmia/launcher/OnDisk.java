@@ -2,23 +2,22 @@ package io.osmia.launcher;
 
 import io.osmia.ca.CaException;
 import io.osmia.embed.flags.UsageException;
+import io.osmia.model.UnlockKey;
 import io.osmia.raft.StateException;
+import io.osmia.settings.node.NodeSetting;
+import io.osmia.shell.OfflineCommand;
 import io.osmia.text.Terminal;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Entry point of the commands that work on a state directory directly, without a running node. */
 public final class OnDisk {
-
-    static final String LEAVE = "osmia node leave";
-    static final String DOCTOR = "osmia node doctor";
-    static final String RECOVER = "osmia cluster recover";
-    static final String RESTORE = "osmia cluster restore";
 
     private static final int REFUSED = 1;
 
@@ -34,7 +33,7 @@ public final class OnDisk {
     static int run(List<String> args, Map<String, String> env, PrintStream out, PrintStream err) {
         String name = "osmia " + String.join(" ", args.subList(0, Math.min(2, args.size())));
         try {
-            return command(name, new ArrayList<>(args.subList(Math.min(2, args.size()), args.size())), env, out);
+            return run(parse(name, args), env, out);
         } catch (UsageException e) {
             Terminal.error(err, name + ": " + e.getMessage());
         } catch (StateException | CaException | IOException | UncheckedIOException e) {
@@ -45,21 +44,43 @@ public final class OnDisk {
         return REFUSED;
     }
 
+    private static OfflineCommand parse(String name, List<String> args) throws UsageException {
+        try {
+            return OfflineCommand.parse(args);
+        } catch (IllegalArgumentException e) {
+            throw new UsageException(e.getMessage() + " (see '" + name + " --help')");
+        }
+    }
+
     /** Returns the exit code. */
-    private static int command(String name, List<String> flags, Map<String, String> env, PrintStream out)
+    private static int run(OfflineCommand command, Map<String, String> env, PrintStream out)
             throws UsageException, IOException, InterruptedException {
-        OnDiskArguments words = OnDiskArguments.of(name, flags, env);
-        switch (name) {
-            case LEAVE -> new Leave(words.stateDir(), words.has("--force"), out).run();
-            case RECOVER -> new Recover(words.stateDir(), words.unlockKey(), out).run();
-            case RESTORE ->
-                new Restore(words.stateDir(), Path.of(words.file()), words.identity(), words.unlockKey(), out).run();
-            case DOCTOR -> {
-                return new Doctor(Path.of(System.getProperty("osmia.home", ".")), words.stateDir(), out).run() ? 0
-                        : REFUSED;
+        Path stateDir = asForNode(NodeSetting.STATE_DIR, command.stateDir, env)
+                .stateDir(env, System.getProperty("user.name"), System.getProperty("user.home"));
+        switch (command) {
+            case OfflineCommand.Leave leave -> new Leave(stateDir, leave.force, out).run();
+            case OfflineCommand.Recover recover when !recover.dryRun -> throw new UsageException(
+                    "needs --dry-run; to recover, run 'osmia node --state-dir DIR --force-new-cluster'");
+            case OfflineCommand.Recover recover -> new Recover(stateDir, unlockKey(recover.unlockKey, env), out).run();
+            case OfflineCommand.Restore restore ->
+                new Restore(stateDir, Path.of(restore.file), restore.identity, unlockKey(restore.unlockKey, env), out)
+                        .run();
+            case OfflineCommand.Doctor _ -> {
+                return new Doctor(Path.of(System.getProperty("osmia.home", ".")), stateDir, out).run() ? 0 : REFUSED;
             }
-            default -> throw new UsageException("is no command");
         }
         return 0;
+    }
+
+    private static Optional<byte[]> unlockKey(@Nullable String given, Map<String, String> env) throws UsageException {
+        return Optional.ofNullable(asForNode(NodeSetting.UNLOCK_KEY, given, env).values().get(NodeSetting.UNLOCK_KEY))
+                .map(UnlockKey::parse);
+    }
+
+    /** Completes and checks one value as {@code osmia node} does. Other secrets in the environment are left alone. */
+    private static NodeCommandLine asForNode(NodeSetting setting, @Nullable String given, Map<String, String> env)
+            throws UsageException {
+        return new NodeCommandLine(false, given == null ? Map.of() : Map.of(setting, given))
+                .complete(Map.of(setting.variable(), env.getOrDefault(setting.variable(), "")), false);
     }
 }

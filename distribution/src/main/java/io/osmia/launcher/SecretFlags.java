@@ -1,7 +1,7 @@
 package io.osmia.launcher;
 
-import io.osmia.embed.flags.NodeFlag;
 import io.osmia.embed.flags.UsageException;
+import io.osmia.settings.node.NodeSetting;
 import io.osmia.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,8 +21,8 @@ final class SecretFlags {
     private SecretFlags() {}
 
     /** Adds secrets from the environment, and replaces {@code @path} by the content of the file. */
-    static void complete(Map<NodeFlag, String> values, Map<String, String> env) throws UsageException {
-        for (NodeFlag flag : NodeFlag.values()) {
+    static void complete(Map<NodeSetting, String> values, Map<String, String> env) throws UsageException {
+        for (NodeSetting flag : NodeSetting.values()) {
             if (flag.isSecret()) {
                 String variable = env.getOrDefault(flag.variable(), "");
                 if (!variable.isBlank()) {
@@ -45,7 +45,7 @@ final class SecretFlags {
         return FOREIGN.matcher(secret).replaceAll("");
     }
 
-    private static String read(NodeFlag flag, Path file) throws UsageException {
+    private static String read(NodeSetting flag, Path file) throws UsageException {
         try (var in = Files.newInputStream(file)) {
             return TextFile.text(in.readNBytes(LONGEST)).strip();
         } catch (IOException e) {

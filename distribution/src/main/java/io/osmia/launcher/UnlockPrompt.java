@@ -2,8 +2,8 @@ package io.osmia.launcher;
 
 import io.osmia.embed.flags.CertificateFolder;
 import io.osmia.embed.flags.FlagRules;
-import io.osmia.embed.flags.NodeFlag;
 import io.osmia.embed.flags.UsageException;
+import io.osmia.settings.node.NodeSetting;
 import java.io.Console;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -21,9 +21,9 @@ final class UnlockPrompt {
     private UnlockPrompt() {}
 
     /** Adds the answer to the flags. Does nothing when the key file is not encrypted or there is no terminal. */
-    static void complete(Map<NodeFlag, String> flags, Path stateDir, @Nullable Console console)
+    static void complete(Map<NodeSetting, String> flags, Path stateDir, @Nullable Console console)
             throws UsageException {
-        if (console == null || !console.isTerminal() || flags.containsKey(NodeFlag.UNLOCK_KEY)) {
+        if (console == null || !console.isTerminal() || flags.containsKey(NodeSetting.UNLOCK_KEY)) {
             return;
         }
         if (isLocked(stateDir)) {
@@ -31,8 +31,8 @@ final class UnlockPrompt {
                     .map(String::new)
                     .map(SecretFlags::pasted)
                     .orElse("");
-            FlagRules.check(NodeFlag.UNLOCK_KEY, key);
-            flags.put(NodeFlag.UNLOCK_KEY, key);
+            FlagRules.check(NodeSetting.UNLOCK_KEY, key);
+            flags.put(NodeSetting.UNLOCK_KEY, key);
         }
     }
 

@@ -28,7 +28,7 @@ class JoiningFlagsTest {
     private Path folder;
 
     private static Map<String, String> parse(Map<String, String> env, String... args) throws UsageException {
-        return Keys.of(NodeCommandLine.parse(List.of(args), env));
+        return Keys.of(Keys.parse(List.of(args), env));
     }
 
     private static void refuses(String message, Map<String, String> env, String... args) {
@@ -137,13 +137,13 @@ class JoiningFlagsTest {
 
     @Test
     void aNewNodeJoinsWithATokenOnly() throws UsageException, IOException {
-        NodeCommandLine line = NodeCommandLine.parse(List.of("--join-addr=h:1"), Map.of());
+        NodeCommandLine line = Keys.parse(List.of("--join-addr=h:1"), Map.of());
         assertThatThrownBy(() -> FlagRules.checkJoining(line.values(), folder))
                 .isInstanceOf(UsageException.class)
                 .hasMessageStartingWith("--join-addr needs --join-token (or OSMIA_JOIN_TOKEN), since " + folder);
         FlagRules.checkJoining(
-                NodeCommandLine.parse(List.of("--join-addr=h:1", "--join-token", TOKEN), Map.of()).values(), folder);
-        FlagRules.checkJoining(NodeCommandLine.parse(List.of(), Map.of()).values(), folder);
+                Keys.parse(List.of("--join-addr=h:1", "--join-token", TOKEN), Map.of()).values(), folder);
+        FlagRules.checkJoining(Keys.parse(List.of(), Map.of()).values(), folder);
     }
 
     @Test
@@ -152,7 +152,7 @@ class JoiningFlagsTest {
         for (String name : List.of("swarm-node.crt", "swarm-node.key")) {
             Path file = Files.createFile(certificates.resolve(name));
             assertThat(NodeCertificates.exists(certificates)).isTrue();
-            FlagRules.checkJoining(NodeCommandLine.parse(List.of("--join-addr=h:1"), Map.of()).values(), folder);
+            FlagRules.checkJoining(Keys.parse(List.of("--join-addr=h:1"), Map.of()).values(), folder);
             Files.delete(file);
         }
     }
@@ -170,6 +170,6 @@ class JoiningFlagsTest {
 
     @Test
     void secretsAreNotReadForHelp() throws UsageException {
-        assertThat(NodeCommandLine.parse(List.of("--join-token=@/none", "--help"), Map.of()).help()).isTrue();
+        assertThat(Keys.parse(List.of("--join-token=@/none", "--help"), Map.of()).help()).isTrue();
     }
 }

@@ -1,5 +1,7 @@
 package io.osmia.launcher;
 
+import io.osmia.embed.flags.UsageException;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -8,8 +10,12 @@ final class Keys {
 
     private Keys() {}
 
+    static NodeCommandLine parse(List<String> args, Map<String, String> env) throws UsageException {
+        return NodeCommandLine.read(args).complete(env, false);
+    }
+
     static Map<String, String> of(NodeCommandLine line) {
         return line.values().entrySet().stream()
-                .collect(Collectors.toMap(given -> given.getKey().key(), Map.Entry::getValue));
+                .collect(Collectors.toMap(given -> given.getKey().property(), Map.Entry::getValue));
     }
 }

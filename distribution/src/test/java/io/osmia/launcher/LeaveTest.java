@@ -162,7 +162,7 @@ class LeaveTest {
     @Test
     void otherFlagsAreRefused() {
         assertThat(leave("--hostname", "x")).isEqualTo(1);
-        assertThat(said()).startsWith("osmia node leave: takes --state-dir and --force");
+        assertThat(said()).startsWith("osmia node leave: Unknown option");
         assertThat(leave("--foo")).isEqualTo(1);
     }
 }

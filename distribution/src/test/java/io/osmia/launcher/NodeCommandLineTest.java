@@ -2,8 +2,8 @@ package io.osmia.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import io.osmia.embed.flags.NodeFlag;
 import io.osmia.embed.flags.UsageException;
+import io.osmia.settings.node.NodeSetting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,14 +13,14 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The arguments of {@code osmia node}. */
 class NodeCommandLineTest {
 
     private static NodeCommandLine parse(String... args) throws UsageException {
-        return NodeCommandLine.parse(List.of(args), Map.of());
+        return Keys.parse(List.of(args), Map.of());
     }
 
     private static void refuses(String message, String... args) {
@@ -63,7 +63,7 @@ class NodeCommandLineTest {
 
     @Test
     void theLastOfSeveralCounts() throws UsageException {
-        assertThat(parse("--hostname", "a", "--hostname", "b").values()).containsEntry(NodeFlag.HOSTNAME, "b");
+        assertThat(parse("--hostname", "a", "--hostname", "b").values()).containsEntry(NodeSetting.HOSTNAME, "b");
     }
 
     @Test
@@ -94,8 +94,8 @@ class NodeCommandLineTest {
     }
 
     @ParameterizedTest
-    @EnumSource(NodeFlag.class)
-    void aFlagWithoutItsValueIsRefused(NodeFlag flag) throws UsageException {
+    @MethodSource("io.osmia.settings.node.NodeSetting#flags")
+    void aFlagWithoutItsValueIsRefused(NodeSetting flag) throws UsageException {
         if (flag.takesArgument()) {
             refuses(flag.flag() + " needs a value", flag.flag());
         } else {
@@ -143,8 +143,8 @@ class NodeCommandLineTest {
 
     @Test
     void noTwoFlagsSetTheSameKey() {
-        assertThat(Arrays.stream(NodeFlag.values()).map(NodeFlag::key)).doesNotHaveDuplicates();
-        assertThat(Arrays.stream(NodeFlag.values()).map(NodeFlag::flag)).doesNotHaveDuplicates();
+        assertThat(Arrays.stream(NodeSetting.values()).map(NodeSetting::key)).doesNotHaveDuplicates();
+        assertThat(NodeSetting.flags().stream().map(NodeSetting::flag)).doesNotHaveDuplicates();
     }
 
     @ParameterizedTest

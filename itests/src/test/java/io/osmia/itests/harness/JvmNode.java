@@ -5,7 +5,7 @@ import io.osmia.embed.NodeBuilder;
 import io.osmia.embed.NodeException;
 import io.osmia.embed.NodeState;
 import io.osmia.embed.Osmia;
-import io.osmia.embed.flags.NodeFlag;
+import io.osmia.settings.node.NodeSetting;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,7 +16,7 @@ import java.util.Map;
 /** One start of a {@link Node} as an embedded node in the test's JVM. */
 final class JvmNode {
 
-    private static final String TOKEN = NodeFlag.JOIN_TOKEN.variable();
+    private static final String TOKEN = NodeSetting.JOIN_TOKEN.variable();
 
     private final JvmLog log;
     private final EmbeddedNode node;
@@ -27,10 +27,10 @@ final class JvmNode {
             throw new IllegalStateException("only a process can have the environment " + environment.keySet());
         }
         NodeBuilder builder = Osmia.node();
-        environment.values().forEach(token -> builder.flag(NodeFlag.JOIN_TOKEN.flag(), token));
+        environment.values().forEach(token -> builder.flag(NodeSetting.JOIN_TOKEN.flag(), token));
         for (Iterator<String> words = flags.iterator(); words.hasNext();) {
             String flag = words.next();
-            builder.flag(flag, NodeFlag.of(flag).orElseThrow().takesArgument() ? words.next() : "true");
+            builder.flag(flag, NodeSetting.of(flag).orElseThrow().takesArgument() ? words.next() : "true");
         }
         log = new JvmLog(file);
         JvmLog.NODE.set(String.valueOf(file.getFileName()).replace(".log", ""));

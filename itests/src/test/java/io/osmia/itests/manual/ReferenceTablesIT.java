@@ -1,15 +1,14 @@
 package io.osmia.itests.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.embed.flags.NodeFlag;
 import io.osmia.itests.harness.Distribution;
+import io.osmia.settings.node.NodeSetting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
@@ -31,11 +30,10 @@ class ReferenceTablesIT {
 
     @Test
     void flagsOfANode() throws IOException {
-        Set<NodeFlag> withoutKey = Set.of(NodeFlag.STATE_DIR, NodeFlag.LOG_LEVEL, NodeFlag.ALLOW_HOST_PROCESSES);
-
         assertTable("settings.md", "flags", List.of("flag", "key", "meaning"),
-                Stream.of(NodeFlag.values()).map(flag -> List.of(code(flag.usage()),
-                        withoutKey.contains(flag) ? "" : code(flag.key().substring("osmia.".length())), flag.help())));
+                NodeSetting.flags().stream()
+                        .map(flag -> List.of(code((flag.flag() + " " + flag.syntax().placeholder()).strip()),
+                                flag.isInFile() ? code(flag.key()) : "", flag.help())));
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.osmia.dashboard;
 
+import static io.osmia.settings.node.NodeSetting.DASHBOARD_NAMES;
+import static io.osmia.settings.node.NodeSetting.LISTEN_DASHBOARD;
 import io.grpc.Channel;
 import io.netty.handler.ssl.ClientAuth;
 import io.osmia.http.server.Exchange;
@@ -9,8 +11,8 @@ import io.osmia.http.server.SocketHandler;
 import io.osmia.roles.ApiUser;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Credentials;
-import io.osmia.roles.NodeSettings;
 import io.osmia.roles.ServerCertificates;
+import io.osmia.settings.node.NodeSettings;
 import io.osmia.text.HostPort;
 import io.osmia.transport.Endpoints;
 import io.osmia.transport.memory.MemoryShare;
@@ -64,18 +66,18 @@ public final class DashboardPort implements SocketHandler {
             @Reference Clock clock) {
         this.endpoints = endpoints;
         this.clock = clock;
-        if (settings.listenDashboard().isEmpty()) {
+        if (settings.get(LISTEN_DASHBOARD).isEmpty()) {
             wanted = USUAL;
             linkHost = USUAL.host();
             tls = null;
             return;
         }
-        HostPort given = HostPort.parse(settings.listenDashboard());
+        HostPort given = HostPort.parse(settings.get(LISTEN_DASHBOARD));
         wanted = given.host().isEmpty() ? given.withHost(USUAL.host()) : given;
         String advertised = HostPort.parse(endpoints.remoteAddress()).host();
-        linkHost = settings.dashboardNames().stream().filter(name -> !name.startsWith("*")).findFirst()
+        linkHost = settings.list(DASHBOARD_NAMES).stream().filter(name -> !name.startsWith("*")).findFirst()
                 .orElse(wanted.host().matches("[0.:]+") ? advertised : wanted.host());
-        List<String> names = new ArrayList<>(settings.dashboardNames());
+        List<String> names = new ArrayList<>(settings.list(DASHBOARD_NAMES));
         names.addAll(List.of(settings.hostname(), linkHost, advertised));
         tls = new MachineTls(credentials, certificates, names, clock, ClientAuth.NONE);
         try {

@@ -1,8 +1,8 @@
 package io.osmia.shell;
 
+import io.osmia.shell.internal.pages.NodeFlags;
 import io.osmia.shell.internal.pages.PageWriter;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -13,8 +13,13 @@ public final class Pages {
 
     private Pages() {}
 
-    /** @param args the folder, and a file with the help text of {@code osmia node} */
+    /** @param args the folder */
     public static void main(String[] args) throws IOException {
-        new PageWriter(Path.of(args[0])).write(Files.readAllLines(Path.of(args[1])));
+        new PageWriter(Path.of(args[0])).write();
+    }
+
+    /** The text of {@code osmia node --help}. */
+    public static String nodeHelp() {
+        return NodeFlags.help();
     }
 }

@@ -9,10 +9,10 @@ import io.osmia.client.plugin.Command;
 import io.osmia.client.plugin.Controller;
 import io.osmia.embed.flags.CertificateFolder;
 import io.osmia.embed.flags.FlagRules;
-import io.osmia.embed.flags.NodeFlag;
 import io.osmia.embed.flags.UsageException;
 import io.osmia.embed.internal.NodeSetup;
 import io.osmia.embed.internal.NodeSetup.PluginObject;
+import io.osmia.settings.node.NodeSetting;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,7 +33,7 @@ public final class NodeBuilder {
 
     private static final Duration START_BOUND = Duration.ofMinutes(1);
 
-    private final Map<NodeFlag, String> flags = new EnumMap<>(NodeFlag.class);
+    private final Map<NodeSetting, String> flags = new EnumMap<>(NodeSetting.class);
     private final Map<String, Map<String, String>> settings = new TreeMap<>();
     private final List<PluginObject> objects = new ArrayList<>();
     private final List<Path> jars = new ArrayList<>();
@@ -47,12 +47,12 @@ public final class NodeBuilder {
 
     /** The directory for all state of this node; it is created if it is missing. */
     public NodeBuilder stateDir(Path dir) {
-        return set(NodeFlag.STATE_DIR, dir.toString());
+        return set(NodeSetting.STATE_DIR, dir.toString());
     }
 
     /** The node's name in the cluster; by default the machine's host name. */
     public NodeBuilder hostname(String name) {
-        return set(NodeFlag.HOSTNAME, name);
+        return set(NodeSetting.HOSTNAME, name);
     }
 
     /**
@@ -60,12 +60,12 @@ public final class NodeBuilder {
      * loopback, and differ at each start.
      */
     public NodeBuilder listen(String address) {
-        return set(NodeFlag.LISTEN_REMOTE_API, address);
+        return set(NodeSetting.LISTEN_REMOTE_API, address);
     }
 
     /** The address that other nodes use for this manager, if it differs from the one on which it listens. */
     public NodeBuilder advertise(String address) {
-        return set(NodeFlag.ADVERTISE_REMOTE_API, address);
+        return set(NodeSetting.ADVERTISE_REMOTE_API, address);
     }
 
     /**
@@ -75,12 +75,12 @@ public final class NodeBuilder {
      * @param token decides whether the node becomes a worker or a manager
      */
     public NodeBuilder join(String manager, String token) {
-        return set(NodeFlag.JOIN_ADDR, manager).set(NodeFlag.JOIN_TOKEN, token.strip());
+        return set(NodeSetting.JOIN_ADDR, manager).set(NodeSetting.JOIN_TOKEN, token.strip());
     }
 
     /** Ends the node's tasks when it stops. By default they run on, and the next start takes them over. */
     public NodeBuilder stopTasksOnClose() {
-        return set(NodeFlag.STOP_TASKS_ON_EXIT, "true");
+        return set(NodeSetting.STOP_TASKS_ON_EXIT, "true");
     }
 
     /**
@@ -91,13 +91,13 @@ public final class NodeBuilder {
      */
     public NodeBuilder flag(String name, String value) {
         try {
-            return set(NodeFlag.named(name), value);
+            return set(FlagRules.named(name), value);
         } catch (UsageException e) {
             throw new NodeException(String.valueOf(e.getMessage()), e);
         }
     }
 
-    private NodeBuilder set(NodeFlag flag, String value) {
+    private NodeBuilder set(NodeSetting flag, String value) {
         flags.put(flag, value);
         return this;
     }
@@ -203,7 +203,7 @@ public final class NodeBuilder {
      * @throws NodeException if a value is invalid, or the state directory cannot be locked; later failures are in the node's state
      */
     public EmbeddedNode launch() {
-        String dir = flags.get(NodeFlag.STATE_DIR);
+        String dir = flags.get(NodeSetting.STATE_DIR);
         if (dir == null) {
             throw new NodeException("a node needs a state directory; name one with stateDir");
         }
@@ -213,7 +213,7 @@ public final class NodeBuilder {
             }
         }
         if (installation == null) {
-            if (flags.containsKey(NodeFlag.LOG_LEVEL)) {
+            if (flags.containsKey(NodeSetting.LOG_LEVEL)) {
                 throw new NodeException(
                         "--log-level has no effect here; set the level of io.osmia in the program's logging");
             }
@@ -224,10 +224,10 @@ public final class NodeBuilder {
                 new NodeSetup(stateDir, checkedFlags(stateDir), settings, objects, jars, installation), listeners);
     }
 
-    private Map<NodeFlag, String> checkedFlags(Path stateDir) {
-        Map<NodeFlag, String> values = new EnumMap<>(flags);
+    private Map<NodeSetting, String> checkedFlags(Path stateDir) {
+        Map<NodeSetting, String> values = new EnumMap<>(flags);
         if (CertificateFolder.of(stateDir).holdsNode()) {
-            values.remove(NodeFlag.JOIN_TOKEN); // no longer needed, and may be outdated
+            values.remove(NodeSetting.JOIN_TOKEN); // no longer needed, and may be outdated
         }
         try {
             FlagRules.checkAll(values);

@@ -1,5 +1,8 @@
 package io.osmia.listener;
 
+import static io.osmia.settings.node.NodeSetting.ADVERTISE_REMOTE_API;
+import static io.osmia.settings.node.NodeSetting.LISTEN_CONTROL_API;
+import static io.osmia.settings.node.NodeSetting.LISTEN_REMOTE_API;
 import io.grpc.ServerInterceptor;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.netty.channel.socket.nio.NioServerDomainSocketChannel;
@@ -32,8 +35,8 @@ import io.osmia.listener.services.ListenerKind;
 import io.osmia.listener.services.Services;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Credentials;
-import io.osmia.roles.NodeSettings;
 import io.osmia.roles.Registration;
+import io.osmia.settings.node.NodeSettings;
 import io.osmia.store.Table;
 import io.osmia.text.HostPort;
 import io.osmia.transport.Handshakes;
@@ -107,7 +110,7 @@ final class Listeners {
                         new Quotas(() -> services.store().map(store -> store.view().count(Table.NODES)).orElse(0))));
         this.leaders = new LeaderFinder(services, credentials.nodeId(), LONGEST_WAIT, System::nanoTime);
         this.health = new HealthServices.Standard(services);
-        this.socket = new LocalSocket(settings.listenControlApi());
+        this.socket = new LocalSocket(settings.path(LISTEN_CONTROL_API));
         this.addresses = new AddressesFile(settings.stateDir());
         this.grace = grace;
     }
@@ -116,7 +119,7 @@ final class Listeners {
     BoundEndpoints start() throws IOException {
         try {
             InetSocketAddress address = bindRemote();
-            advertised = Addresses.advertised(settings.advertiseRemoteApi(), address);
+            advertised = Addresses.advertised(settings.get(ADVERTISE_REMOTE_API), address);
             BoundEndpoints bound = new BoundEndpoints(
                     advertised,
                     Addresses.self(address),
@@ -151,7 +154,7 @@ final class Listeners {
     }
 
     private InetSocketAddress bindRemote() throws IOException {
-        InetSocketAddress wanted = Addresses.parse(settings.listenRemoteApi());
+        InetSocketAddress wanted = Addresses.parse(settings.get(LISTEN_REMOTE_API));
         try {
             GrpcListener started = GrpcListener.start(
                     wanted,
@@ -164,8 +167,10 @@ final class Listeners {
             remote = started;
             return (InetSocketAddress) started.addresses().getFirst();
         } catch (IOException e) {
-            throw new BindFailure("the remote API cannot listen on " + settings.listenRemoteApi() + ": " + reason(e)
-                    + "; " + HostPort.remedy(reason(e)) + " with --listen-remote-api HOST:PORT", e);
+            throw new BindFailure(
+                    "the remote API cannot listen on " + settings.get(LISTEN_REMOTE_API) + ": " + reason(e)
+                            + "; " + HostPort.remedy(reason(e)) + " with --listen-remote-api HOST:PORT",
+                    e);
         }
     }
 

@@ -1,5 +1,9 @@
 package io.osmia.listener;
 
+import static io.osmia.settings.node.NodeSetting.HOSTNAME;
+import static io.osmia.settings.node.NodeSetting.LISTEN_CONTROL_API;
+import static io.osmia.settings.node.NodeSetting.LISTEN_REMOTE_API;
+import static io.osmia.settings.node.NodeSetting.STATE_DIR;
 import io.grpc.BindableService;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.GrpcSslContexts;
@@ -19,7 +23,7 @@ import io.osmia.listener.services.Services;
 import io.osmia.roles.ApiUser;
 import io.osmia.roles.Channels;
 import io.osmia.roles.Credentials;
-import io.osmia.roles.NodeSettings;
+import io.osmia.settings.node.NodeSettings;
 import io.osmia.transport.OptionalAlpn;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -115,37 +119,8 @@ final class ListenerFixture implements AutoCloseable {
     }
 
     static NodeSettings settings(Path state, Path socket, String remote) {
-        return new NodeSettings() {
-            @Override
-            public Path stateDir() {
-                return state;
-            }
-
-            @Override
-            public String hostname() {
-                return "host";
-            }
-
-            @Override
-            public String listenRemoteApi() {
-                return remote;
-            }
-
-            @Override
-            public String advertiseRemoteApi() {
-                return "";
-            }
-
-            @Override
-            public Path listenControlApi() {
-                return socket;
-            }
-
-            @Override
-            public String availability() {
-                return "active";
-            }
-        };
+        return Map.of(STATE_DIR, state.toString(), HOSTNAME, "host", LISTEN_REMOTE_API, remote, LISTEN_CONTROL_API,
+                socket.toString())::get;
     }
 
     ListenerFixture start() throws IOException {

@@ -1,11 +1,12 @@
 package io.osmia.metrics;
 
+import static io.osmia.settings.node.NodeSetting.LISTEN_METRICS;
 import io.osmia.roles.ClusterHealth;
 import io.osmia.roles.Leadership;
 import io.osmia.roles.ManagerRole;
-import io.osmia.roles.NodeSettings;
 import io.osmia.roles.NodeUsage;
 import io.osmia.roles.WorkerRole;
+import io.osmia.settings.node.NodeSettings;
 import io.osmia.store.Store;
 import io.osmia.text.HostPort;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
@@ -61,7 +62,8 @@ public final class MetricsComponent {
             @Reference NodeSettings settings, @Reference SchedulingDelay delay, @Reference LogDelays log) {
         this.delay = delay;
         this.log = log;
-        this.server = settings.listenMetrics().isEmpty() ? null : open(HostPort.parse(settings.listenMetrics()));
+        this.server =
+                settings.get(LISTEN_METRICS).isEmpty() ? null : open(HostPort.parse(settings.get(LISTEN_METRICS)));
     }
 
     private @Nullable MetricsServer open(HostPort wanted) {

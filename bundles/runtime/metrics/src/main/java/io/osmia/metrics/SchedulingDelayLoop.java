@@ -1,8 +1,9 @@
 package io.osmia.metrics;
 
+import static io.osmia.settings.node.NodeSetting.LISTEN_METRICS;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Leadership;
-import io.osmia.roles.NodeSettings;
+import io.osmia.settings.node.NodeSettings;
 import io.osmia.store.Store;
 import io.osmia.store.loop.StoreLoop;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +26,7 @@ public final class SchedulingDelayLoop {
             @Reference Store store,
             @Reference Clock clock,
             @Reference SchedulingDelay delay) {
-        loop = settings.listenMetrics().isEmpty()
+        loop = settings.get(LISTEN_METRICS).isEmpty()
                 ? null
                 : new StoreLoop("scheduling-delay", store, clock, delay).start();
     }

@@ -1,9 +1,9 @@
 package io.osmia.metrics;
 
+import static io.osmia.settings.node.NodeSetting.LISTEN_METRICS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.osmia.roles.ManagerRole;
-import io.osmia.roles.NodeSettings;
 import io.osmia.roles.WorkerRole;
 import io.osmia.store.LocalStore;
 import io.osmia.store.Table;
@@ -27,11 +27,11 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -49,41 +49,9 @@ class MetricsTest {
 
     private record Ids(String nodeId, String clusterId) implements WorkerRole, ManagerRole {}
 
-    private record Settings(String listenMetrics) implements NodeSettings {
-        @Override
-        public Path stateDir() {
-            return Path.of("");
-        }
-
-        @Override
-        public String hostname() {
-            return "";
-        }
-
-        @Override
-        public String listenRemoteApi() {
-            return "";
-        }
-
-        @Override
-        public String advertiseRemoteApi() {
-            return "";
-        }
-
-        @Override
-        public Path listenControlApi() {
-            return Path.of("");
-        }
-
-        @Override
-        public String availability() {
-            return "";
-        }
-    }
-
     private final SchedulingDelay delay = new SchedulingDelay();
     private final LogDelays log = new LogDelays();
-    private final MetricsComponent component = new MetricsComponent(new Settings(":0"), delay, log);
+    private final MetricsComponent component = new MetricsComponent(Map.of(LISTEN_METRICS, ":0")::get, delay, log);
     private final HttpClient client = HttpClient.newHttpClient();
 
     @AfterEach
@@ -244,7 +212,7 @@ class MetricsTest {
 
     @Test
     void itIsOffUntilItIsToldWhere() {
-        assertThat(new MetricsComponent(new Settings(""), delay, log).address()).isEmpty();
+        assertThat(new MetricsComponent(Map.of(LISTEN_METRICS, "")::get, delay, log).address()).isEmpty();
     }
 
     @Test
@@ -259,7 +227,7 @@ class MetricsTest {
             assertThatThrownBy(() -> new MetricsServer(HostPort.parse(address), MetricSnapshots::of))
                     .hasMessage("cannot listen on " + address + ": Address already in use; stop what listens there, or"
                             + " give another address with --listen-metrics [HOST]:PORT, and start the node again");
-            assertThat(new MetricsComponent(new Settings(address), delay, log).address()).isEmpty();
+            assertThat(new MetricsComponent(Map.of(LISTEN_METRICS, address)::get, delay, log).address()).isEmpty();
             assertThatThrownBy(() -> new MetricsServer(HostPort.parse("192.0.2.1:19090"), MetricSnapshots::of))
                     .hasMessageContaining("this machine has no such address, give another with --listen-metrics");
         }

@@ -9,7 +9,7 @@ import io.osmia.http.HttpExchange;
 import io.osmia.http.HttpFront;
 import io.osmia.roles.Credentials;
 import io.osmia.roles.LocalAttachments;
-import io.osmia.roles.NodeSettings;
+import io.osmia.settings.node.NodeSettings;
 import io.osmia.wire.engine.EngineVersions;
 import java.io.IOException;
 import java.util.List;

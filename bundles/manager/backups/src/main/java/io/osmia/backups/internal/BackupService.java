@@ -11,7 +11,7 @@ import io.osmia.roles.Clock;
 import io.osmia.roles.Credentials;
 import io.osmia.roles.ManagerRole;
 import io.osmia.roles.Membership;
-import io.osmia.roles.NodeSettings;
+import io.osmia.settings.node.NodeSettings;
 import io.osmia.store.Store;
 import io.osmia.wire.osmia.ClusterBackupsGrpc;
 import io.osmia.wire.osmia.ClusterBackupsGrpc.ClusterBackupsBlockingStub;

@@ -1,10 +1,11 @@
 package io.osmia.control.internal;
 
+import static io.osmia.settings.node.NodeSetting.AVAILABILITY;
 import io.osmia.control.Founded;
 import io.osmia.roles.Leadership;
 import io.osmia.roles.ManagerRole;
-import io.osmia.roles.NodeSettings;
 import io.osmia.roles.RootKeyMaterial;
+import io.osmia.settings.node.NodeSettings;
 import io.osmia.store.Store;
 import io.osmia.store.StoreException;
 import io.osmia.store.loop.Trouble;
@@ -55,7 +56,7 @@ public final class Bootstrap {
         this.context = context;
         this.store = store;
         term = leadership.term();
-        founding = new InitialObjects(manager.clusterId(), manager.nodeId(), settings.availability(), root);
+        founding = new InitialObjects(manager.clusterId(), manager.nodeId(), settings.get(AVAILABILITY), root);
         Thread.ofVirtual().name("control-bootstrap").start(this::run);
     }
 

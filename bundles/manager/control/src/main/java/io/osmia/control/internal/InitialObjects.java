@@ -29,7 +29,7 @@ final class InitialObjects {
     private final String availability;
     private final RootKeyMaterial root;
 
-    /** @param availability as in {@link io.osmia.roles.NodeSettings#availability} */
+    /** @param availability {@code active}, {@code pause} or {@code drain} */
     InitialObjects(String clusterId, String nodeId, String availability, RootKeyMaterial root) {
         this.clusterId = clusterId;
         this.nodeId = nodeId;

@@ -1,10 +1,8 @@
 package io.osmia.control.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.roles.NodeSettings;
 import io.osmia.store.Table;
 import java.lang.reflect.Proxy;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
@@ -78,7 +76,7 @@ class BootstrapTest {
                 context(),
                 () -> TestCluster.TERM,
                 new TestCluster.Manager(),
-                new Settings(),
+                _ -> null,
                 new TestRoot(key),
                 cluster.store);
     }
@@ -103,37 +101,5 @@ class BootstrapTest {
                     unregistered.release();
                     return null;
                 });
-    }
-
-    private static final class Settings implements NodeSettings {
-        @Override
-        public Path stateDir() {
-            return Path.of("unused");
-        }
-
-        @Override
-        public String hostname() {
-            return "host";
-        }
-
-        @Override
-        public String listenRemoteApi() {
-            return "127.0.0.1:0";
-        }
-
-        @Override
-        public String advertiseRemoteApi() {
-            return "";
-        }
-
-        @Override
-        public Path listenControlApi() {
-            return Path.of("unused");
-        }
-
-        @Override
-        public String availability() {
-            return "active";
-        }
     }
 }

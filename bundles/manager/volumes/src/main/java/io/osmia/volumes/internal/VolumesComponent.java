@@ -5,7 +5,7 @@ import io.grpc.ServerServiceDefinition;
 import io.osmia.csi.StorageDrivers;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Leadership;
-import io.osmia.roles.NodeSettings;
+import io.osmia.settings.node.NodeSettings;
 import io.osmia.store.Store;
 import io.osmia.store.loop.Reconciliation;
 import io.osmia.store.loop.StoreLoop;

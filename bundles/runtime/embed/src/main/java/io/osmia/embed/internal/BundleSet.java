@@ -1,6 +1,6 @@
 package io.osmia.embed.internal;
 
-import io.osmia.embed.flags.NodeFlag;
+import io.osmia.settings.node.NodeSetting;
 import java.io.IOException;
 import java.net.JarURLConnection;
 import java.net.URISyntaxException;
@@ -43,7 +43,7 @@ record BundleSet(List<CoreJar> core, Map<String, Path> plugins) {
 
     static BundleSet of(NodeSetup setup) throws IOException {
         Path home = setup.installation();
-        BundleSet set = home == null ? ofClassPath(setup.flags().getOrDefault(NodeFlag.EXECUTOR, "")) : of(home);
+        BundleSet set = home == null ? ofClassPath(setup.flags().getOrDefault(NodeSetting.EXECUTOR, "")) : of(home);
         for (Path jar : setup.jars()) {
             Path other = set.plugins.put(jar.getFileName().toString(), jar);
             if (other != null && !other.equals(jar)) {

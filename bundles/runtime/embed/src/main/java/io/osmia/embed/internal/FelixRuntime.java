@@ -1,6 +1,6 @@
 package io.osmia.embed.internal;
 
-import io.osmia.embed.flags.NodeFlag;
+import io.osmia.settings.node.NodeSetting;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -107,8 +107,8 @@ public final class FelixRuntime implements AutoCloseable {
     private BundleContext open(BundleSet bundles, boolean clean) throws BundleException {
         Path installation = setup.installation();
         Map<String, Object> config = new HashMap<>();
-        setup.flags().forEach((flag, value) -> config.put(flag.key(), value));
-        config.put(NodeFlag.STATE_DIR.key(), setup.stateDir().toString());
+        setup.flags().forEach((flag, value) -> config.put(flag.property(), value));
+        config.put(NodeSetting.STATE_DIR.property(), setup.stateDir().toString());
         // Without an installation the cache takes its place: it has the folders conf and plugins.
         config.put("osmia.home", Objects.requireNonNullElse(installation, cache).toString());
         config.put("osmia.plugins.shipped", shippedPlugins().toString());

@@ -1,6 +1,6 @@
 package io.osmia.embed.internal;
 
-import io.osmia.embed.flags.NodeFlag;
+import io.osmia.settings.node.NodeSetting;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record NodeSetup(
         Path stateDir,
-        Map<NodeFlag, String> flags,
+        Map<NodeSetting, String> flags,
         Map<String, Map<String, String>> settings,
         List<PluginObject> objects,
         List<Path> jars,

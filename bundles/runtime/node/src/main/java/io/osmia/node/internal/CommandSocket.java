@@ -1,7 +1,8 @@
 package io.osmia.node.internal;
 
-import io.osmia.roles.NodeSettings;
+import static io.osmia.settings.node.NodeSetting.LISTEN_CONTROL_API;
 import io.osmia.roles.ThinClients;
+import io.osmia.settings.node.NodeSettings;
 import io.osmia.store.Store;
 import io.osmia.store.Table;
 import io.osmia.store.View;
@@ -49,7 +50,7 @@ public final class CommandSocket {
             @Reference Store store) {
         this.bundles = bundles;
         this.store = store;
-        this.path = UnixSockets.forCommands(settings.listenControlApi().toAbsolutePath());
+        this.path = UnixSockets.forCommands(settings.path(LISTEN_CONTROL_API).toAbsolutePath());
         // Elsewhere, other users could connect between the creation of the socket and the change of its mode.
         if (path.startsWith(settings.stateDir().toAbsolutePath())) {
             listen();

@@ -2,6 +2,7 @@ package io.osmia.node.internal;
 
 import io.osmia.raft.StateException;
 import io.osmia.roles.loops.Ticker;
+import io.osmia.settings.node.NodeSetting;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -55,8 +56,8 @@ public final class ConfigurationFeed
     private static final String LOCATION = "?osmia";
 
     /** Command-line flags that set options of a plugin. */
-    private static final Map<String, String[]> FLAGS =
-            Map.of("process.enabled", new String[] {"io.osmia.executor.process", "enabled"});
+    private static final Map<NodeSetting, String[]> FLAGS =
+            Map.of(NodeSetting.ALLOW_HOST_PROCESSES, new String[] {"io.osmia.executor.process", "enabled"});
 
     private static final Pattern PLUGIN_NAME = Pattern.compile("name\\s*=\\s*\"?([a-z0-9-]+)");
 
@@ -208,7 +209,7 @@ public final class ConfigurationFeed
         values = new TreeMap<>();
         files.values().forEach((pid, keys) -> values.put(pid, new TreeMap<>(keys)));
         FLAGS.forEach((flag, target) -> {
-            @Nullable String value = settings.flag(flag);
+            @Nullable String value = settings.given(flag);
             if (value != null) {
                 values.computeIfAbsent(target[0], p -> ConfFiles.keys())
                         .put(target[1], new Setting(settings.stateDir(), 0, target[1], value));

@@ -1,13 +1,14 @@
 package io.osmia.node.internal;
 
+import static io.osmia.settings.node.NodeSetting.LISTEN_SSH;
 import io.grpc.BindableService;
 import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.osmia.roles.BuiltInCommands;
-import io.osmia.roles.NodeSettings;
 import io.osmia.roles.StartFailure;
 import io.osmia.roles.ThinClients;
+import io.osmia.settings.node.NodeSettings;
 import io.osmia.transport.Endpoints;
 import io.osmia.wire.ClientRole;
 import io.osmia.wire.osmia.ShellInput;
@@ -41,7 +42,7 @@ public final class ConsoleLoader extends ShellsGrpc.ShellsImplBase implements Bu
     @Activate
     public ConsoleLoader(BundleContext bundles, @Reference NodeSettings settings, @Reference Endpoints endpoints) {
         this.bundles = bundles;
-        if (!settings.listenSsh().isEmpty()) {
+        if (!settings.get(LISTEN_SSH).isEmpty()) {
             try {
                 startConsole(bundles);
             } catch (BundleException e) {

@@ -1,5 +1,6 @@
 package io.osmia.node.internal;
 
+import static io.osmia.settings.node.NodeSetting.STOP_TASKS_ON_EXIT;
 import io.osmia.agent.Workloads;
 import io.osmia.ca.NodeCertificates;
 import io.osmia.roles.Clock;
@@ -82,7 +83,7 @@ public final class NodeLifecycle {
         int running = workloads.running();
         if (leaving.wanted()) {
             leaveForGood(workloads);
-        } else if (!settings.stopTasksOnExit()) {
+        } else if (!settings.isOn(STOP_TASKS_ON_EXIT)) {
             LOG.info("node: stops and leaves {} tasks running; the next start takes them over", running);
         } else if (workloads.stopAll(TASKS_BOUND)) {
             LOG.info("node: stops, its {} tasks have ended", running);

@@ -1,5 +1,6 @@
 package io.osmia.node.internal;
 
+import static io.osmia.settings.node.NodeSetting.LISTEN_CONTROL_API;
 import io.osmia.ca.CaException;
 import io.osmia.ca.CertificateRenewal;
 import io.osmia.ca.KeyFile;
@@ -109,7 +110,7 @@ final class NodeLoop implements AutoCloseable {
         this.certificates = certificates;
         this.remotes = remotes;
         this.roles = new RoleServices(context);
-        this.notice = new ReadyNotice(settings.listenControlApi());
+        this.notice = new ReadyNotice(settings.path(LISTEN_CONTROL_API));
         this.renewal = new CertificateRenewal(certificates, remotes, clock, this::controlSocket);
     }
 
@@ -119,7 +120,7 @@ final class NodeLoop implements AutoCloseable {
      */
     private Optional<Path> controlSocket() {
         return certificates.role().equals(Credentials.MANAGER_NAME) && asked.role() != NodeRole.WORKER
-                ? Optional.of(settings.listenControlApi())
+                ? Optional.of(settings.path(LISTEN_CONTROL_API))
                 : Optional.empty();
     }
 

@@ -1,5 +1,16 @@
 package io.osmia.node.internal;
 
+import static io.osmia.settings.node.NodeSetting.ADVERTISE_RAFT_API;
+import static io.osmia.settings.node.NodeSetting.ADVERTISE_REMOTE_API;
+import static io.osmia.settings.node.NodeSetting.AUTOLOCK;
+import static io.osmia.settings.node.NodeSetting.AVAILABILITY;
+import static io.osmia.settings.node.NodeSetting.EXPIRED_GRACE;
+import static io.osmia.settings.node.NodeSetting.FORCE_NEW_CLUSTER;
+import static io.osmia.settings.node.NodeSetting.JOIN_ADDR;
+import static io.osmia.settings.node.NodeSetting.JOIN_TOKEN;
+import static io.osmia.settings.node.NodeSetting.LISTEN_REMOTE_API;
+import static io.osmia.settings.node.NodeSetting.SEAL;
+import static io.osmia.settings.node.NodeSetting.UNLOCK_KEY;
 import static java.util.Objects.requireNonNull;
 import io.osmia.ca.CaException;
 import io.osmia.ca.Join;
@@ -54,7 +65,7 @@ final class NodeStart {
         this.clock = clock;
         this.ids = ids;
         this.timings = timings;
-        this.forceNewCluster = settings.forceNewCluster();
+        this.forceNewCluster = settings.isOn(FORCE_NEW_CLUSTER);
     }
 
     /**
@@ -62,13 +73,13 @@ final class NodeStart {
      * address at every start, even if the manager no longer exists.
      */
     Remotes remotes() {
-        List<Remote> before = settings.forceNewCluster() ? List.of() : knownBefore();
+        List<Remote> before = settings.isOn(FORCE_NEW_CLUSTER) ? List.of() : knownBefore();
         AtomicReference<Optional<Remotes>> made = new AtomicReference<>(Optional.empty());
         WeightedRemotes remotes = new WeightedRemotes(
                 new SplittableRandom(), () -> requireNonNull(made.get()).ifPresent(this::remember));
         before.forEach(manager -> remotes.observe(manager, Remotes.SERVED));
         made.set(Optional.of(remotes));
-        String join = settings.joinAddress();
+        String join = settings.get(JOIN_ADDR);
         if (!join.isEmpty() && before.stream().noneMatch(manager -> manager.address().equals(join))) {
             remotes.observe(new Remote("", join), Remotes.SERVED);
         }
@@ -77,7 +88,7 @@ final class NodeStart {
 
     private List<Remote> knownBefore() {
         KnownManagers known = new KnownManagers(stateDir);
-        if (settings.joinAddress().isEmpty()) {
+        if (settings.get(JOIN_ADDR).isEmpty()) {
             return known.read();
         }
         if (!NodeCertificates.exists(stateDir.resolve("certificates"))) {
@@ -86,7 +97,7 @@ final class NodeStart {
         try {
             return known.read();
         } catch (StateException e) {
-            LOG.warn("node: using only {} to find the managers: {}", settings.joinAddress(), e.getMessage());
+            LOG.warn("node: using only {} to find the managers: {}", settings.get(JOIN_ADDR), e.getMessage());
             return List.of();
         }
     }
@@ -125,7 +136,7 @@ final class NodeStart {
         if (raft.isEmpty() && hasLog()) {
             throw lost(stateDir.resolve("raft").resolve("member"));
         }
-        if (settings.joinAddress().isEmpty() || NodeCertificates.exists(folder)) {
+        if (settings.get(JOIN_ADDR).isEmpty() || NodeCertificates.exists(folder)) {
             if (!NodeCertificates.exists(folder) && Files.exists(KnownManagers.file(stateDir))) {
                 throw new StateException(
                         folder,
@@ -136,20 +147,21 @@ final class NodeStart {
             raft.ifPresent(identity -> check(identity, certificates));
             return certificates;
         }
-        Optional<String> token = Optional.of(settings.joinToken()).filter(given -> !given.isEmpty());
+        Optional<String> token = Optional.of(settings.get(JOIN_TOKEN)).filter(given -> !given.isEmpty());
         return NodeCertificates.join(
                 folder,
-                new Join(settings.joinAddress(), token, settings.availability()),
+                new Join(settings.get(JOIN_ADDR), token, settings.get(AVAILABILITY)),
                 remotes,
                 clock,
                 keyOptions());
     }
 
     private KeyOptions keyOptions() {
-        Optional<byte[]> key = settings.unlockKey().isEmpty()
+        Optional<byte[]> key = settings.get(UNLOCK_KEY).isEmpty()
                 ? Optional.empty()
-                : Optional.of(UnlockKey.parse(settings.unlockKey()));
-        return new KeyOptions(key, settings.autolock(), settings.forceNewCluster(), settings.expiredGrace());
+                : Optional.of(UnlockKey.parse(settings.get(UNLOCK_KEY)));
+        return new KeyOptions(key, settings.isOn(AUTOLOCK), settings.isOn(FORCE_NEW_CLUSTER),
+                settings.duration(EXPIRED_GRACE));
     }
 
     private static StateException lost(Path what) {
@@ -196,19 +208,20 @@ final class NodeStart {
                 () -> new RaftIdentity(certificates.clusterId(), RaftState.newRaftId(), certificates.nodeId()));
         RaftConfig.Start how = known.isPresent() ? recovery() : birth(certificates, remotes);
         String api =
-                settings.advertiseRemoteApi().isEmpty() ? settings.listenRemoteApi() : settings.advertiseRemoteApi();
+                settings.get(ADVERTISE_REMOTE_API).isEmpty() ? settings.get(LISTEN_REMOTE_API)
+                        : settings.get(ADVERTISE_REMOTE_API);
         return RaftNode.open(new RaftConfig(
                 stateDir,
                 identity,
                 how,
-                new Addresses(api, settings.listenRaftApi(), settings.advertiseRaftApi()),
+                new Addresses(api, settings.listenRaftApi(), settings.get(ADVERTISE_RAFT_API)),
                 clock,
                 RaftLimits.DEFAULT,
                 certificates,
                 certificates.logKeys(),
                 excluded,
                 version -> fetch(new LogKeyFetcher(certificates.channels(), remotes, certificates.logKeys()), version),
-                settings.seal(),
+                settings.isOn(SEAL),
                 timings));
     }
 

@@ -1,5 +1,6 @@
 package io.osmia.plugins.internal;
 
+import static io.osmia.settings.node.NodeSetting.PLUGINS_SIGNED;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
@@ -23,11 +24,11 @@ import io.osmia.plugins.internal.trust.Signer;
 import io.osmia.roles.DurableFiles;
 import io.osmia.roles.ExecutorExchange;
 import io.osmia.roles.NodeOwner;
-import io.osmia.roles.NodeSettings;
 import io.osmia.roles.PluginConfiguration;
 import io.osmia.roles.PluginDemand;
 import io.osmia.roles.PluginFaults;
 import io.osmia.roles.PluginPolicy;
+import io.osmia.settings.node.NodeSettings;
 import io.osmia.transport.StandingCall.Pauses;
 import io.osmia.wire.osmia.PluginValues;
 import io.osmia.wire.swarmkit.Secret;
@@ -119,7 +120,7 @@ public final class PluginWatch implements BindableService, PluginDemand {
         this.distribution = Path.of(property(context, "osmia.home"), "plugins");
         Path own = DurableFiles.createDirectories(settings.stateDir().resolve("plugins"));
         SignaturePolicy policy = new SignaturePolicy(
-                settings.pluginsSigned(), () -> Optional.ofNullable(cluster.get()),
+                settings.isOn(PLUGINS_SIGNED), () -> Optional.ofNullable(cluster.get()),
                 SignaturePolicy.memory(settings.stateDir()));
         SignatureCheck trust = new SignatureCheck(List.of(
                 settings.stateDir().resolve(Signer.TRUST_FOLDER),

@@ -1,5 +1,7 @@
 package io.osmia.agent.internal;
 
+import static io.osmia.settings.node.NodeSetting.EXECUTOR;
+import static io.osmia.settings.node.NodeSetting.GENERIC_NODE_RESOURCES;
 import io.osmia.agent.TaskNetworks;
 import io.osmia.agent.Workloads;
 import io.osmia.agent.internal.attachments.AttachmentExecutor;
@@ -15,6 +17,7 @@ import io.osmia.agent.internal.volumes.NodeVolumes;
 import io.osmia.agent.internal.volumes.TaskVolumes;
 import io.osmia.api.executor.OtherContainers;
 import io.osmia.csi.StorageDrivers;
+import io.osmia.model.GenericResources;
 import io.osmia.roles.Channels;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Credentials;
@@ -22,12 +25,12 @@ import io.osmia.roles.DockerSockets;
 import io.osmia.roles.ExecutorExchange;
 import io.osmia.roles.Leadership;
 import io.osmia.roles.ManagerLink;
-import io.osmia.roles.NodeSettings;
 import io.osmia.roles.Registration;
 import io.osmia.roles.Remotes;
 import io.osmia.roles.SessionNews;
 import io.osmia.roles.StartFailure;
 import io.osmia.roles.WorkerRole;
+import io.osmia.settings.node.NodeSettings;
 import io.osmia.transport.Endpoints;
 import io.osmia.wire.swarmkit.Resources;
 import java.io.IOException;
@@ -78,7 +81,7 @@ public final class AgentComponent implements Workloads, ExecutorExchange {
             @Reference ExecutorRegistry executors)
             throws IOException {
         this.executors = executors;
-        executors.containersBy(settings.containerExecutor());
+        executors.containersBy(settings.get(EXECUTOR));
         Path journal = settings.stateDir().resolve("worker").resolve("tasks");
         drivers = new StorageDrivers(StorageDrivers.folder(settings.stateDir()));
         volumes = new NodeVolumes(
@@ -89,7 +92,7 @@ public final class AgentComponent implements Workloads, ExecutorExchange {
         executors.add(attachments);
         Resources resources = Resources.newBuilder()
                 .setMemoryBytes(MachineMemory.total())
-                .addAllGeneric(settings.genericResources())
+                .addAllGeneric(GenericResources.parse(settings.get(GENERIC_NODE_RESOURCES)))
                 .build();
         NodeDescriber describer = new NodeDescriber(settings.hostname(), version, resources, credentials, executors);
         agent = new Agent(

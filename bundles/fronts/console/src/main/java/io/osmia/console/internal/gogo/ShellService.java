@@ -1,9 +1,10 @@
 package io.osmia.console.internal.gogo;
 
+import static io.osmia.settings.node.NodeSetting.LISTEN_CONTROL_API;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import io.osmia.roles.NodeSettings;
 import io.osmia.roles.PluginConfiguration;
+import io.osmia.settings.node.NodeSettings;
 import io.osmia.shell.EmbeddedShell;
 import io.osmia.transport.Endpoints;
 import io.osmia.wire.osmia.ShellInput;
@@ -39,7 +40,7 @@ public final class ShellService implements ShellsGrpc.AsyncService {
     @Activate
     public ShellService(BundleContext bundles, @Reference NodeSettings settings, @Reference Endpoints endpoints,
             @Reference PluginConfiguration configuration) {
-        this.consoles = new Consoles(new RegisteredCommands(bundles, configuration), settings.listenControlApi(),
+        this.consoles = new Consoles(new RegisteredCommands(bundles, configuration), settings.path(LISTEN_CONTROL_API),
                 endpoints::openAs,
                 endpoints.audit(), settings.hostname(), new Histories(settings.stateDir().resolve("shell")));
         // Every role may type the first word; the shell checks the role of the whole command.

@@ -1,9 +1,10 @@
 package io.osmia.console.internal.gogo;
 
+import static io.osmia.settings.node.NodeSetting.LISTEN_CONTROL_API;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
-import io.osmia.roles.NodeSettings;
 import io.osmia.roles.ThinClients;
+import io.osmia.settings.node.NodeSettings;
 import io.osmia.shell.EmbeddedShell;
 import io.osmia.shell.Shell;
 import io.osmia.transport.Endpoints;
@@ -27,7 +28,7 @@ public final class ThinClientService implements ThinClients {
     @Activate
     public ThinClientService(@Reference NodeSettings settings, @Reference Endpoints endpoints) {
         this.endpoints = endpoints;
-        this.socket = settings.listenControlApi().toAbsolutePath();
+        this.socket = settings.path(LISTEN_CONTROL_API).toAbsolutePath();
     }
 
     @Override

@@ -1,9 +1,11 @@
 package io.osmia.console.internal.ssh;
 
+import static io.osmia.settings.node.NodeSetting.LISTEN_SSH;
+import static io.osmia.settings.node.NodeSetting.SSH_AUTHORIZED_KEYS;
 import io.osmia.console.internal.gogo.ShellService;
 import io.osmia.roles.AuditTrail;
-import io.osmia.roles.NodeSettings;
 import io.osmia.roles.StartFailure;
+import io.osmia.settings.node.NodeSettings;
 import io.osmia.text.HostPort;
 import io.osmia.transport.Endpoints;
 import java.io.IOException;
@@ -35,7 +37,7 @@ public final class SshComponent {
             @Reference NodeSettings settings,
             @Reference Endpoints endpoints,
             @Reference ShellService service) {
-        if (settings.listenSsh().isEmpty()) {
+        if (settings.get(LISTEN_SSH).isEmpty()) {
             return;
         }
         try {
@@ -52,7 +54,7 @@ public final class SshComponent {
         Files.createDirectories(
                 folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         SshListener opened = new SshListener(
-                address(settings.listenSsh()), folder.resolve("host_key"), settings.sshAuthorizedKeys(),
+                address(settings.get(LISTEN_SSH)), folder.resolve("host_key"), settings.path(SSH_AUTHORIZED_KEYS),
                 service.consoles(), audit);
         opened.open();
         return opened;

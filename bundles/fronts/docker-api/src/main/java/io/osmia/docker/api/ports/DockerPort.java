@@ -1,5 +1,7 @@
 package io.osmia.docker.api.ports;
 
+import static io.osmia.settings.node.NodeSetting.DOCKER_NAMES;
+import static io.osmia.settings.node.NodeSetting.LISTEN_DOCKER;
 import io.grpc.Channel;
 import io.netty.handler.ssl.ClientAuth;
 import io.osmia.http.ApiAccess;
@@ -13,8 +15,8 @@ import io.osmia.http.server.SocketHandler;
 import io.osmia.roles.ApiUser;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Credentials;
-import io.osmia.roles.NodeSettings;
 import io.osmia.roles.ServerCertificates;
+import io.osmia.settings.node.NodeSettings;
 import io.osmia.text.HostPort;
 import io.osmia.transport.Endpoints;
 import io.osmia.transport.memory.MemoryShare;
@@ -55,12 +57,12 @@ public final class DockerPort implements SocketHandler {
             @Reference Clock clock) {
         this.front = new DockerFront(bundle);
         this.endpoints = endpoints;
-        if (settings.listenDocker().isEmpty()) {
+        if (settings.get(LISTEN_DOCKER).isEmpty()) {
             return;
         }
-        HostPort wanted = HostPort.parse(settings.listenDocker());
+        HostPort wanted = HostPort.parse(settings.get(LISTEN_DOCKER));
         HostPort address = wanted.host().isEmpty() ? wanted.withHost("127.0.0.1") : wanted;
-        List<String> names = new ArrayList<>(settings.dockerNames());
+        List<String> names = new ArrayList<>(settings.list(DOCKER_NAMES));
         names.addAll(List.of(settings.hostname(), address.host(), HostPort.parse(endpoints.remoteAddress()).host()));
         try {
             ServerSocketChannel socket = HttpListener.bind(address);

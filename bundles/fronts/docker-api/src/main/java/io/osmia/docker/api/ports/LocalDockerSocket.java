@@ -7,7 +7,7 @@ import io.osmia.http.server.Exchange;
 import io.osmia.http.server.HttpListener;
 import io.osmia.http.server.SocketHandler;
 import io.osmia.roles.ApiUser;
-import io.osmia.roles.NodeSettings;
+import io.osmia.settings.node.NodeSettings;
 import io.osmia.transport.Endpoints;
 import io.osmia.transport.SocketFile;
 import java.io.IOException;

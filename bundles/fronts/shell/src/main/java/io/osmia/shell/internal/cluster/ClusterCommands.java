@@ -1,7 +1,7 @@
 package io.osmia.shell.internal.cluster;
 
+import io.osmia.shell.OfflineCommand;
 import io.osmia.shell.internal.command.Entry;
-import io.osmia.shell.internal.command.OfflineCommands;
 import java.util.List;
 
 /** {@code osmia cluster} (rule 10.4.3). */
@@ -22,8 +22,8 @@ public final class ClusterCommands {
                     Entry.command("backup", ClusterBackup::new).calling("ManagerState/Backup"),
                     Entry.command("certificate", ClusterCertificate::new),
                     Entry.command("import", ClusterImport::new),
-                    Entry.command("restore", session -> new OfflineCommands.Restore()),
-                    Entry.command("recover", session -> new OfflineCommands.Recover())));
+                    Entry.command("restore", session -> new OfflineCommand.Restore()),
+                    Entry.command("recover", session -> new OfflineCommand.Recover())));
 
     private ClusterCommands() {}
 }

@@ -135,7 +135,7 @@ public final class CommandRunner {
         return code;
     }
 
-    private static String whatIsWrong(ParameterException e) {
+    public static String whatIsWrong(ParameterException e) {
         if (e instanceof UnmatchedArgumentException unmatched) {
             return UnknownWords.in(e.getCommandLine().getCommandSpec(), unmatched.getUnmatched());
         }

@@ -1,5 +1,6 @@
 package io.osmia.shell.internal.command;
 
+import io.osmia.shell.OfflineCommand;
 import io.osmia.shell.Surroundings;
 import io.osmia.shell.internal.attach.ShellCommand;
 import io.osmia.shell.internal.cluster.ClusterCommands;
@@ -151,7 +152,7 @@ public final class CommandTree {
         CommandSpec spec = line.getCommandSpec();
         spec.aliases(entry.aliases().toArray(String[]::new));
         parent.addSubcommand(entry.name(), line);
-        if (spec.userObject() instanceof OfflineCommands) {
+        if (spec.userObject() instanceof OfflineCommand) {
             withoutFlagsOfNodes(spec);
         }
         ClientRole role = inNode ? entry.role() : null; // the command line need not load the table of rights

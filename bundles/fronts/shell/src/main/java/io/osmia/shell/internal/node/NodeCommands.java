@@ -1,7 +1,7 @@
 package io.osmia.shell.internal.node;
 
+import io.osmia.shell.OfflineCommand;
 import io.osmia.shell.internal.command.Entry;
-import io.osmia.shell.internal.command.OfflineCommands;
 import java.util.List;
 
 /** {@code osmia node} (rule 10.2). */
@@ -23,8 +23,8 @@ public final class NodeCommands {
                     Entry.command("demote", NodeChange.Demote::new).calling("Control/UpdateNode"),
                     Entry.command("prune", NodePrune::new).calling("Machines/PruneImages"),
                     Entry.command("rm", NodeRm::new, "remove").calling("Control/RemoveNode"),
-                    Entry.command("doctor", session -> new OfflineCommands.Doctor()),
-                    Entry.command("leave", session -> new OfflineCommands.Leave())))
+                    Entry.command("doctor", session -> new OfflineCommand.Doctor()),
+                    Entry.command("leave", session -> new OfflineCommand.Leave())))
             .withFooter("A node is run by 'osmia node --state-dir DIR'; its flags: 'osmia node --help'.");
 
     private NodeCommands() {}

@@ -1,39 +1,44 @@
 package io.osmia.shell.internal.pages;
 
-import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import io.osmia.settings.node.NodeSetting;
+import io.osmia.shell.internal.command.Entry;
+import io.osmia.shell.internal.node.NodeCommands;
+import java.util.stream.Collectors;
+import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Reads the flags of {@code osmia node} from its help text, because that command belongs to the launcher. */
-final class NodeFlags {
-
-    private static final Pattern FLAG =
-            Pattern.compile("^ +(?<name>--[a-z-]+)(?: (?<argument>\\S+))?(?:, -h)? {2,}(?<what>\\S.*)$");
+/** Describes the flags that run a node. The launcher reads them without picocli, which would delay each start. */
+public final class NodeFlags {
 
     private NodeFlags() {}
 
-    /** Adds the flags that the command lacks. A deeply indented line continues the description before it. */
-    static void addTo(CommandSpec node, List<String> help) {
-        for (String line : String.join("\n", help).replaceAll("\n {20,}", "  ").split("\n")) {
-            Matcher flag = FLAG.matcher(line);
-            if (flag.matches() && node.findOption(flag.group("name")) == null) {
-                node.addOption(option(flag));
-            }
+    /** The text of {@code osmia node --help}. */
+    public static String help() {
+        CommandSpec node = CommandSpec.create();
+        addTo(node);
+        node.usageMessage().sortOptions(false).customSynopsis("osmia node --state-dir DIR [OPTIONS]")
+                .description("Run a node in the foreground. 'osmia help node' describes the commands for nodes: "
+                        + NodeCommands.GROUP.children().stream().map(Entry::name).collect(Collectors.joining(", "))
+                        + ".", "")
+                .footer("", """
+                        A new node founds a cluster, or joins the one that --join-addr and a join token name; the token says \
+                        whether it becomes a worker or a manager. A node that has joined needs neither to start again.
+                        The state directory defaults to /var/lib/osmia for root, otherwise to
+                        $XDG_STATE_HOME/osmia or ~/.local/state/osmia.
+                        SIGTERM stops the node and leaves its tasks running; the next start takes them over. OSMIA_HEAP in the \
+                        environment sets the size of the heap, such as 3g.""");
+        node.addOption(OptionSpec.builder("-h", "--help").usageHelp(true).description("Show this help.").build());
+        return new CommandLine(node).setSeparator(" ").getUsageMessage();
+    }
+
+    static void addTo(CommandSpec node) {
+        for (NodeSetting setting : NodeSetting.flags()) {
+            String help = setting.help().replace("%", "%%");
+            node.addOption(OptionSpec.builder(setting.flag())
+                    .description(Character.toUpperCase(help.charAt(0)) + help.substring(1) + ".")
+                    .type(setting.takesArgument() ? String.class : boolean.class)
+                    .paramLabel(setting.syntax().placeholder()).build());
         }
-    }
-
-    private static OptionSpec option(Matcher flag) {
-        OptionSpec.Builder option = OptionSpec.builder(flag.group("name")).description(sentence(flag.group("what")));
-        String argument = flag.group("argument");
-        return argument == null
-                ? option.arity("0").type(boolean.class).build()
-                : option.arity("1").type(String.class).paramLabel(argument).build();
-    }
-
-    private static String sentence(String what) {
-        String escaped = what.replaceAll(" +", " ").replace("%", "%%");
-        return Character.toUpperCase(escaped.charAt(0)) + escaped.substring(1) + ".";
     }
 }

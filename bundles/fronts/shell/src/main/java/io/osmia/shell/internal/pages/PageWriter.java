@@ -45,10 +45,9 @@ public final class PageWriter {
         this.folder = folder;
     }
 
-    /** @param nodeHelp the launcher's help text for {@code osmia node} */
-    public void write(List<String> nodeHelp) throws IOException {
+    public void write() throws IOException {
         CommandLine root = tree(AddedCommands.shippedIn(folder.resolve("..").normalize()));
-        NodeFlags.addTo(Objects.requireNonNull(root.getSubcommands().get("node")).getCommandSpec(), nodeHelp);
+        NodeFlags.addTo(Objects.requireNonNull(root.getSubcommands().get("node")).getCommandSpec());
         pages(root.getCommandSpec());
         write("bash-completion/completions/osmia", completion(Dialect.BASH, root));
         write("zsh/vendor-completions/_osmia", completion(Dialect.ZSH, root));

@@ -14,15 +14,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Man pages and completions. */
 class PagesTest {
 
-    private static final List<String> NODE_HELP = List.of(
-            "Flags:",
-            "  --state-dir DIR            directory of this node's state",
-            "  --autolock                 found a cluster that is",
-            "                             100% locked",
-            "  --advertise-remote-api HOST:PORT",
-            "                             how other nodes reach it",
-            "  --help, -h                 this text");
-
     /** A script that runs bash's completion, as if Tab were pressed after the words. */
     private static final String TAB = """
             . bash-completion/completions/osmia
@@ -38,7 +29,7 @@ class PagesTest {
 
     @BeforeEach
     void write() throws IOException {
-        new PageWriter(folder).write(NODE_HELP);
+        new PageWriter(folder).write();
     }
 
     private String page(String command) throws IOException {
@@ -66,11 +57,10 @@ class PagesTest {
     void aNodeHasTheFlagsOfTheLauncher() throws IOException {
         assertThat(page("osmia-node").lines()).containsSubsequence(
                 "\\fB\\-\\-state\\-dir\\fR \\fIDIR\\fR",
-                "Directory of this node's state.",
-                "\\fB\\-\\-autolock\\fR",
-                "Found a cluster that is 100% locked.",
+                "Directory of this node's state; short: \\-d.",
                 "\\fB\\-\\-advertise\\-remote\\-api\\fR \\fIHOST:PORT\\fR",
-                "How other nodes reach it.");
+                "Address that other nodes use for the remote API.",
+                "\\fB\\-\\-autolock\\fR");
     }
 
     @Test
@@ -85,6 +75,6 @@ class PagesTest {
     void fishGetsTheSame() throws IOException {
         assertThat(Files.readAllLines(folder.resolve("fish/vendor_completions.d/osmia.fish"))).contains(
                 "complete -c osmia -n '__osmia_behind = service' -a create -d 'Create a service and print its id'",
-                "complete -c osmia -n '__osmia_behind node' -l state-dir -r -F -d 'Directory of this node\\'s state.'");
+                "complete -c osmia -n '__osmia_behind node' -l state-dir -r -F -d 'Directory of this node\\'s state; short: -d.'");
     }
 }

@@ -1,5 +1,7 @@
 package io.osmia.agent.internal.session;
 
+import static io.osmia.settings.node.NodeSetting.HOSTNAME;
+import static io.osmia.settings.node.NodeSetting.STATE_DIR;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.grpc.Context;
 import io.grpc.Contexts;
@@ -22,7 +24,6 @@ import io.osmia.dispatcher.internal.DispatcherComponent;
 import io.osmia.engines.FolderDriver;
 import io.osmia.engines.FolderDriver.Ability;
 import io.osmia.roles.Membership;
-import io.osmia.roles.NodeSettings;
 import io.osmia.roles.Registration;
 import io.osmia.secrets.SecretValues;
 import io.osmia.store.By;
@@ -44,6 +45,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
@@ -83,7 +85,8 @@ class VolumeCircleTest {
                 "me-csi",
                 Set.of(Ability.CONTROLLER, Ability.PUBLISH, Ability.STAGE));
         store.update(TERM, tx -> tx.create(Table.NODES, Node.newBuilder().setId("me").build()));
-        leader = new VolumesComponent(() -> TERM, store, Instant::now, new Settings(folder));
+        leader = new VolumesComponent(() -> TERM, store, Instant::now,
+                Map.of(STATE_DIR, folder.toString(), HOSTNAME, "host")::get);
         dispatcher = new DispatcherComponent(
                 () -> TERM, store, Instant::now, () -> "session" + ids.incrementAndGet(), new Alone(),
                 new FakeNode("me"), SecretValues.NONE);
@@ -131,33 +134,6 @@ class VolumeCircleTest {
         leader.close();
         store.close();
         driver.close();
-    }
-
-    private record Settings(Path stateDir) implements NodeSettings {
-        @Override
-        public String hostname() {
-            return "host";
-        }
-
-        @Override
-        public String listenRemoteApi() {
-            return ADDRESS;
-        }
-
-        @Override
-        public String advertiseRemoteApi() {
-            return "";
-        }
-
-        @Override
-        public Path listenControlApi() {
-            return stateDir.resolve("osmia.sock");
-        }
-
-        @Override
-        public String availability() {
-            return "active";
-        }
     }
 
     private static final class Alone implements Membership {

@@ -1,67 +1,79 @@
-package io.osmia.shell.internal.command;
+package io.osmia.shell;
 
-import java.nio.file.Path;
+import io.osmia.shell.internal.command.CommandRunner;
+import io.osmia.shell.internal.command.Failure;
+import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /**
- * Commands that work on a state directory instead of a running node. The start script passes them to the launcher; these classes
- * only provide their help.
+ * Commands that work on a state directory instead of a running node. These classes declare their arguments and help;
+ * the start script passes the words to the launcher, which parses them here and does the work.
  */
-public abstract class OfflineCommands implements Callable<Integer> {
+public abstract sealed class OfflineCommand implements Callable<Integer> {
 
     @Command(name = "leave", description = "Take the node of a state directory out of its cluster. A manager must be demoted first.")
-    public static final class Leave extends OfflineCommands {
+    public static final class Leave extends OfflineCommand {
         @Option(names = "--force", description = "Also a manager, or a node whose tasks may still run; its state is lost.")
-        void setForce(boolean force) {
-            // the launcher handles this argument
-        }
+        public boolean force;
     }
 
     @Command(name = "doctor", description = "Tell what this machine lacks or blocks for a node, and how to mend it.", footer = {
         "", "Ends with 1 when it finds a problem. Run it as the node's user, on the node's machine."})
-    public static final class Doctor extends OfflineCommands {}
+    public static final class Doctor extends OfflineCommand {}
 
     @Command(name = "restore", description = "Found a cluster of one manager from a backup, with the same id, objects, root and tokens.", footer = {
         "", "The state directory must hold no node yet; 'osmia node --state-dir DIR' starts it afterwards.",
         "Never while managers of the cluster still run, here or elsewhere."})
-    public static final class Restore extends OfflineCommands {
+    public static final class Restore extends OfflineCommand {
         @Parameters(paramLabel = "FILE", description = "A file from 'osmia cluster backup'.")
-        void setFile(Path file) {
-            // the launcher handles this argument
-        }
+        public String file = "";
 
         @Option(names = "--identity", paramLabel = "FILE", description = "Key file of age, for a backup that is encrypted to it.")
-        void setIdentity(Path file) {
-            // the launcher handles this argument
-        }
+        public String identity = "";
 
         @Option(names = "--unlock-key", paramLabel = "KEY|@FILE", description = "Key for a sealed backup or locked certificates; safer in OSMIA_UNLOCK_KEY.")
-        void setUnlockKey(String key) {
-            // the launcher handles this argument
-        }
+        public @Nullable String unlockKey;
     }
 
     @Command(name = "recover", description = "Tell what a stopped manager would keep and lose as a cluster of its own.", footer = {
         "", "'osmia node --state-dir DIR --force-new-cluster' then does it."})
-    public static final class Recover extends OfflineCommands {
-        @Option(names = "--dry-run", required = true, description = "Only report, change nothing.")
-        void setDryRun(boolean dryRun) {
-            // the launcher handles this argument
-        }
+    public static final class Recover extends OfflineCommand {
+        @Option(names = "--dry-run", description = "Only report, change nothing. Required.")
+        public boolean dryRun;
 
         @Option(names = "--unlock-key", paramLabel = "KEY|@FILE", description = "Opens a locked manager; better in OSMIA_UNLOCK_KEY.")
-        void setUnlockKey(String key) {
-            // the launcher handles this argument
-        }
+        public @Nullable String unlockKey;
     }
 
     @Option(names = {"-d",
         "--state-dir"}, paramLabel = "DIR", description = "The node's state directory. Default: as for 'osmia node'.")
-    void setStateDir(Path stateDir) {
-        // the launcher handles this argument
+    public @Nullable String stateDir;
+
+    /**
+     * @param words the two words of the command, and its arguments
+     * @throws IllegalArgumentException with a message for the user
+     */
+    public static OfflineCommand parse(List<String> words) {
+        OfflineCommand command = switch (String.join(" ", words.stream().limit(2).toList())) {
+            case "node leave" -> new Leave();
+            case "node doctor" -> new Doctor();
+            case "cluster restore" -> new Restore();
+            case "cluster recover" -> new Recover();
+            default -> throw new IllegalArgumentException("is no command");
+        };
+        try {
+            new CommandLine(command).setExpandAtFiles(false).setOverwrittenOptionsAllowed(true)
+                    .parseArgs(words.stream().skip(2).toArray(String[]::new));
+        } catch (ParameterException e) {
+            throw new IllegalArgumentException(CommandRunner.whatIsWrong(e), e);
+        }
+        return command;
     }
 
     @Override
