@@ -64,7 +64,8 @@ class DevicesIT {
                 waits("agent", "mount source " + VOLUMES + " does not exist with Podman on 1 node");
             }
             create("refused", "--privileged --constraint node.role==worker", "true");
-            String task = waits("refused", "host access not allowed (privileged) on 1 node");
+            String task = waits("refused",
+                    "host access not allowed (privileged) by the executor's setting 'allow' on 1 node");
             assertThat(manager.cli("task", "why", task).out()).contains("host access not allowed (privileged)");
             assertThat(create("file", "--device /etc/shadow", "true").err())
                     .contains("'/etc/shadow' is no device below /dev");

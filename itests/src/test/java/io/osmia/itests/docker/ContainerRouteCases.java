@@ -64,7 +64,7 @@ abstract class ContainerRouteCases {
     @Test
     void aNodeGivesOnlyTheAccessThatItAllows() throws Exception {
         assertThat(docker.failure("docker create --privileged " + IMAGE + " true")).contains("privileged");
-        assertThat(docker.failure("echo FROM " + IMAGE + " | DOCKER_BUILDKIT=0 docker build --shm-size 1g -"))
+        assertThat(docker.failure("echo FROM " + IMAGE + " | DOCKER_BUILDKIT=0 docker build --shm-size 2g -"))
                 .contains("shm-size");
         assertThat(docker.sh("docker create --name with-ipc --ipc host " + IMAGE + " true >&2;"
                 + " docker inspect -f {{.Node.Name}} with-ipc; docker rm with-ipc >&2")).isEqualTo("n" + PODMAN);

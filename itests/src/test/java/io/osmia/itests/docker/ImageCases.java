@@ -105,7 +105,7 @@ abstract class ImageCases {
             assertThat(docker.sh(build + " >&2; docker run --rm --network none -e constraint:node==n2 kit cat /word"))
                     .isEqualTo(word);
         }
-        assertThat(docker.failure(build + " --shm-size 1g")).contains("shm-size");
+        assertThat(docker.failure(build + " --shm-size 2g")).contains("shm-size");
         assertThat(docker.failure(build + " --build-arg constraint:node==n2")).contains("DOCKER_BUILDKIT=0");
         host.cluster().osmia("node", "pause", "n1");
         try {

@@ -8,7 +8,7 @@ import java.util.List;
  * <p>An executor offers each of them with a name {@code host_access:PERMISSION} in {@link ExecutorDescription#honours}, and
  * gets no task that needs another one. The permissions are {@code privileged}, {@code shm-size}, {@code pid}, {@code ipc},
  * the path or CDI name of a device, {@code resource:KIND} for the devices that generic resources name, and {@code cdi} if
- * the engine knows CDI names. A final star stands for any rest.
+ * the engine knows CDI names. {@code moderate-shm} is {@code shm-size} up to 1 GiB. A final star stands for any rest.
  *
  * @param devices device files
  * @param cdiNames devices by their name in the Container Device Interface, {@code vendor/class=name}

@@ -89,8 +89,11 @@ public final class ConvergenceRules {
         List<Task> wanted =
                 select(tasks, task -> TaskFacts.isWanted(task) && (!global || available.contains(task.getNodeId())));
         List<Task> waiting = select(wanted, task -> !runs(task) || !reasons.isUpToDate(task));
-        long done = (long) wanted.size() - waiting.size();
         long desired = global ? desiredNodes(wanted) : service.getSpec().getReplicated().getReplicas();
+        Set<String> succeeded = slots(select(tasks, task -> OneShots.hasSucceeded(task) && reasons.isUpToDate(task)
+                && task.getDesiredState() != TaskState.REMOVE));
+        wanted.forEach(task -> succeeded.remove(slot(task)));
+        long done = (long) wanted.size() - waiting.size() + succeeded.size();
         UpdateStatus.UpdateState update = service.getUpdateStatus().getState();
         boolean updating = update == UpdateStatus.UpdateState.UPDATING
                 || update == UpdateStatus.UpdateState.ROLLBACK_STARTED;

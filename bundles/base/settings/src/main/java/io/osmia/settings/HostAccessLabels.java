@@ -34,6 +34,12 @@ public record HostAccessLabels(List<String> devices, boolean privileged, long sh
     /** The permission that an executor grants by itself if its engine knows CDI names. */
     public static final String CDI = "cdi";
 
+    /** The permission that an executor grants by itself if it can set the size of {@code /dev/shm}. */
+    private static final String MODERATE_SHM = "moderate-shm";
+
+    private static final String ANY_SHM = "shm-size";
+    private static final long MODERATE_SHM_BYTES = 1 << 30;
+
     /** Prefix of the permissions among the fields that an executor honours. */
     private static final String HONOURED = "host_access:";
 
@@ -157,13 +163,15 @@ public record HostAccessLabels(List<String> devices, boolean privileged, long sh
                 needed.stream().filter(need -> permissions.stream().noneMatch(given -> covers(given, need))).toList();
         return missing.isEmpty()
                 ? Optional.empty()
-                : Optional.of("host access not allowed (" + String.join(", ", missing) + ")");
+                : Optional.of("host access not allowed (" + String.join(", ", missing).replace(MODERATE_SHM, ANY_SHM)
+                        + ") by the executor's setting 'allow'");
     }
 
     /** The permissions that this access needs. */
     public List<String> needed() {
         Stream<String> switches = Stream.of(
-                privileged ? "privileged" : "", shmBytes > 0 ? "shm-size" : "", hostPid ? "pid" : "",
+                privileged ? "privileged" : "",
+                shmBytes > MODERATE_SHM_BYTES ? ANY_SHM : shmBytes > 0 ? MODERATE_SHM : "", hostPid ? "pid" : "",
                 hostIpc ? "ipc" : "");
         return Stream.concat(
                 devices.stream().map(entry -> entry.startsWith("/") ? entry.split(":", 2)[0] : entry),
@@ -173,6 +181,6 @@ public record HostAccessLabels(List<String> devices, boolean privileged, long sh
     private static boolean covers(String permission, String need) {
         return permission.endsWith("*")
                 ? need.startsWith(permission.substring(0, permission.length() - 1))
-                : need.equals(permission);
+                : need.equals(permission) || (need.equals(MODERATE_SHM) && permission.equals(ANY_SHM));
     }
 }

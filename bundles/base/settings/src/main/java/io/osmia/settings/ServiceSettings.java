@@ -110,6 +110,10 @@ public final class ServiceSettings {
                     spec -> ServiceSettings.VOLUMES.find(spec).filter("stay"::equals).isPresent())
             .describe("stay: a task waits for the node that has its volumes. disposable: it runs anywhere.", "stay"));
 
+    public static final Setting<String> FIRST_NODE = add(label(DATA, "osmia.volumes.first-node", text("NODE_ID"))
+            .level(5, "a first node for local data")
+            .describe("The node with the service's data, as long as the cluster has no record of them.", "x3k9"));
+
     public static final Setting<DueTimes> BACKUP = add(label(DATA, "osmia.backup",
             ValueType.of("WHEN", when -> Schedule.dueTimes(when, ZoneOffset.UTC)))
             .flag("--backup").modes(Modes.REPLICATED).level(4, "a backup of volumes")
@@ -259,6 +263,10 @@ public final class ServiceSettings {
 
     public static final Setting<String> OLD_NETWORKS = add(label(HIDDEN, "osmia.docker-api.old-networks", text("true"))
             .describe("The networks came in the member Networks, where the service's client looks for them.", "true"));
+
+    public static final Setting<String> COMPOSE = add(label(HIDDEN, "osmia.stack.compose", oneOf("true"))
+            .level(5, "a stack in the Compose reading")
+            .describe("The files of the service's stack are read as Docker Compose reads them.", "true"));
 
     /** Has to follow all declarations. */
     public static final SettingsTable TABLE = new SettingsTable(DECLARED);

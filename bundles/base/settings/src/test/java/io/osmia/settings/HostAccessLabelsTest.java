@@ -36,16 +36,19 @@ class HostAccessLabelsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             devices    | /dev/ttyUSB0:/dev/m:rw | /dev/ttyUSB*     | ''          | ''
-            devices    | /dev/dri, /dev/sda     | /dev/dri         | ''          | host access not allowed (/dev/sda)
-            devices    | /dev/dri2              | /dev/dri         | ''          | host access not allowed (/dev/dri2)
+            devices    | /dev/dri, /dev/sda     | /dev/dri         | ''          | host access not allowed (/dev/sda) by the executor's setting 'allow'
+            devices    | /dev/dri2              | /dev/dri         | ''          | host access not allowed (/dev/dri2) by the executor's setting 'allow'
             devices    | a.b/c=0                | *                | ''          | no support for CDI devices
             devices    | a.b/c=0                | a.b/c=*,cdi      | ''          | ''
             devices    | resource:gpu           | resource:gpu     | gpu=GPU-1   | ''
             devices    | resource:gpu           | resource:gpu     | gpu=2       | no device names for resource:gpu
             devices    | resource:gpu           | resource:gpu     | gpu=a.b/c=0 | no support for CDI devices
-            privileged | true                   | pid,ipc,shm-size | ''          | host access not allowed (privileged)
+            privileged | true                   | pid,ipc,shm-size | ''          | host access not allowed (privileged) by the executor's setting 'allow'
             privileged | false                  | ''               | ''          | ''
-            shm-size   | 1g                     | ''               | ''          | host access not allowed (shm-size)
+            shm-size   | 1g                     | moderate-shm     | ''          | ''
+            shm-size   | 1g                     | shm-size         | ''          | ''
+            shm-size   | 2g                     | moderate-shm     | ''          | host access not allowed (shm-size) by the executor's setting 'allow'
+            shm-size   | 1g                     | ''               | ''          | host access not allowed (shm-size) by the executor's setting 'allow'
             """)
     void aNodeGrantsOnlyItsPermissions(String label, String value, String allowed, String resources, String refusal) {
         assertThat(HostAccessLabels.of(task(label, value))

@@ -25,8 +25,8 @@ public final class Terminal {
         try {
             String file = Files.readSymbolicLink(Path.of("/proc/self/fd/" + descriptor)).toString();
             return file.startsWith("/dev/pts/") || file.startsWith("/dev/tty") || file.equals("/dev/console");
-        } catch (IOException e) {
-            return false;
+        } catch (IOException withoutProc) {
+            return System.console() != null && System.console().isTerminal();
         }
     }
 

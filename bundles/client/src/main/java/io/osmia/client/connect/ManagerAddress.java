@@ -16,7 +16,7 @@ public sealed interface ManagerAddress {
     /**
      * The remote API of a manager, with mutual TLS.
      *
-     * @param address host:port
+     * @param address host:port; with commas between several managers, the first that answers is used
      * @param certificates a folder that {@code osmia cluster certificate} has written, or the folder {@code certificates} of a
      *     manager
      */

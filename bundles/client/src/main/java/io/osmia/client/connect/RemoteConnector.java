@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
 /** Opens channels to a manager's remote API, with mutual TLS (rule 7.8). */
@@ -35,6 +36,10 @@ final class RemoteConnector {
     }
 
     Channel connect(ManagerAddress.Remote place) {
+        if (place.address().contains(",")) {
+            return connectToAny(several(place.address()), place.certificates(),
+                    context(NodeIdentity.read(place.certificates())));
+        }
         NettyChannelBuilder builder = secured(
                 NettyChannelBuilder.forAddress(address(place.address())),
                 context(NodeIdentity.read(place.certificates())));
@@ -49,6 +54,14 @@ final class RemoteConnector {
     }
 
     Channel connectWithoutCertificate(String address, Path root) {
+        if (address.contains(",")) {
+            String[] firstAndRest = address.strip().split("\\s*,\\s*", 2);
+            try {
+                return connectWithoutCertificate(firstAndRest[0], root);
+            } catch (NotReachableException e) {
+                return connectWithoutCertificate(firstAndRest[1], root);
+            }
+        }
         SslContext tls = context(SslContextBuilder.forClient().trustManager(NodeIdentity.certificates(root)));
         return dialer.dial(secured(NettyChannelBuilder.forAddress(address(address)), tls))
                 .orElseThrow(() -> new NotReachableException(
@@ -58,7 +71,19 @@ final class RemoteConnector {
 
     Channel connectToCluster(Path certificates) {
         SslContext tls = context(NodeIdentity.read(certificates));
-        List<HostPort> managers = ManagersFile.read(certificates);
+        return connectToAny(ManagersFile.read(certificates), certificates, tls);
+    }
+
+    private static List<HostPort> several(String addresses) {
+        try {
+            return Stream.of(addresses.split(",", -1)).map(String::strip).map(HostPort::parse).toList();
+        } catch (IllegalArgumentException e) {
+            throw new NotReachableException(
+                    "'" + addresses + "' is no list of managers; write it like m1:4242,m2:4242");
+        }
+    }
+
+    private Channel connectToAny(List<HostPort> managers, Path certificates, SslContext tls) {
         // gRPC resolves the names at each connection, so an unknown name only makes its manager unavailable.
         List<ManagedChannel> channels = managers.stream()
                 .map(manager -> dialer.open(secured(NettyChannelBuilder.forAddress(manager.host(), manager.port()), tls)

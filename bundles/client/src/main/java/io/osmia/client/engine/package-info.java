@@ -1,7 +1,7 @@
 /** Requests of the Docker Engine API to the container engine of any node. */
 @Export
 @NullMarked
-@Version("0.1.0")
+@Version("0.2.0")
 package io.osmia.client.engine;
 
 import org.jspecify.annotations.NullMarked;

@@ -49,7 +49,8 @@ public final class ContainerFields {
             "ports",
             "networks",
             "networks.host",
-            "networks.bridge");
+            "networks.bridge",
+            "host_access:moderate-shm");
 
     private static final Pattern PERMISSION =
             Pattern.compile(

@@ -49,6 +49,7 @@ public record EngineRoute(String name, String argument, Set<Trait> traits) {
     private static final String IMAGE = "(?<argument>\\w[\\w.:@-]*+(?:/\\w[\\w.:@-]*+){0,32})";
 
     private static final List<Entry> TABLE = List.of(
+            entry(PathState.ROUTE),
             entry("GET /_ping", READ),
             entry("GET /version", READ),
             entry("GET /info", READ),

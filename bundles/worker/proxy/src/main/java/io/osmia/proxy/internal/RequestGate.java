@@ -13,10 +13,12 @@ import io.osmia.wire.engine.EngineLabels;
 import io.osmia.wire.engine.EngineRoute;
 import io.osmia.wire.engine.EngineRoute.Trait;
 import io.osmia.wire.engine.GoJson;
+import io.osmia.wire.engine.PathState;
 import io.osmia.wire.osmia.EngineInput.Rights;
 import io.osmia.wire.osmia.EnginePair;
 import io.osmia.wire.osmia.EngineRequest;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -98,6 +100,11 @@ final class RequestGate {
                     new HostAccessLabels(List.of(), GoJson.flag(body, "Privileged"), 0, false, false));
             case "POST /containers/{}/update" -> update();
             case "POST /commit" -> commit();
+            case PathState.ROUTE -> {
+                if (request.getQueryCount() != 1 || !Path.of(request.getQuery(0).getValue()).isAbsolute()) {
+                    throw new IllegalArgumentException("give one absolute path as the parameter path");
+                }
+            }
             case "POST /networks/{}/connect", "POST /networks/{}/disconnect" -> subject(GoJson.text(body, "Container"));
             case "POST /build" -> {
                 allow(HostAccessRequest.ofBuild(request.getQueryList()));
@@ -167,7 +174,7 @@ final class RequestGate {
         Optional<String> refusal = access.refusal(node.permissions(), List.of());
         if (refusal.isPresent()) {
             throw refusal(Status.PERMISSION_DENIED,
-                    nodeName + ": " + refusal.get() + "; see the setting allow of its executor");
+                    nodeName + ": " + refusal.get());
         }
     }
 

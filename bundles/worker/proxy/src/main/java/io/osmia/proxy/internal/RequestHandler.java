@@ -14,6 +14,7 @@ import io.grpc.stub.ClientCalls;
 import io.osmia.transport.HttpCall;
 import io.osmia.wire.Times;
 import io.osmia.wire.engine.EngineRoute.Trait;
+import io.osmia.wire.engine.PathState;
 import io.osmia.wire.osmia.EngineAnswer;
 import io.osmia.wire.osmia.EngineFailure;
 import io.osmia.wire.osmia.EngineInput;
@@ -25,6 +26,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.nio.channels.ClosedChannelException;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -81,6 +83,10 @@ final class RequestHandler {
             NodeEngine.Current node = engine.current();
             RequestGate.Admitted admitted =
                     RequestGate.admit(node, engine.nodeName(), first.getStart(), first.getRights());
+            if (admitted.route().name().equals(PathState.ROUTE)) {
+                describe(Path.of(admitted.request().getQuery(0).getValue()));
+                return;
+            }
             Optional<AnswerFilters.Filter> filter = AnswerFilters.of(admitted, node, first.getRights());
             pass(node.engine().open(admitted.request()), admitted, filter);
         } catch (NoSuchObjectException e) {
@@ -185,6 +191,11 @@ final class RequestHandler {
             LOG.debug("the engine takes no more input: {}", e.toString());
             return false;
         }
+    }
+
+    private void describe(Path path) throws StatusException, InterruptedException {
+        send(EngineOutput.newBuilder().setAnswer(EngineAnswer.newBuilder().setStatus(200))
+                .setData(ByteString.copyFromUtf8(PathState.of(path).line())).setEnd(true));
     }
 
     private void notFound(String message) throws StatusException, InterruptedException {

@@ -26,7 +26,14 @@ final class Mounts {
                 throw ContainerRequest.refused(task, "mount target '" + mount.target() + "' is not absolute");
             }
             switch (mount.type()) {
-                case BIND -> mounts.add(bind(mount));
+                case BIND -> {
+                    if (hasShortForm(mount)) {
+                        host.withArray("Binds")
+                                .add(mount.source() + ":" + mount.target() + (mount.readOnly() ? ":ro" : ""));
+                    } else {
+                        mounts.add(bind(mount));
+                    }
+                }
                 case VOLUME -> mounts.add(volume(mount));
                 case NPIPE -> mounts.add(common(mount));
                 case TMPFS -> tmpfs.put(mount.target(), tmpfs(mount));
@@ -43,6 +50,12 @@ final class Mounts {
         if (!tmpfs.isEmpty()) {
             host.set("Tmpfs", tmpfs);
         }
+    }
+
+    /** In the short form, engines of all versions create a missing source. */
+    static boolean hasShortForm(Mount mount) {
+        return mount.bind().equals(new Mount.Bind(Mount.Bind.DEFAULT.propagation(), false, true, false, false))
+                && mount.source().startsWith("/") && !(mount.source() + mount.target()).contains(":");
     }
 
     private static ObjectNode common(Mount mount) {

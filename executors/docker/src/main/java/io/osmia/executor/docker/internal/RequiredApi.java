@@ -17,7 +17,7 @@ record RequiredApi(ApiVersion version, String field) {
             needs = needs.or(44, "healthcheck.start_interval");
         }
         for (Mount mount : workload.mounts()) {
-            if (mount.bind().createMountpoint()) {
+            if (mount.bind().createMountpoint() && !Mounts.hasShortForm(mount)) {
                 needs = needs.or(42, "mounts.bind_options.createmountpoint");
             }
             if (mount.bind().readOnlyNonRecursive() || mount.bind().readOnlyForceRecursive()) {

@@ -282,7 +282,7 @@ class ContainerRequestTest {
                 "/t",
                 false,
                 "default",
-                new Mount.Bind("rprivate", false, true, false, false),
+                new Mount.Bind("rslave", false, true, false, false),
                 Mount.Volume.DEFAULT,
                 Mount.Tmpfs.DEFAULT);
         ContainerRequest request = ContainerRequest.of(

@@ -35,7 +35,7 @@ final class Mounts {
             }
             switch (mount.type()) {
                 case BIND -> plain.add(mount("bind", mount.source(), mount.target(), OPTIONS.bind(mount)));
-                case TMPFS -> plain.add(mount("tmpfs", "tmpfs", mount.target(), OPTIONS.tmpfs(mount)));
+                case TMPFS -> plain.add(mount("tmpfs", "tmpfs", mount.target(), tmpfs(mount)));
                 case VOLUME -> volumes.add(volume(mount));
                 case NPIPE, CLUSTER -> throw Refusals.never("mount of type "
                         + mount.type().name().toLowerCase(java.util.Locale.ROOT) + " at " + mount.target()
@@ -69,6 +69,15 @@ final class Mounts {
             }
             request.add("mounts", mounts);
         }
+    }
+
+    /** A read-only tmpfs is there to hide the image's files, which Podman would copy into it. */
+    private static List<String> tmpfs(Mount mount) throws ExecutorException {
+        List<String> options = new ArrayList<>(OPTIONS.tmpfs(mount));
+        if (mount.readOnly()) {
+            options.add("notmpcopyup");
+        }
+        return options;
     }
 
     private static JsonObject mount(String type, String source, String target, List<String> options) {

@@ -64,7 +64,7 @@ record BuildNode(NodeEngines engines, Node node) {
                                 .getLabelsOrDefault(HostAccessLabels.nodeLabel(NodeEngines.kind(node)), "")));
         if (refusal.isPresent()) {
             throw new HttpException(403,
-                    "node " + NodeName.of(node) + ": " + refusal.get() + "; see the setting allow of its executor");
+                    "node " + NodeName.of(node) + ": " + refusal.get());
         }
     }
 

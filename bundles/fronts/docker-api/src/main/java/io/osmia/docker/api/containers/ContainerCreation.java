@@ -45,6 +45,7 @@ public final class ContainerCreation {
         CreateContainerResponse created;
         try {
             read();
+            BindPlacement.constrain(request, body, wanted);
             created = VolumePlacement.around(request, body, wanted, () -> {
                 wanted.getRecordBuilder().setBody(body.toString());
                 return images.create(wanted.build());

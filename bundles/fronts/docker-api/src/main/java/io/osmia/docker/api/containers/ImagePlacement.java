@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 final class ImagePlacement {
 
     /** More ids would make a constraint too long. */
-    private static final int MOST_NODES = 150;
+    static final int MOST_NODES = 150;
 
     private final Request request;
     private final ClusterContainers containers;
@@ -84,7 +84,7 @@ final class ImagePlacement {
                 .toList();
     }
 
-    private static String constraint(boolean soft, List<String> nodeIds) {
+    static String constraint(boolean soft, List<String> nodeIds) {
         return "constraint:node.id==" + (soft ? "~" : "") + "/^(" + String.join("|", nodeIds) + ")$/";
     }
 }

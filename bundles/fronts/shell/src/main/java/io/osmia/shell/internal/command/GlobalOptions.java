@@ -16,6 +16,8 @@ import picocli.CommandLine.ScopeType;
     "New here? Try 'osmia quickstart'."})
 public final class GlobalOptions implements Runnable {
 
+    public static final String HOST_VARIABLE = "OSMIA_HOST";
+
     private @Nullable Path socket;
     boolean inNode;
     private boolean discovered;
@@ -52,14 +54,14 @@ public final class GlobalOptions implements Runnable {
         this.tls |= tls;
     }
 
-    @Option(names = "--host", paramLabel = "HOST:PORT", scope = ScopeType.INHERIT, order = 103, preprocessor = HostEntry.class, description = "A manager's remote API, instead of a socket. Needs --certificates.")
+    @Option(names = "--host", paramLabel = "HOST:PORT", scope = ScopeType.INHERIT, order = 103, preprocessor = HostEntry.class, description = "A manager's remote API, instead of a socket; several with commas. Needs --certificates. Default: OSMIA_HOST.")
     void setHost(@Nullable String host) {
         if (host != null) {
             this.host = host;
         }
     }
 
-    @Option(names = "--certificates", paramLabel = "DIR", scope = ScopeType.INHERIT, order = 104, description = "Folder with your certificate for --host: made by 'osmia cluster certificate', or 'certificates' of a manager.")
+    @Option(names = "--certificates", paramLabel = "DIR", scope = ScopeType.INHERIT, order = 104, description = "Folder with your certificate for --host: made by 'osmia cluster certificate', or 'certificates' of a manager. Default: OSMIA_CERTIFICATES.")
     void setCertificates(@Nullable Path certificates) {
         if (certificates != null) {
             this.certificates = certificates;
@@ -113,22 +115,31 @@ public final class GlobalOptions implements Runnable {
 
     /** The address of the manager that the flags and the environment select. */
     ManagerAddress place(Map<String, String> environment) {
-        if (host == null && certificates != null) {
+        String managers = managers(environment);
+        if (managers == null && certificates != null) {
             throw Failure
                     .usage("--certificates is for a manager's remote API; name the manager with --host HOST:PORT");
         }
-        if (host == null) {
+        if (managers == null) {
             return new ManagerAddress.Socket(SocketPath.chosen(socket, environment), tls);
         }
         if (socket != null) {
             throw Failure.usage("--host and --socket name two places; give one of them");
         }
-        if (certificates == null) {
-            throw Failure.usage(
-                    "--host needs --certificates DIR, a folder that 'osmia cluster certificate' has made, or the folder"
+        String folder = environment.getOrDefault("OSMIA_CERTIFICATES", "");
+        if (certificates == null && folder.isEmpty()) {
+            throw Failure
+                    .usage((host == null ? "OSMIA_HOST needs OSMIA_CERTIFICATES" : "--host needs --certificates DIR")
+                            + ", a folder that 'osmia cluster certificate' has made, or the folder"
                             + " 'certificates' of a manager's state directory");
         }
-        return new ManagerAddress.Remote(host, certificates);
+        return new ManagerAddress.Remote(managers, certificates == null ? Path.of(folder) : certificates);
+    }
+
+    /** Each flag wins over the variable. */
+    private @Nullable String managers(Map<String, String> environment) {
+        String variable = environment.getOrDefault(HOST_VARIABLE, "");
+        return host != null || socket != null || variable.isBlank() ? host : variable;
     }
 
     /** The socket if it was discovered outside the default state directory; empty if the user named an address. */
@@ -136,7 +147,7 @@ public final class GlobalOptions implements Runnable {
         if (discovered) {
             return Optional.ofNullable(socket);
         }
-        return host == null ? SocketPath.found(socket, environment) : Optional.empty();
+        return managers(environment) == null ? SocketPath.found(socket, environment) : Optional.empty();
     }
 
     @Nullable

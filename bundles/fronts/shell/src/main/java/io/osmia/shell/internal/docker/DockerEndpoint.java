@@ -23,7 +23,7 @@ final class DockerEndpoint {
     String host(NodeConnection session) {
         return switch (session.address()) {
             case ManagerAddress.Socket local -> "unix://" + socket(local.path());
-            case ManagerAddress.Remote remote -> "tcp://" + remote(remote.address());
+            case ManagerAddress.Remote remote -> "tcp://" + remote(remote.address().split(",", 2)[0].strip());
         };
     }
 

@@ -81,7 +81,7 @@ final class Login extends SessionCommand {
             Files.createDirectories(folder,
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
             Files.write(folder.resolve(MARK), List.of(holder.getName()));
-            Files.write(folder.resolve("managers"), List.of(address));
+            Files.write(folder.resolve("managers"), List.of(address.strip().split("\\s*,\\s*")));
             key.write(folder, answer.getIssued());
             Words.print(session.out(), "",
                     holder.getName() + " has a certificate as "

@@ -11,6 +11,7 @@ public final class StackCommands {
             Entry.command("ls", StackLs::new, "list").calling("Control/ListServices"),
             Entry.command("ps", StackPs::new).calling("Control/ListTasks"),
             Entry.command("services", StackServices::new).calling("Control/ListServices"),
+            Entry.command("logs", StackLogs::new, "log").calling("Logs/SubscribeLogs"),
             Entry.command("history", StackHistory::new).calling("Revisions/ListStackRevisions"),
             Entry.command("rollback", StackRollbackCommand::new).calling("Control/UpdateService"),
             Entry.command("promote", StackPromote::new).calling("Promotions/PromoteService"),

@@ -2,6 +2,7 @@ package io.osmia.shell.internal.thin;
 
 import io.osmia.client.connect.SocketPath;
 import io.osmia.shell.ExitCode;
+import io.osmia.shell.internal.command.GlobalOptions;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.transport.UnixSockets;
 import java.io.BufferedInputStream;
@@ -41,7 +42,8 @@ public final class ThinClient {
     public OptionalInt run(List<String> given) {
         boolean named = given.size() > 2 && Set.of("-s", "--socket").contains(given.getFirst());
         List<String> words = named ? given.subList(2, given.size()) : given;
-        if (!ShortCommands.isListed(words) || namesAnotherNode(words)) {
+        boolean remote = !named && !environment.getOrDefault(GlobalOptions.HOST_VARIABLE, "").isBlank();
+        if (remote || !ShortCommands.isListed(words) || namesAnotherNode(words)) {
             return OptionalInt.empty();
         }
         try {

@@ -313,7 +313,8 @@ final class NetworkFacts {
             }
         }
         if (named) {
-            told.addAllNames(names).setListStarting(ServiceSettings.LIST_STARTING.of(service.getSpec()));
+            told.addAllNames(names).setListStarting(ServiceSettings.LIST_STARTING.of(service.getSpec()))
+                    .setStartingFindsItself(ServiceSettings.COMPOSE.isSet(service.getSpec()));
         } else {
             addPorts(service, told); // only the ingress network is one that the spec does not name
         }

@@ -2,6 +2,7 @@ package io.osmia.orchestrator.internal.task;
 
 import io.osmia.model.Rejections;
 import io.osmia.model.Succession;
+import io.osmia.settings.OneShots;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.Interruptions;
@@ -52,7 +53,7 @@ public final class TaskStates {
 
     /** Whether the end of the task counts against its version in an update (rule 3.6.9). */
     public static boolean failsUpdate(Task task) {
-        return endedByItself(task) && !Interruptions.is(task.getStatus());
+        return endedByItself(task) && !Interruptions.is(task.getStatus()) && !OneShots.hasSucceeded(task);
     }
 
     /** Whether the task runs, is meant to, and its node is not DOWN. */

@@ -27,7 +27,7 @@ public record NameDirectory(Map<String, DnsClient> askers) {
 
         /** The addresses of a name; empty when none of the task's networks has the name. */
         Optional<List<String>> find(String name) {
-            return zones.stream().flatMap(zone -> zone.find(name).stream()).findFirst();
+            return zones.stream().flatMap(zone -> zone.find(name, task.getTaskId()).stream()).findFirst();
         }
     }
 

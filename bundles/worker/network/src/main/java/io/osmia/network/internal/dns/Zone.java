@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The names in one network, in lower case. Immutable.
@@ -18,8 +19,10 @@ import java.util.Optional;
  * @param suffix a dot and the name of the network, which every name may have at its end
  * @param addresses by name
  * @param names by address, for reverse look-ups
+ * @param ownNames by the id of a starting task, the names that stand for its own address
  */
-record Zone(String suffix, Subnet subnet, Map<String, List<String>> addresses, Map<String, String> names) {
+record Zone(String suffix, Subnet subnet, Map<String, List<String>> addresses, Map<String, String> names,
+        Map<String, List<String>> ownNames) {
 
     private static final String TASKS = "tasks.";
 
@@ -53,7 +56,21 @@ record Zone(String suffix, Subnet subnet, Map<String, List<String>> addresses, M
             }
         }
         addresses.putAll(services);
-        return new Zone("." + lower(info.getName()), Subnet.parse(info.getSubnet()).orElseThrow(), addresses, names);
+        return new Zone("." + lower(info.getName()), Subnet.parse(info.getSubnet()).orElseThrow(), addresses, names,
+                ownNames(network));
+    }
+
+    /** A health check that calls its own service could otherwise never pass. */
+    private static Map<String, List<String>> ownNames(KnownNetwork network) {
+        Map<String, List<String>> byService = new HashMap<>();
+        for (NetworkService service : network.services()) {
+            if (service.getStartingFindsItself()) {
+                byService.put(service.getServiceId(), service.getNamesList());
+            }
+        }
+        return network.endpoints().stream()
+                .filter(task -> !task.getServing() && !task.getLeaving() && byService.containsKey(task.getServiceId()))
+                .collect(Collectors.toMap(NetworkEndpoint::getTaskId, task -> byService.get(task.getServiceId())));
     }
 
     /**
@@ -84,8 +101,9 @@ record Zone(String suffix, Subnet subnet, Map<String, List<String>> addresses, M
     }
 
     /** The addresses of a name. Absent for an unknown name; an empty list for a name without any task. */
-    Optional<List<String>> find(String name) {
-        String key = lower(name);
+    Optional<List<String>> find(String name, String askingTask) {
+        boolean own = ownNames.getOrDefault(askingTask, List.of()).stream().anyMatch(name::equalsIgnoreCase);
+        String key = own ? askingTask : lower(name);
         return Optional.ofNullable(addresses.get(key))
                 .or(() -> Optional.of(key)
                         .filter(qualified -> qualified.endsWith(suffix))
