@@ -51,7 +51,7 @@ final class Restore {
         requireEmpty();
         RestoredNode node = RestoredNode.of(
                 CertificateFolder.of(stateDir).folder(), backup.cluster(), unlockKey, newNodeId(), Instant.now());
-        OfflineRecovery.restore(stateDir, backup, node.nodeId());
+        OfflineRecovery.restore(stateDir, backup, node.nodeId(), false);
         node.write();
         out.println("cluster " + backup.clusterId() + " is restored at store version " + backup.version() + ",");
         out.println("with node " + node.nodeId() + " as its only manager; start it with");

@@ -92,7 +92,7 @@ class RestoreTest {
 
         assertThat(recover()).as(said()).isZero();
         assertThat(said())
-                .startsWith("node " + identity.nodeId() + ", cluster cluster1\nkept: 1 objects at store version 3");
+                .startsWith("node " + identity.nodeId() + ", cluster cluster1\nkept: 3 objects at store version 4");
     }
 
     @Test

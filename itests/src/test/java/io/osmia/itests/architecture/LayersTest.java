@@ -62,7 +62,7 @@ class LayersTest {
             uses("plans", "allocator", "control", "secrets", "orchestrator", "scheduler"),
             uses("overview", "control", "orchestrator", "scheduler"),
             uses("containers", "control", "dispatcher", "scheduler"),
-            uses("localdata", "control", "orchestrator", "scheduler"),
+            uses("localdata", "backups", "control", "orchestrator", "scheduler"),
             uses("dispatcher", "secrets"),
             uses("backups", "raft"),
             // A renewed secret can begin an update.

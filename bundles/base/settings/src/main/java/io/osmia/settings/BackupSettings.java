@@ -31,6 +31,9 @@ public record BackupSettings(@Nullable DueTimes times, int keep, List<AgeKey> re
     public static final String RESTIC = "osmia.backup.restic";
     public static final String IMAGE = "osmia.backup.image";
 
+    /** A cluster with this label writes no backup, sends no alert and orders no certificate. */
+    public static final String REHEARSAL = "osmia.rehearsal";
+
     /** The labels that are set. */
     public static Map<String, String> labels(ClusterSpec spec) {
         Map<String, String> labels = new TreeMap<>(spec.getAnnotations().getLabelsMap());

@@ -21,13 +21,17 @@ public final class ResticVariables {
 
     /** @throws IllegalArgumentException with a text that has nothing of the content */
     public static Map<String, String> of(SecretSpec secret) {
-        String name = "secret " + secret.getAnnotations().getName();
+        return of("secret " + secret.getAnnotations().getName(), secret.getData().toByteArray());
+    }
+
+    /** @param name of the secret or file, for errors */
+    public static Map<String, String> of(String name, byte[] content) {
         Map<String, String> variables = new TreeMap<>();
         try {
-            for (TextFile.Line line : TextFile.lines(secret.getData().toByteArray())) {
+            for (TextFile.Line line : TextFile.lines(content)) {
                 Matcher variable = ALLOWED.matcher(line.text().strip());
                 if (variable.matches()) {
-                    // Without quotes, as when a shell reads the same file for a restore.
+                    // Only enclosing quotes are special: a $ or a # is part of the value.
                     variables.put(variable.group(1), variable.group(2).replaceFirst("^([\"'])(.*)\\1$", "$2"));
                 } else if (!line.text().matches("\\s*(#.*)?")) {
                     throw new IllegalArgumentException(name + ", line " + line.number()

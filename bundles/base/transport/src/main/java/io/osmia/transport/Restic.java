@@ -3,8 +3,15 @@ package io.osmia.transport;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.stream.Stream;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
 
 /** Runs commands of restic on one repository, and judges their outcome. An interrupt ends the program. */
 public interface Restic {
@@ -15,7 +22,10 @@ public interface Restic {
     record Exit(int code, String output, String errors) {
 
         private static final int INCOMPLETE_SNAPSHOT = 3;
+        private static final int NO_REPOSITORY = 10;
         private static final int LONGEST_ERROR = 500;
+        private static final Pattern MISSING = Pattern.compile(
+                "(?i)unable to open config file: .*(no such file|does(n't| not) exist|not ?found|[ =]404\\b)");
 
         /** A running task may delete a file before restic reads it. */
         private boolean lacksOnlyDeletedFiles() {
@@ -26,14 +36,22 @@ public interface Restic {
         }
 
         /** Returns the output, or throws the end of the errors. */
-        String require(String command) throws IOException {
+        public String require(String command) throws IOException {
             if (code == 0 || lacksOnlyDeletedFiles()) {
                 return output;
             }
+            throw new IOException("restic " + command + " has ended with code " + code + ": " + reason(errors));
+        }
+
+        static String reason(String errors) {
             // The address of a repository may contain a password.
             String line = errors.replaceAll("://\\S*@", "://").replaceAll("\\s+", " ").strip();
-            throw new IOException("restic " + command + " has ended with code " + code + ": "
-                    + line.substring(Math.max(0, line.length() - LONGEST_ERROR)));
+            return line.substring(Math.max(0, line.length() - LONGEST_ERROR));
+        }
+
+        /** Before version 0.17, only the storage's words tell a missing repository from an unreadable one. */
+        boolean lacksRepository() {
+            return code == NO_REPOSITORY || MISSING.matcher(errors).find();
         }
     }
 
@@ -52,10 +70,30 @@ public interface Restic {
         return exit.require(arguments[0]);
     }
 
-    /** Deletes snapshots and their data. This locks backups out, so it fails at once if one runs, and its work is limited. */
-    default void forget(List<String> selection) throws IOException, InterruptedException {
-        execute(Stream
-                .concat(Stream.of("forget", "--quiet", "--prune", "--max-repack-size", "500M"), selection.stream())
-                .toList()).require("forget");
+    /**
+     * As {@link #run}, but fails when the repository stops answering. restic itself would try for many minutes.
+     *
+     * @param probe opens the repository after each pause, and gets three times as long for that
+     */
+    default String runWatched(Restic probe, Duration pause, String... arguments)
+            throws IOException, InterruptedException {
+        ExecutorService threads = Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("restic").factory());
+        Future<String> work = threads.submit(() -> run(arguments));
+        try {
+            while (true) {
+                try {
+                    return work.get(pause.toMillis(), TimeUnit.MILLISECONDS);
+                } catch (TimeoutException running) {
+                    threads.submit(() -> probe.run("cat", "config")).get(3 * pause.toMillis(), TimeUnit.MILLISECONDS);
+                }
+            }
+        } catch (ExecutionException e) {
+            throw new IOException(Objects.requireNonNullElse(e.getCause(), e).getMessage(), e);
+        } catch (TimeoutException e) {
+            throw new IOException("restic's repository has stopped answering, or is locked; check the connection to it",
+                    e);
+        } finally {
+            threads.shutdownNow();
+        }
     }
 }

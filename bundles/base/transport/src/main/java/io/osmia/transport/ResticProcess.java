@@ -1,11 +1,14 @@
 package io.osmia.transport;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -32,8 +35,8 @@ public record ResticProcess(Map<String, String> variables, Path folder, Duration
     /** Two runs that create a repository at the same moment damage it. Only the leader creates one. */
     private static final Lock CREATION = new ReentrantLock();
 
-    /** Removes the locks of killed runs, or creates the repository if it is missing. */
-    public void prepare() throws IOException, InterruptedException {
+    /** Removes the locks of killed runs, or creates a missing repository if that is allowed. */
+    public void prepare(boolean mayCreate) throws IOException, InterruptedException {
         String repository = variables.getOrDefault("RESTIC_REPOSITORY", "");
         if (repository.startsWith("/") && !Files.isDirectory(Path.of(repository))) {
             // Below a missing mount, restic would begin a new repository on the machine's own disk.
@@ -42,14 +45,29 @@ public record ResticProcess(Map<String, String> variables, Path folder, Duration
         CREATION.lockInterruptibly();
         try {
             Exit exit = execute(List.of("unlock"));
-            // Before version 0.17 a missing repository has no exit code of its own.
-            if (exit.errors().contains("Is there a repository")) {
+            if (!exit.lacksRepository()) {
+                exit.require("unlock");
+            } else if (mayCreate) {
                 run("init");
             } else {
-                exit.require("unlock");
+                throw new IOException(
+                        "restic's repository is gone; bring it back, or begin a new one with 'restic init': "
+                                + Exit.reason(exit.errors()));
             }
         } finally {
             CREATION.unlock();
+        }
+    }
+
+    /** For commands that read many folders of snapshots, which takes a request for each one without a cache. */
+    public Exit executeCached(String... arguments) throws IOException, InterruptedException {
+        Path cache = Files.createTempDirectory("osmia-restic");
+        try {
+            Map<String, String> cached = new HashMap<>(variables);
+            cached.putIfAbsent("RESTIC_CACHE_DIR", cache.toString());
+            return new ResticProcess(cached, folder, timeLimit).execute(List.of(arguments));
+        } finally {
+            MoreFiles.deleteRecursively(cache, RecursiveDeleteOption.ALLOW_INSECURE);
         }
     }
 
@@ -61,9 +79,13 @@ public record ResticProcess(Map<String, String> variables, Path folder, Duration
             Future<String> out = text(process.getInputStream());
             Future<String> err = text(process.getErrorStream());
             if (!process.waitFor(timeLimit)) {
-                throw new IOException(
-                        "restic " + arguments.getFirst() + " has not ended within " + timeLimit.toSeconds()
-                                + " s; check the connection to its repository");
+                // Process.destroy would close the stream with the reason.
+                Stream.concat(process.descendants(), Stream.of(process.toHandle())).toList()
+                        .forEach(ProcessHandle::destroyForcibly);
+                String reason = Exit.reason(err.get(1, TimeUnit.MINUTES));
+                throw new IOException("restic " + arguments.getFirst() + " has not ended within "
+                        + timeLimit.toSeconds()
+                        + " s; check the connection to its repository" + (reason.isEmpty() ? "" : ": " + reason));
             }
             return new Exit(process.exitValue(), out.get(1, TimeUnit.MINUTES), err.get(1, TimeUnit.MINUTES));
         } catch (ExecutionException | TimeoutException e) {

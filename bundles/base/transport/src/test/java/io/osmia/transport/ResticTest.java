@@ -2,6 +2,9 @@ package io.osmia.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import java.time.Duration;
+import java.util.concurrent.SynchronousQueue;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 class ResticTest {
@@ -21,6 +24,27 @@ class ResticTest {
                 .hasMessageContaining("input/output error");
         assertThatThrownBy(() -> endingWith(3, SUMMARY).run("backup")).hasMessageContaining("code 3");
         assertThatThrownBy(() -> endingWith(1, DELETED).run("backup")).hasMessageContaining("code 1");
+    }
+
+    @Test
+    void aRepositoryThatCannotBeReadIsNotMissing() {
+        Predicate<String> missing = why -> new Restic.Exit(1, "",
+                "Fatal: unable to open config file: " + why + "\nIs there a repository at the following location?\n")
+                .lacksRepository();
+        assertThat(missing)
+                .accepts("stat /r/config: no such file or directory", "Stat: The specified key does not exist.")
+                .rejects("Stat: Access Denied.", "stat /r/config: permission denied", "lookup s3: no such host",
+                        "dial tcp 10.0.0.2:404: connection refused");
+    }
+
+    @Test
+    void aWatchedRunEndsWhenTheRepositoryFailsOrIsSilent() {
+        Restic hanging = _ -> new SynchronousQueue<Restic.Exit>().take();
+        assertThatThrownBy(
+                () -> hanging.runWatched(endingWith(1, "connection refused"), Duration.ofSeconds(1), "backup"))
+                .hasMessageContaining("connection refused");
+        assertThatThrownBy(() -> hanging.runWatched(hanging, Duration.ofMillis(1), "backup"))
+                .hasMessageContaining("stopped answering");
     }
 
     @Test

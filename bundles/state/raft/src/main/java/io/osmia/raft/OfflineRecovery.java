@@ -38,13 +38,13 @@ public final class OfflineRecovery {
      * @param nodeId of the node whose certificate is, or will be, in the directory; the cluster id is the backup's
      * @throws StateException when a node holds the directory, or it has raft state
      */
-    public static void restore(Path stateDir, Backup whole, String nodeId) {
+    public static void restore(Path stateDir, Backup whole, String nodeId, boolean rehearsal) {
         if (RaftState.identity(stateDir).isPresent()) {
             throw new StateException(stateDir, "has raft state already; restore into an empty state directory");
         }
         try (StateDirectory held = StateDirectory.open(stateDir)) {
             RaftIdentity identity = new RaftIdentity(whole.clusterId(), RaftState.newRaftId(), nodeId);
-            new RestoredGroup(held.path(), identity).write(whole);
+            new RestoredGroup(held.path(), identity).write(whole, rehearsal);
         }
     }
 }

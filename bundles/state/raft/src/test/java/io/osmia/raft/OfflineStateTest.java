@@ -98,7 +98,7 @@ class OfflineStateTest {
         }
         Path fresh = elsewhere.resolve("fresh");
         Backup restored = Backup.open(file, List.of());
-        OfflineRecovery.restore(fresh, restored, "node9");
+        OfflineRecovery.restore(fresh, restored, "node9", false);
         assertThat(restored.version()).isEqualTo(40);
         RaftConfig again = new RaftConfig(
                 fresh,
@@ -115,7 +115,8 @@ class OfflineStateTest {
         try (Fixture node = Fixture.open(again)) {
             assertThat(node.raft.view().count(Table.NODES)).isEqualTo(43);
         }
-        assertThatThrownBy(() -> OfflineRecovery.restore(fresh, restored, "node9")).hasMessageContaining("already");
+        assertThatThrownBy(() -> OfflineRecovery.restore(fresh, restored, "node9", false))
+                .hasMessageContaining("already");
     }
 
     @Test

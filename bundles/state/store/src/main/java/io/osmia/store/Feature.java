@@ -35,6 +35,7 @@ import java.util.TreeSet;
 public record Feature(int level, String text) {
 
     public static final Feature PORT_ADDRESS = of(ServiceSettings.PORT_ADDRESSES.gate());
+    public static final Feature REHEARSAL = new Feature(5, "a rehearsal");
     public static final Feature TEAMS = new Feature(4, "a team");
     public static final Feature PLUGIN_SETTINGS = new Feature(4, "a setting of a plugin");
     public static final Feature PRIVATE_RESOURCE = new Feature(4, "a private resource");
@@ -129,6 +130,9 @@ public record Feature(int level, String text) {
         Set<Feature> used = new TreeSet<>(HIGHEST_FIRST);
         if (pool) {
             used.add(ADDRESS_POOL);
+        }
+        if (spec.getAnnotations().containsLabels(BackupSettings.REHEARSAL)) {
+            used.add(REHEARSAL);
         }
         if (!BackupSettings.labels(spec).isEmpty()) {
             used.add(BACKUPS);

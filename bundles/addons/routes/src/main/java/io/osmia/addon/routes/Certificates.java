@@ -35,6 +35,7 @@ final class Certificates implements AutoCloseable {
 
     private record Running(Thread thread, Instant deadline) {}
 
+    private final OsmiaClient client;
     private final Settings settings;
     private final int setup;
     private final Records<StoredCertificate> records;
@@ -49,6 +50,7 @@ final class Certificates implements AutoCloseable {
     /** @param changed called when an attempt has ended */
     Certificates(OsmiaClient client, Settings settings, AcmeOrders acme, LocalCa local, Runnable changed)
             throws CertificateException {
+        this.client = client;
         this.settings = settings;
         this.setup =
                 Objects.hash(settings.directory(), settings.directory_root(), settings.email(), settings.binding_id(),
@@ -119,9 +121,7 @@ final class Certificates implements AutoCloseable {
 
     private void run(List<String> names, Probes probes) {
         try {
-            Optional<String> obstacle =
-                    LocalCa.serves(names) || !state(names).attempt().order().isEmpty() ? Optional.empty()
-                            : obstacle(names, probes);
+            Optional<String> obstacle = LocalCa.serves(names) ? Optional.empty() : obstacle(names, probes);
             if (obstacle.isPresent()) {
                 postpone(names, obstacle.get());
             } else {
@@ -139,6 +139,12 @@ final class Certificates implements AutoCloseable {
     }
 
     private Optional<String> obstacle(List<String> names, Probes probes) {
+        if (client.clusters().list().getFirst().getSpec().getAnnotations().containsLabels("osmia.rehearsal")) {
+            return Optional.of("this cluster is a rehearsal, and orders no certificates");
+        }
+        if (!state(names).attempt().order().isEmpty()) {
+            return Optional.empty();
+        }
         if (settings.email().isEmpty()) {
             return Optional.of("the CA needs a contact; run 'osmia plugin set routes email=ADDRESS'");
         }

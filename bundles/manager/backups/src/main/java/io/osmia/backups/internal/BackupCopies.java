@@ -1,26 +1,28 @@
 package io.osmia.backups.internal;
 
+import io.osmia.backups.ClusterRepository;
 import io.osmia.model.AgeKey;
+import io.osmia.roles.Clock;
 import io.osmia.settings.BackupSettings;
+import io.osmia.store.BackupOrigin;
 import io.osmia.store.BackupTarget;
-import io.osmia.store.View;
+import io.osmia.store.Store;
 import io.osmia.transport.ResticProcess;
+import io.osmia.transport.ResticSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
-import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Brings a backup to the folder and to restic's repository. A file for each of them remembers the last copy over restarts. */
-record BackupCopies(BackupFolder own, BackupSettings settings, View view) {
+record BackupCopies(BackupFolder own, BackupSettings settings, Store store, long term, Clock clock) {
 
     private static final Logger LOG = LoggerFactory.getLogger(BackupCopies.class);
-    private static final String NAME_IN_RESTIC = "cluster.age";
     private static final Duration TIME_LIMIT = Duration.ofMinutes(20);
 
     private interface Copy {
@@ -48,22 +50,28 @@ record BackupCopies(BackupFolder own, BackupSettings settings, View view) {
         }
     }
 
+    BackupFolder folder() {
+        return new BackupFolder(Path.of(settings.folder()), BackupOrigin.of(store.view()).lastPart(), clock);
+    }
+
     private void toFolder(Path backup, AgeKey key) throws IOException {
-        BackupFolder folder = new BackupFolder(Path.of(settings.folder()), own.clusterId());
-        String name = String.valueOf(backup.getFileName());
+        BackupFolder folder = folder();
+        String name = String.valueOf(backup.getFileName()).replace(own.infix(), folder.infix());
         folder.write(name, key, out -> Files.copy(backup, out));
         folder.trim(settings.keep(), name);
     }
 
     private void toRestic(Path backup) throws IOException, InterruptedException {
-        ResticProcess restic = restic();
-        restic.prepare();
-        Path file = own.path().resolve(NAME_IN_RESTIC);
+        ClusterRepository repository = repository();
+        repository.openForWriting();
+        ResticProcess restic = new ResticProcess(repository.variables(), own.path(), TIME_LIMIT);
+        Path file = own.path().resolve(ResticSnapshot.STATE_FILE);
         try {
             Files.copy(backup, file, StandardCopyOption.REPLACE_EXISTING);
-            restic.run("backup", "--quiet", "--force", "--tag", tags(), NAME_IN_RESTIC);
+            restic.run("backup", "--quiet", "--force", "--tag", ResticSnapshot.STATE + "," + origin(),
+                    ResticSnapshot.STATE_FILE);
             Files.delete(file);
-            restic.run("restore", "latest", "--tag", tags(), "--target", ".");
+            restic.run("restore", newestFirst().findFirst().orElse("latest"), "--target", ".");
             if (Files.mismatch(file, backup) >= 0) {
                 throw new IOException("the newest copy in restic's repository differs from " + backup
                         + "; compare the clocks of the managers, and run 'restic check'");
@@ -76,7 +84,7 @@ record BackupCopies(BackupFolder own, BackupSettings settings, View view) {
     /** Returns false if old snapshots stay: a volume may just be saved, or the repository may allow no deletions. */
     boolean trimRestic() throws InterruptedException {
         try {
-            restic().forget(List.of("--tag", tags(), "--group-by", "tags", "--keep-last", "" + settings.keep()));
+            repository().forget(newestFirst().skip(settings.keep()).toList());
             return true;
         } catch (IOException | IllegalArgumentException e) {
             LOG.warn("backups: old snapshots stay for now: {}", e.getMessage());
@@ -84,11 +92,17 @@ record BackupCopies(BackupFolder own, BackupSettings settings, View view) {
         }
     }
 
-    private ResticProcess restic() {
-        return new ResticProcess(BackupTarget.restic(view), own.path(), TIME_LIMIT);
+    private Stream<String> newestFirst() throws IOException, InterruptedException {
+        return repository().snapshots().reversed().stream()
+                .filter(one -> one.isState() && one.origin().equals(origin()))
+                .map(ResticSnapshot::id);
     }
 
-    private String tags() {
-        return "osmia-cluster," + own.clusterId();
+    private ClusterRepository repository() {
+        return new ClusterRepository(store, term, clock, BackupTarget.restic(store.view()));
+    }
+
+    private String origin() {
+        return BackupOrigin.of(store.view()).name();
     }
 }

@@ -2,6 +2,7 @@ package io.osmia.backups.internal;
 
 import io.osmia.model.AgeKey;
 import io.osmia.model.BackupFile;
+import io.osmia.roles.Clock;
 import io.osmia.roles.DurableFiles;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.StoredBackup;
@@ -19,12 +20,13 @@ import java.text.ParsePosition;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The backups of one cluster in a folder, named {@code TIME-CLUSTER-KEYS.age}. Other files are left alone. */
-record BackupFolder(Path path, String clusterId) {
+record BackupFolder(Path path, String clusterId, Clock clock) {
 
     static final FileAttribute<?> OWNER_ONLY =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
@@ -48,16 +50,22 @@ record BackupFolder(Path path, String clusterId) {
     }
 
     String suffix(String keys) {
-        return "-" + clusterId.substring(0, Math.min(8, clusterId.length())) + "-" + keys + ".age";
+        return infix() + keys + ".age";
     }
 
-    /** The oldest first; empty if the folder cannot be read. */
+    String infix() {
+        return "-" + clusterId.substring(0, Math.min(8, clusterId.length())) + "-";
+    }
+
+    /** The oldest first, after those that a wrong clock has dated in the future; empty if the folder cannot be read. */
     List<StoredBackup> list() {
+        Instant now = clock.now();
         Pattern own = Pattern.compile("[0-9]{8}T[0-9]{6}\\.[0-9]{3}Z" + suffix("[0-9a-f]+"));
         return Stream.ofNullable(path.toFile().listFiles((_, name) -> own.matcher(name).matches())).flatMap(Stream::of)
                 .sorted()
                 .map(file -> StoredBackup.newBuilder().setPath(file.getPath()).setBytes(file.length())
                         .setTime(Times.of(Instant.from(TIME.parse(file.getName(), new ParsePosition(0))))).build())
+                .sorted(Comparator.comparing(backup -> !Times.of(backup.getTime()).isAfter(now)))
                 .toList();
     }
 

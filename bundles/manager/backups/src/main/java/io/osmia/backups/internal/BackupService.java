@@ -9,6 +9,7 @@ import io.grpc.stub.StreamObserver;
 import io.osmia.roles.Channels;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Credentials;
+import io.osmia.roles.Leadership;
 import io.osmia.roles.ManagerRole;
 import io.osmia.roles.Membership;
 import io.osmia.settings.node.NodeSettings;
@@ -20,6 +21,7 @@ import io.osmia.wire.osmia.ClusterBackupsResponse;
 import io.osmia.wire.osmia.ManagerBackups;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -28,10 +30,13 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,6 +50,9 @@ public final class BackupService extends ClusterBackupsGrpc.ClusterBackupsImplBa
     private static final Duration LISTING = Duration.ofSeconds(5);
     private static final Duration WORKING = Duration.ofMinutes(9);
     private static final ClusterBackupsRequest LOCAL = ClusterBackupsRequest.newBuilder().setLocal(true).build();
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable Leadership leadership;
 
     private final String nodeId;
     private final Membership membership;
@@ -65,8 +73,8 @@ public final class BackupService extends ClusterBackupsGrpc.ClusterBackupsImplBa
         this.nodeId = role.nodeId();
         this.membership = membership;
         this.channels = channels;
-        local = new LocalBackups(settings.stateDir(), role.clusterId(), store::view,
-                () -> membership.leader().filter(leader -> leader.nodeId().equals(nodeId)).isPresent(), clock);
+        local = new LocalBackups(settings.stateDir(), role.clusterId(), store, () -> Optional.ofNullable(leadership),
+                clock);
         threads.execute(() -> repeat(() -> local.write(false)));
         threads.execute(() -> repeat(() -> local.copy(false)));
     }
@@ -97,11 +105,7 @@ public final class BackupService extends ClusterBackupsGrpc.ClusterBackupsImplBa
 
     @Override
     public void writeBackups(ClusterBackupsRequest request, StreamObserver<ClusterBackupsResponse> answer) {
-        work(request, answer, () -> {
-            local.write(true);
-            local.copy(true);
-            return local.status();
-        }, other -> other.writeBackups(LOCAL));
+        work(request, answer, local::now, other -> other.writeBackups(LOCAL));
     }
 
     private void work(ClusterBackupsRequest request, StreamObserver<ClusterBackupsResponse> answer,

@@ -1,13 +1,16 @@
 package io.osmia.backups.internal;
 
+import io.osmia.backups.ClusterRepository;
 import io.osmia.model.AgeKey;
 import io.osmia.model.BackupFile;
 import io.osmia.raft.Backup;
 import io.osmia.roles.Clock;
 import io.osmia.roles.DurableFiles;
+import io.osmia.roles.Leadership;
 import io.osmia.settings.BackupSettings;
+import io.osmia.store.BackupOrigin;
+import io.osmia.store.Store;
 import io.osmia.store.Table;
-import io.osmia.store.View;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.ManagerBackups;
 import io.osmia.wire.osmia.StoredBackup;
@@ -20,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,8 +49,8 @@ final class LocalBackups {
 
     private final Path stateDir;
     private final BackupFolder folder;
-    private final Supplier<View> views;
-    private final BooleanSupplier leads;
+    private final Store store;
+    private final Supplier<Optional<Leadership>> leadership;
     private final Clock clock;
     private final Instant started;
     private final Object copying = new Object();
@@ -60,18 +62,18 @@ final class LocalBackups {
     private String lastCopied = "";
     private Instant trimDue = Instant.MAX;
 
-    LocalBackups(Path stateDir, String clusterId, Supplier<View> views, BooleanSupplier leads, Clock clock) {
+    LocalBackups(Path stateDir, String clusterId, Store store, Supplier<Optional<Leadership>> leadership, Clock clock) {
         this.stateDir = stateDir;
-        this.folder = new BackupFolder(stateDir.toAbsolutePath().resolve(BackupFile.FOLDER), clusterId);
-        this.views = views;
-        this.leads = leads;
+        this.folder = new BackupFolder(stateDir.toAbsolutePath().resolve(BackupFile.FOLDER), clusterId, clock);
+        this.store = store;
+        this.leadership = leadership;
         this.clock = clock;
         this.started = clock.now();
     }
 
     /** Empty until this manager has received the state. */
     private Cluster cluster() {
-        return Objects.requireNonNullElse(views.get().get(Table.CLUSTERS, folder.clusterId()),
+        return Objects.requireNonNullElse(store.view().get(Table.CLUSTERS, folder.clusterId()),
                 Cluster.getDefaultInstance());
     }
 
@@ -98,13 +100,23 @@ final class LocalBackups {
         Instant now = clock.now();
         Duration wait = labels().isEmpty() && folder.list().isEmpty() ? AFTER_START : Duration.ZERO;
         Instant first = now.isBefore(started) ? now : started.plus(wait); // the clock may have been set back
-        return Optional.ofNullable(settings().times())
+        return Optional.ofNullable(settings().times()).filter(_ -> !BackupOrigin.isRehearsal(store.view()))
                 .map(times -> newest().map(backup -> times.next(Times.of(backup.getTime()))).orElse(first));
     }
 
     private boolean mayFollow(Attempt last) {
         return last.error().isEmpty() || !last.settings().equals(labels())
                 || Duration.between(last.time(), clock.now()).abs().compareTo(RETRY) >= 0;
+    }
+
+    /** Writes and copies a backup on demand. */
+    ManagerBackups.Builder now() throws IOException, InterruptedException {
+        if (BackupOrigin.isRehearsal(store.view())) {
+            throw new IOException(ClusterRepository.REHEARSAL);
+        }
+        write(true);
+        copy(true);
+        return status();
     }
 
     /** Writes a backup if one is due, or is demanded. */
@@ -120,7 +132,7 @@ final class LocalBackups {
             if (demanded || due().filter(due -> !due.isAfter(clock.now())).isPresent()) {
                 String name = folder.name(clock.now(), keys.fingerprint());
                 DurableFiles.createDirectories(folder.path());
-                keys.write(folder, name, out -> Backup.write(folder.clusterId(), views.get(), out));
+                keys.write(folder, name, out -> Backup.write(folder.clusterId(), store.view(), out));
                 folder.trim(settings().keep(), name);
             }
         } catch (IOException | IllegalArgumentException e) {
@@ -132,16 +144,22 @@ final class LocalBackups {
     /** Copies the newest backup unless that was done. */
     void copy(boolean demanded) throws InterruptedException {
         synchronized (copying) {
-            if (!leads.getAsBoolean() || !settings().copies()) {
+            BackupCopies copies = copies().orElse(null);
+            if (copies == null) {
                 copied = Attempt.NONE;
             } else if ((demanded || mayFollow(copied)) && newest().orElse(null) instanceof StoredBackup backup) {
-                copyAndTrim(backup.getPath());
+                copyAndTrim(copies, backup.getPath());
             }
         }
     }
 
-    private void copyAndTrim(String backup) throws InterruptedException {
-        BackupCopies copies = new BackupCopies(folder, settings(), views.get());
+    /** Empty unless this manager has to make copies. */
+    private Optional<BackupCopies> copies() {
+        return leadership.get().filter(_ -> settings().copies() && !BackupOrigin.isRehearsal(store.view()))
+                .map(leader -> new BackupCopies(folder, settings(), store, leader.term(), clock));
+    }
+
+    private void copyAndTrim(BackupCopies copies, String backup) throws InterruptedException {
         copyingSince = clock.now();
         try {
             copied = after(copied, labels(), copies.copy(Path.of(backup), keys()));
@@ -195,9 +213,9 @@ final class LocalBackups {
             status = status().clearBackups();
             folder.list().forEach(backup -> status.addBackups(BackupKeys.verified(backup, own)));
         }
-        if (leads.getAsBoolean() && !settings().folder().isEmpty()) {
+        if (copies().orElse(null) instanceof BackupCopies copies && !settings().folder().isEmpty()) {
             synchronized (copying) {
-                new BackupFolder(Path.of(settings().folder()), folder.clusterId()).list()
+                copies.folder().list()
                         .forEach(copy -> status.addBackups(BackupKeys.verified(copy, own)));
             }
         }

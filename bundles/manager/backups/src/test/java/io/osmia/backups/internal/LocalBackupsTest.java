@@ -8,6 +8,7 @@ import io.osmia.model.BackupFile;
 import io.osmia.raft.Backup;
 import io.osmia.roles.Credentials;
 import io.osmia.settings.BackupSettings;
+import io.osmia.store.BackupOrigin;
 import io.osmia.store.By;
 import io.osmia.store.LocalStore;
 import io.osmia.store.Table;
@@ -45,7 +46,7 @@ class LocalBackupsTest {
         Files.createDirectory(dir.resolve("certificates"));
         store.update(1, tx -> tx.create(Table.CLUSTERS,
                 Cluster.newBuilder().setId("c").setSpec(ClusterSpec.getDefaultInstance()).build()));
-        backups = new LocalBackups(dir, "c", store::view, () -> true, () -> now);
+        backups = new LocalBackups(dir, "c", store, () -> Optional.of(() -> 1), () -> now);
     }
 
     private ManagerBackups after(Duration time) throws InterruptedException {
@@ -71,7 +72,7 @@ class LocalBackupsTest {
         for (int day = 2; day < 10; day++) {
             assertThat(after(Duration.ofDays(1)).getBackupsList()).hasSize(Math.min(day, 7));
         }
-        StoredBackup withAClockSetBack = after(Duration.ofDays(-100)).getBackups(0);
+        StoredBackup withAClockSetBack = after(Duration.ofDays(-100)).getBackupsList().getLast();
         assertThat(Times.of(withAClockSetBack.getTime())).isEqualTo(now);
     }
 
@@ -97,6 +98,25 @@ class LocalBackupsTest {
         Files.delete(obstacle);
         assertThat(after(Duration.ofMinutes(1)))
                 .matches(status -> status.getWriteError().isEmpty() && !status.getStale());
+    }
+
+    @Test
+    void aRestoredClusterKeepsTheCopiesOfTheOriginalAndARehearsalWritesNone() throws Exception {
+        Path target = Files.createDirectory(dir.resolve("mounted"));
+        lock(Map.of(BackupSettings.FOLDER, target.toString(), BackupSettings.KEEP, "1"));
+        after(Duration.ZERO);
+        String[] original = target.toFile().list();
+
+        store.update(1, tx -> BackupOrigin.fork(tx, "second", false));
+        after(Duration.ofDays(1));
+        List<StoredBackup> own = after(Duration.ofDays(1)).getBackupsList();
+        String[] both = target.toFile().list();
+        assertThat(both).hasSize(2).contains(original);
+
+        store.update(1, tx -> BackupOrigin.fork(tx, "third", true));
+        assertThat(after(Duration.ofDays(1)).getBackupsList()).isEqualTo(own);
+        assertThatThrownBy(backups::now).hasMessageContaining("rehearsal");
+        assertThat(target.toFile().list()).containsExactlyInAnyOrder(both);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.osmia.localdata.internal;
 import io.osmia.model.TaskFacts;
 import io.osmia.roles.Clock;
 import io.osmia.settings.ServiceSettings;
+import io.osmia.store.BackupOrigin;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.Times;
@@ -44,11 +45,22 @@ final class BackupTimer {
     /** How long a backup command holds up other services. */
     private static final Duration SLOW_COMMAND = Duration.ofMinutes(10);
 
+    private static final Duration OVERDUE = Duration.ofHours(6);
+
+    /** @param noted when this leader learnt the time, which may have passed long before */
+    private record Due(Instant last, Instant time, Instant noted) {
+
+        /** A last attempt in the future comes from a wrong clock. */
+        boolean isReached(Instant now) {
+            return !now.isBefore(time) || now.plus(RETRY).isBefore(last);
+        }
+    }
+
     private final Clock clock;
     private final Executor threads;
     private final Supplier<View> views;
     private final BiConsumer<VolumeSlot, Runnable> backUp;
-    private final Map<VolumeSlot, Instant> due = new ConcurrentHashMap<>();
+    private final Map<VolumeSlot, Due> due = new ConcurrentHashMap<>();
     private final Set<String> busyServices = ConcurrentHashMap.newKeySet();
     private boolean started; // used by the caller of review
 
@@ -61,20 +73,39 @@ final class BackupTimer {
     }
 
     void review(View view, List<VolumeSlot> slots) {
-        slots.forEach(slot -> next(view, slot).ifPresentOrElse(time -> due.put(slot, time), () -> due.remove(slot)));
+        slots.forEach(slot -> next(view, slot)
+                .ifPresentOrElse(time -> due.merge(slot, new Due(last(view, slot), time, clock.now()),
+                        (former, next) -> former.time.equals(time) ? former : next), () -> due.remove(slot)));
         if (!started && !due.isEmpty()) {
             started = true;
             threads.execute(this::run);
         }
     }
 
+    /** The slots whose backup should have begun long ago. */
+    List<VolumeSlot> overdue() {
+        Instant longAgo = clock.now().minus(OVERDUE);
+        return due.entrySet().stream()
+                .filter(slot -> slot.getValue().time.isBefore(longAgo) && slot.getValue().noted.isBefore(longAgo))
+                .map(Map.Entry::getKey).sorted().toList();
+    }
+
+    private static Instant last(View view, VolumeSlot slot) {
+        SlotVolumes record = slot.read(view);
+        return Times
+                .of(!record.hasBackupTried() && view.get(Table.SERVICES, slot.serviceId()) instanceof Service service
+                        ? service.getMeta().getCreatedAt()
+                        : record.getBackupTried());
+    }
+
     static Optional<Instant> next(View view, VolumeSlot slot) {
         SlotVolumes record = slot.read(view);
         if (!(view.get(Table.SERVICES, slot.serviceId()) instanceof Service service) || record.getNodeId().isEmpty()
-                || record.getOperation().getStep() != Step.ENDED || slot.tasks(view, TaskFacts::isWanted).isEmpty()) {
+                || record.getOperation().getStep() != Step.ENDED || slot.tasks(view, TaskFacts::isWanted).isEmpty()
+                || BackupOrigin.isRehearsal(view)) {
             return Optional.empty();
         }
-        Instant last = Times.of(record.hasBackupTried() ? record.getBackupTried() : service.getMeta().getCreatedAt());
+        Instant last = last(view, slot);
         return ServiceSettings.BACKUP.find(service.getSpec()).map(times -> times.next(last))
                 .map(next -> record.getBackupError().isEmpty() ? next
                         : Collections.min(List.of(next, last.plus(RETRY))));
@@ -120,7 +151,7 @@ final class BackupTimer {
         try {
             while (true) {
                 for (VolumeSlot slot : due.keySet()) {
-                    if (!clock.now().isBefore(due.getOrDefault(slot, Instant.MAX))
+                    if (due.get(slot) instanceof Due one && one.isReached(clock.now())
                             && busyServices.add(slot.serviceId())) {
                         start(slot).await(); // each step of a backup has a time limit
                     }

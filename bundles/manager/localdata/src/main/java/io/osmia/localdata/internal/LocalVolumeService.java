@@ -3,11 +3,13 @@ package io.osmia.localdata.internal;
 import static io.osmia.localdata.internal.VolumeNodes.order;
 import io.grpc.BindableService;
 import io.osmia.api.notification.ProblemReports;
+import io.osmia.backups.ClusterRepository;
 import io.osmia.control.UnaryService;
 import io.osmia.control.calls.StoreAccess;
 import io.osmia.model.TaskFacts;
+import io.osmia.roles.loops.Ticker;
 import io.osmia.scheduler.TaskObjections;
-import io.osmia.settings.NamedVolumes;
+import io.osmia.store.BackupOrigin;
 import io.osmia.store.By;
 import io.osmia.store.HeldVolumes;
 import io.osmia.store.SlotHomes;
@@ -29,7 +31,7 @@ import io.osmia.wire.osmia.VolumeOperation.Step;
 import io.osmia.wire.osmia.VolumeOrder.Action;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeStatus;
-import java.util.List;
+import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
@@ -50,6 +52,7 @@ public final class LocalVolumeService extends UnaryService {
     private final ExecutorService threads =
             Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("local-volumes").factory());
     private final StoreLoop loop;
+    private final Ticker overdue;
 
     /** The store's version at the start. The term would not do: a restored cluster counts its terms anew. */
     private final long leadership;
@@ -68,15 +71,22 @@ public final class LocalVolumeService extends UnaryService {
                 request -> edit(slot(request), edits -> edits.release(access.ids())));
         serve(LocalVolumesGrpc.getReturnToVolumesMethod(), request -> goBack(slot(request)));
         serve(LocalVolumesGrpc.getDiscardVolumesMethod(), request -> discard(slot(request)));
-        serve(LocalVolumesGrpc.getBackUpVolumesMethod(),
-                request -> start(beginBackup(slot(request)), OperationRun::backUp));
+        serve(LocalVolumesGrpc.getBackUpVolumesMethod(), request -> {
+            SlotVolumes begun = beginBackup(slot(request));
+            return start(begun, new BackupRun(orders, begun, request.getAccept(), () -> {})::run);
+        });
         serve(LocalVolumesGrpc.getRestoreVolumesMethod(), this::restore);
         serve(LocalVolumesGrpc.getListVolumeBackupsMethod(), _ -> ListVolumeBackupsResponse.newBuilder()
-                .addAllBackups(BackupRepository.of(access.view()).list()).build());
+                .addAllBackups(BackupRepository.of(access).history().complete()).build());
         VolumeProblems problems = new VolumeProblems(reports);
         BackupTimer timer = new BackupTimer(access.clock(), threads, access.store()::view,
-                (slot, duringCommand) -> new OperationRun(orders, beginBackup(slot))
-                        .run(run -> run.backUp(duringCommand)));
+                (slot, duringCommand) -> {
+                    SlotVolumes begun = beginBackup(slot);
+                    new OperationRun(orders, begun).run(new BackupRun(orders, begun, false, duringCommand)::run);
+                });
+        overdue = new Ticker("overdue-backups", Duration.ofMinutes(1),
+                () -> reports.report("overdue-backups",
+                        SlotBackupProblems.overdue(access.store().view(), timer.overdue())));
         HomeTracker tracker = new HomeTracker(leadership, (view, slots) -> {
             problems.review(view, slots);
             timer.review(view, slots);
@@ -126,21 +136,16 @@ public final class LocalVolumeService extends UnaryService {
         String target = new Targets(view, slot, objections).choose(atHome ? record.getNodeId() : request.getNodeId(),
                 _ -> true);
         slot.requireSoleUser(view, target, record.getVolumesList());
-        BackupRepository repository = BackupRepository.of(view);
-        String id = request.getBackupId();
-        List<VolumeBackup> found = repository.list().stream()
-                .filter(backup -> id.isEmpty() ? backup.getSlot().equals(slot.name(view))
-                        : backup.getId().startsWith(id))
-                .filter(backup -> backup.getSnapshotsMap().keySet().containsAll(record.getVolumesList()))
-                .toList();
-        slot.refuseIf(view, found.isEmpty() || (!id.isEmpty() && found.size() > 1), "has no "
-                + (id.isEmpty() ? "backup" : "single backup '" + id + "'") + " with its "
-                + NamedVolumes.text(record.getVolumesList()) + "; see 'osmia volume backups'");
+        BackupRepository repository = BackupRepository.of(access);
+        VolumeBackup backup =
+                repository.history().toRestore(slot.name(view), record.getVolumesList(), request.getBackupId());
         return start(begin(slot, Kind.RESTORE, target),
-                run -> run.restore(found.getLast(), repository, request.getOverwrite()));
+                run -> run.restore(backup, repository, request.getOverwrite()));
     }
 
     private SlotVolumes beginBackup(VolumeSlot slot) {
+        slot.refuseIf(access.view(), BackupOrigin.isRehearsal(access.view()),
+                "is not saved: " + ClusterRepository.REHEARSAL);
         String home = slot.require(access.view()).getNodeId();
         slot.refuseIf(access.view(), home.isEmpty(), "has no volumes on any node yet");
         return begin(slot, Kind.BACKUP, home);
@@ -181,8 +186,12 @@ public final class LocalVolumeService extends UnaryService {
                 slot.tasks(view, TaskFacts::isRunning).isEmpty() || record.getOperation().getStep() != Step.ENDED
                         || SlotHomes.isAway(view.get(Table.NODES, record.getNodeId())),
                 "has to run on an active node before its former copies are deleted");
+        record.getReplacedOnNodeIdsList().stream().filter(node -> view.get(Table.NODES, node) != null).forEach(
+                node -> record.getVolumesList()
+                        .forEach(volume -> orders.run(node, order(Action.PURGE, volume), () -> {})));
         SlotVolumes changed =
-                access.write(tx -> SlotHomes.put(tx, slot.require(tx).toBuilder().clearSourceNodeId().build()));
+                access.write(tx -> SlotHomes.put(tx,
+                        slot.require(tx).toBuilder().clearSourceNodeId().clearReplacedOnNodeIds().build()));
         for (String node : HeldVolumes.RECORDS.keys(view)) {
             record.getVolumesList().stream().filter(volume -> HeldVolumes.isOutdated(access.view(), node, volume))
                     .filter(volume -> SlotHomes.withVolume(access.view(), volume).stream()
@@ -201,6 +210,7 @@ public final class LocalVolumeService extends UnaryService {
     @Deactivate
     void stop() {
         loop.close();
+        overdue.close();
         threads.shutdownNow();
     }
 }

@@ -3,17 +3,18 @@ package io.osmia.localdata.internal;
 import static io.osmia.localdata.internal.VolumeNodes.order;
 import io.osmia.control.RefusedException;
 import io.osmia.control.calls.StoreAccess;
+import io.osmia.model.FeatureLevel;
 import io.osmia.model.Rejections;
-import io.osmia.model.TaskFacts;
 import io.osmia.settings.NamedVolumes;
-import io.osmia.settings.ServiceSettings;
 import io.osmia.store.HeldVolumes;
+import io.osmia.store.SlotHomes;
 import io.osmia.store.StoreException;
-import io.osmia.store.View;
+import io.osmia.store.Table;
 import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.osmia.VolumeBackup;
 import io.osmia.wire.osmia.VolumeOrder;
 import io.osmia.wire.osmia.VolumeOrder.Action;
+import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Task;
 import java.time.Duration;
 import java.util.List;
@@ -24,6 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +36,9 @@ final class OperationRun {
 
     /** The second pass takes the changes made during the long first one. */
     private static final int LIVE_PASSES = 2;
+
+    /** From this feature level on, nodes measure volumes and keep replaced files. */
+    private static final int MEASURING_LEVEL = 5;
 
     private static final Duration POLL = Duration.ofMillis(20);
 
@@ -46,6 +51,8 @@ final class OperationRun {
 
     /** The volumes with incoming files on the target, and whether their present files may be replaced. */
     private final Map<String, Boolean> prepared = new TreeMap<>();
+
+    private boolean keepsReplaced;
 
     OperationRun(VolumeNodes orders, SlotVolumes begun) {
         this.orders = orders;
@@ -82,7 +89,7 @@ final class OperationRun {
 
     void move(boolean overwrite) {
         String source = begun.getNodeId();
-        prepare(overwrite);
+        prepare(volumes, overwrite, sizeOn(source));
         for (int pass = 0; pass < LIVE_PASSES; pass++) {
             for (String volume : volumes) {
                 String since = orders.run(source, order(Action.FLUSH, volume), this::check);
@@ -96,59 +103,42 @@ final class OperationRun {
         commit();
     }
 
+    private boolean isOld(String nodeId) {
+        return access.view().get(Table.NODES, nodeId) instanceof Node node
+                && FeatureLevel.isBelow(node, MEASURING_LEVEL);
+    }
+
+    /** 0 for a node that is too old to tell. */
+    private long sizeOn(String nodeId) {
+        return isOld(nodeId) ? 0
+                : volumes.stream()
+                        .mapToLong(volume -> Long
+                                .parseLong(orders.run(nodeId, order(Action.MEASURE, volume), this::check)))
+                        .sum();
+    }
+
+    /** A volume that was added after the backup keeps the files that it has on the target. */
     void restore(VolumeBackup backup, BackupRepository repository, boolean overwrite) {
-        prepare(overwrite);
-        volumes.forEach(
+        List<String> saved = volumes.stream().filter(backup::containsSnapshots).toList();
+        prepare(saved, overwrite, saved.stream().mapToLong(repository.withSizes(backup)::getBytesOrThrow).sum());
+        saved.forEach(
                 volume -> onTarget(repository.withRestic(incoming(Action.RESTORE, volume))
                         .addArguments(backup.getSnapshotsOrThrow(volume))));
         stopTask();
         commit();
+        note(record -> record.setBeganAnew(backup.getSuspect()));
     }
 
-    void backUp() {
-        backUp(() -> {});
-    }
-
-    /** @param duringCommand called often while the service's backup command runs */
-    void backUp(Runnable duringCommand) {
-        View view = access.view();
-        String name = slot.name(view);
-        BackupRepository repository = BackupRepository.of(view);
-        // Backups of the wrong data would displace the good ones.
-        slot.refuseIf(view, !begun.getLeftOnNodeId().isEmpty(), "runs without its data");
-        repository.prepare();
-        onTarget(repository.open(volumes.getFirst()));
-        String command = ServiceSettings.BACKUP_COMMAND.of(slot.spec(view));
-        if (command.isBlank()) {
-            slot.requireSoleUser(view, target, volumes);
-            stopTask();
-        } else {
-            List<Task> running =
-                    slot.tasks(access.view(), task -> TaskFacts.isRunning(task) && task.getNodeId().equals(target));
-            slot.refuseIf(view, running.isEmpty(), "has no running task for its backup command");
-            String container = running.getFirst().getStatus().getContainer().getContainerId();
-            check();
-            orders.run(target, order(Action.EXEC, "", container, command), () -> {
-                check();
-                duringCommand.run();
-            });
-        }
-        volumes.forEach(volume -> onTarget(repository.save(name, volume, begun.getOperation().getId())));
-        edit(edits -> edits.resume(begun));
-        repository.markComplete(name, begun.getOperation().getId());
-        repository.trim(name, ServiceSettings.BACKUP_KEEP.of(slot.spec(view)), begun.getOperation().getId());
-        edit(edits -> edits.end(begun, ""));
-    }
-
-    private void prepare(boolean overwrite) {
+    private void prepare(List<String> names, boolean overwrite, long bytes) {
         Task task = slot.sample(access.view());
-        for (String volume : volumes) {
+        for (String volume : names) {
             boolean replace = overwrite || HeldVolumes.isOutdated(access.view(), target, volume);
-            VolumeOrder.Builder order = incoming(Action.PREPARE, volume).setOverwrite(replace);
+            VolumeOrder.Builder order = incoming(Action.PREPARE, volume).setOverwrite(replace).setBytes(bytes);
             NamedVolumes.mounts(task).stream().filter(mount -> mount.getSource().equals(volume))
                     .forEach(mount -> order.putAllLabels(mount.getVolumeOptions().getLabelsMap()));
             boolean empty = Boolean.parseBoolean(onTarget(order));
             prepared.put(volume, replace);
+            keepsReplaced |= overwrite && !empty && !isOld(target);
             if (empty) {
                 access.write(tx -> {
                     HeldVolumes.mark(tx, target, List.of(volume), true);
@@ -163,7 +153,7 @@ final class OperationRun {
     }
 
     /** The wait ends with the task's grace period, or when its node is down. */
-    private void stopTask() {
+    void stopTask() {
         edit(edits -> edits.stop(begun, access.ids()));
         while (!slot.isStopped(access.view())) {
             check();
@@ -173,12 +163,16 @@ final class OperationRun {
     }
 
     private void commit() {
+        if (keepsReplaced && !begun.getReplacedOnNodeIdsList().contains(target)) {
+            note(record -> record.addReplacedOnNodeIds(target));
+        }
         prepared.forEach(
-                (volume, replace) -> onTarget(incoming(Action.COMMIT, volume).setOverwrite(replace).setUnused(true)));
+                (volume, replace) -> onTarget(
+                        incoming(Action.COMMIT, volume).setOverwrite(replace).setUnused(true).setKeep(keepsReplaced)));
         edit(edits -> edits.arrive(begun));
     }
 
-    private String onTarget(VolumeOrder.Builder order) {
+    String onTarget(VolumeOrder.Builder order) {
         check();
         return orders.run(target, order, this::check);
     }
@@ -193,12 +187,16 @@ final class OperationRun {
         }
     }
 
-    private void check() {
+    void check() {
         slot.refuseIf(access.view(), Thread.currentThread().isInterrupted(), "has lost the leader of its operation");
         SlotEdits.during(access.view(), begun);
     }
 
-    private void edit(Function<SlotEdits, SlotVolumes> change) {
+    void note(UnaryOperator<SlotVolumes.Builder> change) {
+        access.write(tx -> SlotHomes.put(tx, change.apply(slot.require(tx).toBuilder()).build()));
+    }
+
+    void edit(Function<SlotEdits, SlotVolumes> change) {
         access.write(tx -> change.apply(new SlotEdits(tx, slot)));
     }
 }

@@ -129,10 +129,10 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
                 .isEmpty();
         if (!waits && slot.tasks(tx, TaskFacts::isRunning).size() > 0) {
             slot.refuseIf(tx, record.getLeftOnNodeId().isEmpty(), "runs with its data, so there is nothing to release");
-            return put(record.toBuilder().clearLeftOnNodeId());
+            return put(record.toBuilder().clearLeftOnNodeId().setBeganAnew(true));
         }
         replaceTask(ids);
-        return put(record.toBuilder().clearNodeId().clearLeftOnNodeId().setReleased(true));
+        return put(record.toBuilder().clearNodeId().clearLeftOnNodeId().setReleased(true).setBeganAnew(true));
     }
 
     /** Restarts the slot where it has left its data, or else on the source of its last move. Both nodes keep their files. */

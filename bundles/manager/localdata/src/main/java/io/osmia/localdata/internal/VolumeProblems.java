@@ -4,7 +4,6 @@ import io.osmia.api.notification.Problem;
 import io.osmia.api.notification.ProblemReports;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.NamedVolumes;
-import io.osmia.settings.ServiceSettings;
 import io.osmia.store.SlotHomes;
 import io.osmia.store.View;
 import io.osmia.wire.osmia.SlotVolumes;
@@ -19,8 +18,6 @@ final class VolumeProblems {
 
     /** Problem: a task runs on another node than its local volumes. */
     private static final String TASK_WITHOUT_DATA = "task-without-data";
-    /** Problem: the last backup of a slot's volumes has failed. */
-    private static final String VOLUME_BACKUP_FAILED = "volume-backup-failed";
 
     private final ProblemReports reports;
     private final SortedMap<VolumeSlot, Problem> problems = new TreeMap<>();
@@ -58,9 +55,6 @@ final class VolumeProblems {
                             + name + "'.",
                             "osmia volume return " + name);
         }
-        return record.getBackupError().isEmpty() || !ServiceSettings.BACKUP.isSet(slot.spec(view)) ? null
-                : Problem.warning(VOLUME_BACKUP_FAILED, "service", slot.serviceId(), service,
-                        "The last backup of " + name + " has failed: " + record.getBackupError())
-                        .next("Remove the cause, and try again.", "osmia volume backup " + name);
+        return SlotBackupProblems.of(view, slot);
     }
 }

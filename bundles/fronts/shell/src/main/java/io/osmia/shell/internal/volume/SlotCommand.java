@@ -21,7 +21,7 @@ abstract class SlotCommand extends SessionCommand {
         @Parameters(index = "1", arity = "0..1", paramLabel = "NODE", description = "The target. Default: a node that fits.")
         private String node = "";
 
-        @Option(names = "--overwrite", description = "Give up the files that these volumes have on that node.")
+        @Option(names = "--overwrite", description = "Replace the files that these volumes have on that node; they stay until 'volume discard'.")
         private boolean overwrite;
 
         Move(NodeConnection session) {
@@ -34,7 +34,7 @@ abstract class SlotCommand extends SessionCommand {
         }
     }
 
-    @Command(name = "discard", description = "Delete the copies that moves have left on other nodes.")
+    @Command(name = "discard", description = "Delete the copies that moves and restores have left.")
     static final class Discard extends SlotCommand {
 
         Discard(NodeConnection session) {
@@ -79,6 +79,9 @@ abstract class SlotCommand extends SessionCommand {
     @Command(name = "backup", description = "Save the local volumes of a task now; without a backup command it stops meanwhile.")
     static final class Backup extends SlotCommand {
 
+        @Option(names = "--accept", description = "The data are right, although they have shrunk or begun anew; older backups may go.")
+        private boolean accept;
+
         Backup(NodeConnection session) {
             super(session);
         }
@@ -86,8 +89,13 @@ abstract class SlotCommand extends SessionCommand {
         @Override
         protected void run() {
             SlotVolumes slot =
-                    new VolumeOperations(session).await(session.localVolumes().backUpVolumes(request("").build()));
+                    new VolumeOperations(session)
+                            .await(session.localVolumes().backUpVolumes(request("").setAccept(accept).build()));
             print("is saved as backup " + slot.getOperation().getId());
+            if (!slot.getBackupDoubt().isEmpty()) {
+                session.err().println(VisibleText.line("osmia: the backup is suspect: " + slot.getBackupDoubt()
+                        + "; if the data are right, repeat this with --accept"));
+            }
         }
     }
 
@@ -96,10 +104,10 @@ abstract class SlotCommand extends SessionCommand {
         @Parameters(index = "1", arity = "0..1", paramLabel = "NODE", description = "The target. Default: the task's node, or else one that fits.")
         private String node = "";
 
-        @Option(names = "--overwrite", description = "Give up the files that these volumes have on that node.")
+        @Option(names = "--overwrite", description = "Replace the files that these volumes have on that node; they stay until 'volume discard'.")
         private boolean overwrite;
 
-        @Option(names = "--from", paramLabel = "BACKUP", description = "Id of the backup, or its start. Default: the newest.")
+        @Option(names = "--from", paramLabel = "BACKUP", description = "Id of the backup, or its start. Default: the newest of this cluster.")
         private String backup = "";
 
         Restore(NodeConnection session) {
@@ -110,7 +118,9 @@ abstract class SlotCommand extends SessionCommand {
         protected void run() {
             SlotVolumes slot = new VolumeOperations(session).await(session.volumeBackups()
                     .restoreVolumes(request(node).setOverwrite(overwrite).setBackupId(backup).build()));
-            print("is restored on " + NodeNames.ask(session).get(slot.getNodeId()));
+            print("is restored on " + NodeNames.ask(session).get(slot.getNodeId())
+                    + (slot.getReplacedOnNodeIdsCount() == 0 ? ""
+                            : "; the replaced files stay until 'osmia volume discard'"));
         }
     }
 

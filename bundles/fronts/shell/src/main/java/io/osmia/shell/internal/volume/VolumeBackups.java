@@ -1,5 +1,6 @@
 package io.osmia.shell.internal.volume;
 
+import io.osmia.client.text.Amount;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.OutputOptions;
 import io.osmia.shell.internal.command.SessionCommand;
@@ -33,10 +34,14 @@ final class VolumeBackups extends SessionCommand {
                         .getBackupsList().stream()
                         .filter(backup -> name.isEmpty() || (backup.getSlot() + ".").startsWith(name + ".")).toList();
         if (!output.printedJson(session.out(), backups)) {
-            TextTable table = new TextTable("ID", "Slot", "Time", "Volumes");
+            TextTable table = new TextTable("ID", "Slot", "Time", "Volumes", "Size", "Origin", "State");
             backups.forEach(backup -> table.row(backup.getId(), backup.getSlot(),
                     Instant.ofEpochSecond(backup.getTime().getSeconds()).toString(),
-                    String.join(",", new TreeSet<>(backup.getSnapshotsMap().keySet()))));
+                    String.join(",", new TreeSet<>(backup.getSnapshotsMap().keySet())),
+                    backup.getBytesCount() == 0 ? ""
+                            : Amount.size(backup.getBytesMap().values().stream().mapToLong(Long::longValue).sum()),
+                    backup.getOrigin(),
+                    ((backup.getForeign() ? "foreign " : "") + (backup.getSuspect() ? "suspect" : "")).strip()));
             table.print(session.out());
         }
     }

@@ -1,5 +1,6 @@
 package io.osmia.shell.internal.volume;
 
+import io.osmia.client.text.Amount;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.NodeNames;
 import io.osmia.shell.internal.command.OutputOptions;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -40,10 +42,22 @@ final class VolumeLocal extends SessionCommand {
         slots.stream().sorted(Comparator.comparing(service).thenComparingLong(SlotVolumes::getSlot))
                 .forEach(slot -> table.row(service.apply(slot) + "." + slot.getSlot(),
                         String.join(",", slot.getVolumesList()),
-                        nodes.get(slot.getNodeId()), nodes.get(slot.getSourceNodeId()),
-                        slot.hasBackedUp() ? Age.of(slot.getBackedUp(), session.now()) : "",
+                        nodes.get(slot.getNodeId()), formerCopies(slot, nodes),
+                        backup(slot),
                         slot.getLeftOnNodeId().isEmpty() ? VolumeOperations.progress(slot)
                                 : "without its data, which are on " + nodes.get(slot.getLeftOnNodeId())));
         table.print(session.out());
+    }
+
+    private static String formerCopies(SlotVolumes slot, NodeNames nodes) {
+        return Stream.concat(Stream.of(slot.getSourceNodeId()), slot.getReplacedOnNodeIdsList().stream())
+                .filter(id -> !id.isEmpty()).distinct().map(nodes::get).collect(Collectors.joining(","));
+    }
+
+    private String backup(SlotVolumes slot) {
+        return !slot.hasBackedUp() ? ""
+                : Age.of(slot.getBackedUp(), session.now())
+                        + (slot.getBackupBytes() == 0 ? "" : ", " + Amount.size(slot.getBackupBytes()))
+                        + (slot.getBackupDoubt().isEmpty() ? "" : ", suspect");
     }
 }

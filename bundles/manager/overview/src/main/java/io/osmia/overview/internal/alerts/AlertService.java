@@ -11,6 +11,7 @@ import io.osmia.overview.internal.ProblemMessages;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Ids;
 import io.osmia.roles.Leadership;
+import io.osmia.store.BackupOrigin;
 import io.osmia.store.Store;
 import io.osmia.store.StoreException;
 import io.osmia.store.StoredAlerts;
@@ -138,6 +139,9 @@ public final class AlertService extends UnaryService {
     }
 
     private AlertStatus test(String name) {
+        if (BackupOrigin.isRehearsal(store.view())) {
+            throw Refusal.precondition("this cluster is a rehearsal, and sends no alerts").exception();
+        }
         Alert alert =
                 all().filter(one -> one.getName().equals(name)).findFirst().orElseThrow(() -> notFound("alert", name));
         List<Concern> test =

@@ -7,6 +7,7 @@ import io.osmia.roles.Clock;
 import io.osmia.roles.Membership;
 import io.osmia.roles.PluginConfiguration;
 import io.osmia.roles.loops.Ticker;
+import io.osmia.store.BackupOrigin;
 import io.osmia.store.Store;
 import io.osmia.store.StoredAlerts;
 import io.osmia.wire.Times;
@@ -119,6 +120,9 @@ public final class Couriers {
     }
 
     private void tick(Courier courier) {
+        if (BackupOrigin.isRehearsal(store.view())) {
+            return;
+        }
         ProblemKeeper leader = keeper;
         if (leader == null) {
             courier.tick(null, noLeader);

@@ -9,6 +9,8 @@ import io.osmia.raft.internal.disk.IdentityFile;
 import io.osmia.raft.internal.disk.RaftFolder;
 import io.osmia.roles.DurableFiles;
 import io.osmia.roles.LogKeys;
+import io.osmia.store.BackupOrigin;
+import io.osmia.store.StoreLimits;
 import io.osmia.store.StoreMachine;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
@@ -17,6 +19,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.HexFormat;
 import org.apache.ratis.util.MD5FileUtil;
 
 /** Writes the raft folder of a cluster of one, whose log begins behind a snapshot. */
@@ -24,6 +28,9 @@ public final class RestoredGroup {
 
     /** Term and index of the snapshot. */
     private static final int BEGIN = 1;
+
+    /** The backup of a full store has to be restored too. */
+    private static final StoreLimits NO_LIMITS = new StoreLimits(Long.MAX_VALUE / 1024, Integer.MAX_VALUE);
 
     private final Path stateDir;
     private final RaftIdentity identity;
@@ -34,7 +41,7 @@ public final class RestoredGroup {
     }
 
     /** Writes the files. The identity file comes last; without it no node starts from them. */
-    public void write(Backup backup) {
+    public void write(Backup backup, boolean rehearsal) {
         Path raft = RaftFolder.of(stateDir);
         GroupFiles group =
                 new GroupFiles(raft.resolve(GroupIds.of(identity.clusterId()).toString()));
@@ -42,7 +49,7 @@ public final class RestoredGroup {
             folder(group.log());
             folder(group.state());
             Path snapshot = group.snapshot(BEGIN, BEGIN);
-            snapshot(backup, snapshot);
+            snapshot(backup, rehearsal, snapshot);
             MD5FileUtil.saveMD5File(snapshot.toFile(), MD5FileUtil.computeMd5ForFile(snapshot.toFile()));
             DurableFiles.write(group.vote(), "term=" + BEGIN + "\nvotedFor=\n");
         } catch (IOException e) {
@@ -56,13 +63,15 @@ public final class RestoredGroup {
                 path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     }
 
-    private static void snapshot(Backup backup, Path snapshot) throws IOException {
+    private void snapshot(Backup backup, boolean rehearsal, Path snapshot) throws IOException {
         Path temporary = snapshot.resolveSibling("snapshot.tmp");
-        try (StoreMachine read = new StoreMachine();
+        try (StoreMachine read = new StoreMachine(NO_LIMITS);
                 InputStream in = backup.content();
                 FileOutputStream file = new FileOutputStream(temporary.toFile());
                 BufferedOutputStream out = new BufferedOutputStream(file, 1 << 16)) {
             read.restore(in);
+            String part = HexFormat.of().toHexDigits(Long.hashCode(identity.raftId()));
+            read.apply(read.propose(Instant.now(), tx -> BackupOrigin.fork(tx, part, rehearsal)).transaction());
             new DataOutputStream(out).writeInt(LogKeys.NOT_SEALED);
             read.writeSnapshot(read.committed(), out);
             out.flush();

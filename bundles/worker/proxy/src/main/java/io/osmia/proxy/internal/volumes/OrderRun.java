@@ -15,6 +15,11 @@ import java.time.Duration;
 /** Carries out one order of the leader. An interrupt cancels it. */
 record OrderRun(VolumeOrder order, NodeEngine.Current node, Channel manager) {
 
+    /** Shorter than the leader's limit for an order, so that the error has restic's reason. */
+    private static final Duration LONGEST_RUN = Duration.ofHours(12).minusMinutes(1);
+    private static final Duration OPENING = Duration.ofMinutes(2);
+    private static final Duration PROBE_PAUSE = Duration.ofSeconds(10);
+
     /** Returns the output for the leader. */
     String run() throws IOException, InterruptedException, StatusException {
         if (order.getUnused()) {
@@ -23,20 +28,31 @@ record OrderRun(VolumeOrder order, NodeEngine.Current node, Channel manager) {
         switch (order.getAction()) {
             case PREPARE -> {
                 engine().create(order.getVolume(), order.getLabelsMap(), node.isPodman());
-                return Boolean.toString(files().prepare(order.getOverwrite()));
+                boolean empty = files().prepare(order.getOverwrite());
+                files().requireRoom(order.getBytes());
+                return Boolean.toString(empty);
+            }
+            case MEASURE -> {
+                return files().measure();
             }
             case FLUSH -> {
                 return rsync().flush();
             }
             case SEND -> rsync().send();
             case RECEIVE -> receive();
-            case COMMIT -> files().commit(order.getOverwrite());
+            case COMMIT -> files().commit(order.getOverwrite(), order.getKeep());
+            case PURGE -> {
+                if (engine().list().containsKey(order.getVolume())) {
+                    files().purge();
+                }
+            }
             case CLEAN -> files().clean();
             case REMOVE -> engine().remove(order.getVolume());
             case EXEC -> engine().exec(order.getArguments(0), order.getArguments(1));
-            case RESTIC -> restic().run(order.getArgumentsList().toArray(String[]::new));
+            case RESTIC -> runRestic(order.getArgumentsList().toArray(String[]::new));
             case RESTORE -> {
-                restic().run("restore", order.getArguments(0), "--no-lock", "--target", files().staging().toString());
+                restic(LONGEST_RUN).run("restore", order.getArguments(0), "--no-lock", "--target",
+                        files().staging().toString());
                 files().flush();
             }
             case CANCEL, UNRECOGNIZED -> throw new IOException("it does not know this order; upgrade it");
@@ -61,9 +77,17 @@ record OrderRun(VolumeOrder order, NodeEngine.Current node, Channel manager) {
         return new Rsync(files(), manager, order.getId());
     }
 
-    private Restic restic() throws IOException {
+    private void runRestic(String... arguments) throws IOException, InterruptedException {
+        if (order.getUrgent()) {
+            restic(LONGEST_RUN).runWatched(restic(PROBE_PAUSE.multipliedBy(2)), PROBE_PAUSE, arguments);
+        } else {
+            restic(arguments[0].equals("cat") ? OPENING : LONGEST_RUN).run(arguments);
+        }
+    }
+
+    private Restic restic(Duration timeLimit) throws IOException {
         return order.getImage().isEmpty()
-                ? new ResticProcess(order.getEnvironmentMap(), files().parent(), Duration.ofDays(1))
+                ? new ResticProcess(order.getEnvironmentMap(), files().parent(), timeLimit)
                 : new ResticContainer(order, node, files());
     }
 

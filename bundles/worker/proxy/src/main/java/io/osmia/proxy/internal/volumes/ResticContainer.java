@@ -21,7 +21,7 @@ record ResticContainer(VolumeOrder order, NodeEngine.Current node, VolumeFiles v
     @Override
     public Exit execute(List<String> arguments) throws IOException {
         pullIfMissing();
-        String name = "osmia-restic-" + volume.name();
+        String name = "osmia-restic-" + arguments.getFirst() + "-" + volume.name().replaceAll("[^\\w.-]", "_");
         remove("/containers/" + name); // a killed node leaves it behind
         Reply created = node.engine().ask(LocalEngine.request("POST", "/containers/create", "name", name)
                 .setJson(new Gson().toJson(body(arguments))).build());

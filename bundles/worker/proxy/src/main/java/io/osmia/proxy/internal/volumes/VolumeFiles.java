@@ -1,6 +1,8 @@
 package io.osmia.proxy.internal.volumes;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import io.osmia.settings.NamedVolumes;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -11,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -21,6 +24,7 @@ import java.util.stream.Stream;
 record VolumeFiles(String name, Path files, String operationId) {
 
     private static final String INCOMING = "osmia-incoming-";
+    private static final String REPLACED = "osmia-replaced-";
     private static final int SAMPLED_FILES = 500;
 
     /** The newest change among some files near the top; the epoch if there are none, or if they cannot be read. */
@@ -49,33 +53,62 @@ record VolumeFiles(String name, Path files, String operationId) {
     /** Also deletes what interrupted operations have left. Returns whether the volume is empty. */
     boolean prepare(boolean overwrite) throws IOException, InterruptedException {
         boolean empty = isEmpty(overwrite);
-        try (DirectoryStream<Path> former = Files.newDirectoryStream(parent(), INCOMING + "*")) {
+        deleteBeside(INCOMING);
+        Files.createDirectory(staging(),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        return empty;
+    }
+
+    private void deleteBeside(String prefix) throws IOException, InterruptedException {
+        try (DirectoryStream<Path> former = Files.newDirectoryStream(parent(), prefix + "*")) {
             for (Path folder : former) {
                 Program.run("rm", "-rf", folder.toString());
             }
         }
-        Files.createDirectory(staging(),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        return empty;
+    }
+
+    /** Incoming files leave 5 % of the disk, at most 1 GiB, to the running tasks. */
+    void requireRoom(long bytes) throws IOException {
+        File disk = parent().toFile();
+        long room = Math.max(0, disk.getUsableSpace() - Math.min(disk.getTotalSpace() / 20, 1L << 30));
+        if (bytes > room) {
+            throw new IOException(
+                    "the data need " + Math.ceilDiv(bytes, 1 << 20) + " MiB, and the disk of volume " + name
+                            + " has room for " + (room >> 20) + " MiB; free some space, or choose another node");
+        }
+    }
+
+    /** The bytes on the disk, as a decimal number. */
+    String measure() throws IOException, InterruptedException {
+        try (Program du = new Program(List.of("du", "-sk", files + "/"))) {
+            du.await(code -> code <= 1); // the running task may delete files
+            String line = new String(du.process().getInputStream().readAllBytes(), UTF_8);
+            return Long.toString(Long.parseLong(line.split("\t", 2)[0]) << 10);
+        }
+    }
+
+    void purge() throws IOException, InterruptedException {
+        deleteBeside(REPLACED);
     }
 
     private boolean isEmpty(boolean overwrite) throws IOException {
         try (Stream<Path> entries = Files.list(files)) {
             boolean empty = entries.findAny().isEmpty();
             if (!empty && !overwrite) {
-                throw new IOException("volume " + name + " has files there; --overwrite gives them up");
+                throw new IOException("volume " + name + " has files there; --overwrite replaces them");
             }
             return empty;
         }
     }
 
     /** A rename replaces an empty folder at once. Between the two renames for a full one, a container would fail to start. */
-    void commit(boolean overwrite) throws IOException {
+    void commit(boolean overwrite, boolean keep) throws IOException {
         if (!Files.isDirectory(incoming(), LinkOption.NOFOLLOW_LINKS)) {
             throw new IOException("no files have arrived for volume " + name);
         }
         if (!isEmpty(overwrite)) {
-            Files.move(files, staging().resolve("replaced"), StandardCopyOption.ATOMIC_MOVE);
+            Files.move(files, keep ? files.resolveSibling(REPLACED + operationId) : staging().resolve("replaced"),
+                    StandardCopyOption.ATOMIC_MOVE);
         }
         Files.move(incoming(), files, StandardCopyOption.ATOMIC_MOVE);
         try (FileChannel folder = FileChannel.open(parent())) {
