@@ -63,7 +63,7 @@ public final class OnDisk {
                     "needs --dry-run; to recover, run 'osmia node --state-dir DIR --force-new-cluster'");
             case OfflineCommand.Recover recover -> new Recover(stateDir, unlockKey(recover.unlockKey, env), out).run();
             case OfflineCommand.Restore restore ->
-                new Restore(stateDir, Path.of(restore.file), restore.identity, unlockKey(restore.unlockKey, env), out)
+                new Restore(stateDir, restore, unlockKey(restore.unlockKey, env), out)
                         .run();
             case OfflineCommand.Doctor _ -> {
                 return new Doctor(Path.of(System.getProperty("osmia.home", ".")), stateDir, out).run() ? 0 : REFUSED;

@@ -8,8 +8,11 @@ import io.osmia.model.BackupFile;
 import io.osmia.model.ObjectIds;
 import io.osmia.raft.Backup;
 import io.osmia.raft.OfflineRecovery;
+import io.osmia.shell.OfflineCommand;
 import io.osmia.text.FileErrors;
 import io.osmia.text.TextFile;
+import io.osmia.text.VisibleText;
+import io.osmia.transport.ResticSnapshot;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -28,30 +31,47 @@ final class Restore {
     private static final List<String> LIFE = List.of("raft", "worker/tasks", "state.json");
 
     private final Path stateDir;
-    private final Path file;
-    private final String identityFile;
+    private final OfflineCommand.Restore given;
     private final Optional<byte[]> unlockKey;
     private final PrintStream out;
 
-    /** @param identityFile a key file of age; may be empty */
-    Restore(Path stateDir, Path file, String identityFile, Optional<byte[]> unlockKey, PrintStream out) {
+    Restore(Path stateDir, OfflineCommand.Restore given, Optional<byte[]> unlockKey, PrintStream out) {
         this.stateDir = stateDir;
-        this.file = file;
-        this.identityFile = identityFile;
+        this.given = given;
         this.unlockKey = unlockKey;
         this.out = out;
+    }
+
+    void run() throws UsageException, IOException, InterruptedException {
+        if (given.file.isEmpty() == given.restic.isEmpty() || (given.restic.isEmpty() && !given.from.isEmpty())) {
+            throw new UsageException(
+                    "needs the FILE that 'osmia cluster backup' wrote, or else --restic FILE [--from ID]");
+        }
+        if (given.restic.isEmpty()) {
+            restore(Path.of(given.file));
+            return;
+        }
+        Path folder = Files.createTempDirectory("osmia-restore");
+        try {
+            ResticSnapshot copy = StateCopies.fetch(given.restic, given.from, folder);
+            out.println(VisibleText.line("fetched the backup of " + StateCopies.describe(copy)));
+            restore(folder.resolve(ResticSnapshot.STATE_FILE));
+        } finally {
+            Files.deleteIfExists(folder.resolve(ResticSnapshot.STATE_FILE));
+            Files.delete(folder);
+        }
     }
 
     /**
      * Checks everything before it writes anything. The certificates are written last, because no node starts without
      * them.
      */
-    void run() throws UsageException, IOException {
-        Backup backup = Backup.open(file, keys());
+    private void restore(Path file) throws UsageException, IOException {
+        Backup backup = Backup.open(file, keys(file));
         requireEmpty();
         RestoredNode node = RestoredNode.of(
                 CertificateFolder.of(stateDir).folder(), backup.cluster(), unlockKey, newNodeId(), Instant.now());
-        OfflineRecovery.restore(stateDir, backup, node.nodeId(), false);
+        OfflineRecovery.restore(stateDir, backup, node.nodeId(), given.rehearsal);
         node.write();
         out.println("cluster " + backup.clusterId() + " is restored at store version " + backup.version() + ",");
         out.println("with node " + node.nodeId() + " as its only manager; start it with");
@@ -60,9 +80,13 @@ final class Restore {
             out.println("and the unlock key from the time of the backup;");
         }
         out.println("then remove the nodes that are gone for good: osmia node rm --force NODE");
+        if (given.rehearsal) {
+            out.println("it is a rehearsal: it writes no backup, sends no alert and orders no certificate");
+        }
     }
 
-    private List<AgeKey> keys() throws UsageException {
+    private List<AgeKey> keys(Path file) throws UsageException {
+        String identityFile = given.identity;
         try {
             return identityFile.isEmpty() ? BackupFile.keys(file, unlockKey)
                     : AgeKey.identities(TextFile.text(Path.of(identityFile)));

@@ -121,7 +121,7 @@ class RestoreTest {
         assertThat(restore(backup)).isEqualTo(1);
         refused("a backup of format 9");
         assertThat(run("cluster", "restore", "--state-dir", state.toString())).isEqualTo(1);
-        refused("Missing required parameter: 'FILE'");
+        refused("needs the FILE");
     }
 
     @Test

@@ -88,10 +88,18 @@ const SLOTS = [
   { name: 'Slot', cell: (row) => link('service', row.serviceId, row.id) },
   {
     name: 'Last backup',
-    cell: ({ operation, backedUp, backupError }) =>
+    cell: ({ operation, backedUp, backupError, backupDoubt }) =>
       operation && operation.step !== 'ENDED'
         ? html`<${State} tone="busy">${words(operation.kind)} runs<//>`
-        : lastBackup(backedUp, backupError),
+        : lastBackup(backedUp, backupError || backupDoubt),
+  },
+  {
+    name: 'Size',
+    from: 'medium',
+    width: '7rem',
+    number: true,
+    key: (row) => number(row.backupBytes),
+    cell: (row) => number(row.backupBytes) > 0 && bytes(row.backupBytes),
   },
   { name: 'Volumes', from: 'medium', cell: (row) => row.volumes.join(', ') },
   { name: 'Node', from: 'medium', cell: (row) => link('node', row.nodeId, row.hostname) },
@@ -118,7 +126,7 @@ function OfVolumes({ hostnames }) {
   }));
   return html`
     <${Section} title="Local volumes">
-      <${Failures} failures=${rows.map((row) => [row.id, row.backupError])} />
+      <${Failures} failures=${rows.map((row) => [row.id, row.backupError || (row.backupDoubt && `the last backup is suspect: ${row.backupDoubt}`)])} />
       ${
         rows.length
           ? html`<${Table} label="Local volumes" columns=${SLOTS} rows=${rows} />`

@@ -97,6 +97,12 @@ class ClusterBackupsIT {
             Node restored = cluster.add("c");
             restored.launch();
             eventually(() -> assertThat(osmia(restored, "config ls")).contains("large"));
+
+            osmia(restored, "cluster backup now");
+            assertThat(sh("ls repository/snapshots")).as("one copy of each origin").hasLineCount(2);
+            String again = Distribution.launcher() + " cluster restore --state-dir d --identity key --restic variables";
+            String origin = sh("! " + again + " 2>&1").replaceAll("(?s).*--from:\\s+(\\w+).*", "$1");
+            assertThat(sh(again + " --from " + origin)).contains("fetched the backup of " + origin + " (");
         }
     }
 

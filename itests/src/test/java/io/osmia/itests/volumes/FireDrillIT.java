@@ -48,8 +48,8 @@ class FireDrillIT {
             lost = beforeTheFire(hosts, hosts.start());
         }
 
-        sh("rm -rf old cache; mkdir new; " + RESTIC + "dump --tag osmia-cluster latest cluster.age > cluster.age; "
-                + Distribution.launcher() + " cluster restore --state-dir new/n1 --identity key.txt cluster.age");
+        sh("rm -rf old cache; mkdir new; " + Distribution.launcher()
+                + " cluster restore --state-dir new/n1 --identity key.txt --restic restic.env");
         try (VolumeHosts hosts = new VolumeHosts(dir.resolve("new"), 3);
                 PrivateRegistry registry = PrivateRegistry.withPassword(dir.resolve("registry"))) {
             HostCluster cluster = hosts.start();
@@ -122,6 +122,10 @@ class FireDrillIT {
         hosts.osmia("volume backup files.1");
         hosts.task("files", files);
         hosts.osmia("cluster backup now"); // no copy is under way when old backups are deleted
+        String unmarked = RESTIC + "backup --host files.1 --tag osmia-volume,backup=of-level-4,volume=";
+        sh("mkdir _data; echo old >_data/note; " + unmarked + "files _data; " + unmarked + " /dev/null; rm -r _data");
+        hosts.osmia("volume restore files.1");
+        assertThat(hosts.in(1, "files", "cat note")).isEqualTo("old");
         hosts.in(1, "files", "echo saved > note; chown 70 . note");
         hosts.osmia("volume backup files.1");
         sh("mkdir _data; " + RESTIC + "backup --host files.1 --tag osmia-volume,volume=files,backup=broken-off _data");
@@ -132,7 +136,7 @@ class FireDrillIT {
         assertThat(hosts.in(1, "files", "ls; cat note")).isEqualTo("note\nsaved");
 
         hosts.osmia("task exec db.1 redis-cli rpush rows one two");
-        cluster.osmia("service", "update", "--backup", "@every 10s", "--backup-command", "redis-cli save", "db");
+        cluster.osmia("service", "update", "--backup", "@every 10s", "--backup-command", "redis-cli -e save", "db");
         await("the schedule has made a backup", () -> hosts.osmia("volume backups db").contains("db.1"));
         hosts.osmia("service update --backup @yearly db");
         await("that has ended", () -> !hosts.osmia("volume local").contains("copying"));

@@ -1,6 +1,5 @@
 package io.osmia.itests.volumes;
 
-import static io.osmia.itests.network.HostCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonParser;
 import io.grpc.StatusRuntimeException;
@@ -9,12 +8,14 @@ import io.osmia.engines.PrivateEngine;
 import io.osmia.engines.PrivatePodman;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
+import io.osmia.itests.harness.Wanted;
 import io.osmia.itests.network.HostCluster;
 import io.osmia.model.TaskFacts;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.swarmkit.JoinTokens;
 import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,14 +23,20 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
-/** Machines with an engine each: a manager, and workers. The third machine has Podman, the others have Docker. */
+/** Machines with an engine each: a manager, and workers. One machine has Podman, by default the third; the others have Docker. */
 public final class VolumeHosts implements AutoCloseable {
 
     private final HostCluster cluster;
     private final int machines;
+    private final int podman;
     private final List<PrivateEngine> engines = new ArrayList<>();
 
     public VolumeHosts(Path dir, int machines) throws IOException, InterruptedException {
+        this(dir, machines, 3);
+    }
+
+    VolumeHosts(Path dir, int machines, int podman) throws IOException, InterruptedException {
+        this.podman = podman;
         this.cluster = new HostCluster(dir, machines);
         this.machines = machines;
     }
@@ -37,7 +44,7 @@ public final class VolumeHosts implements AutoCloseable {
     public HostCluster start() throws Exception {
         for (int host = 1; host <= machines; host++) {
             List<String> machine = cluster.hosts().node(host);
-            engines.add(cluster.own(host == 3 ? PrivatePodman.startOn(machine) : PrivateDocker.startOn(machine)));
+            engines.add(cluster.own(host == podman ? PrivatePodman.startOn(machine) : PrivateDocker.startOn(machine)));
             if (engine(host) instanceof PrivateDocker docker) {
                 cluster.with(host, "io.osmia.executor.docker.cfg", "host = " + docker.host() + "\npull = never\n")
                         .withoutPodman(host);
@@ -58,6 +65,15 @@ public final class VolumeHosts implements AutoCloseable {
         Distribution.Result result = cluster.manager().cli(line.split(" "));
         assertThat(result.code()).as("%s: %s", line, result.err()).isZero();
         return result.out() + result.err();
+    }
+
+    /** Sets backups up as the manual does, with restic.env and key.txt in the folder. */
+    void useRepository(Path dir, String variables) throws IOException, InterruptedException {
+        Wanted.command("age-keygen", "age");
+        osmia("secret create backups " + Files.writeString(dir.resolve("restic.env"), variables));
+        osmia("cluster update --backup-restic backups --backup-age "
+                + cluster.hosts().sh(1, "cd " + dir + "; age-keygen -o key.txt; age-keygen -y key.txt"));
+        osmia("cluster backup now");
     }
 
     String refusal(String line) throws IOException, InterruptedException {

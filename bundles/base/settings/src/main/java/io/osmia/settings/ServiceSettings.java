@@ -127,7 +127,7 @@ public final class ServiceSettings {
     public static final Setting<String> BACKUP_COMMAND = add(label(DATA, "osmia.backup.command", text("COMMAND"))
             .flag("--backup-command").byDefault("").needs(BACKUP)
             .describe("A shell command that writes a dump into a volume before each backup. The task then runs on.",
-                    "redis-cli save"));
+                    "redis-cli -e save"));
     public static final Setting<Integer> BACKUP_KEEP = add(label(DATA, "osmia.backup.keep",
             matching("N", "[1-9][0-9]{0,5}", "give a number of backups, at least 1").map(Integer::valueOf))
             .flag("--backup-keep").byDefault("14").needs(BACKUP)

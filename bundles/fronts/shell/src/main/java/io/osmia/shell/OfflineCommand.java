@@ -29,10 +29,19 @@ public abstract sealed class OfflineCommand implements Callable<Integer> {
 
     @Command(name = "restore", description = "Found a cluster of one manager from a backup, with the same id, objects, root and tokens.", footer = {
         "", "The state directory must hold no node yet; 'osmia node --state-dir DIR' starts it afterwards.",
-        "Never while managers of the cluster still run, here or elsewhere."})
+        "While managers of the cluster still run, restore only with --rehearsal, on another machine."})
     public static final class Restore extends OfflineCommand {
-        @Parameters(paramLabel = "FILE", description = "A file from 'osmia cluster backup'.")
+        @Parameters(paramLabel = "FILE", arity = "0..1", description = "A file from 'osmia cluster backup'.")
         public String file = "";
+
+        @Option(names = "--restic", paramLabel = "FILE", description = "Fetch the newest backup from the repository that this file of restic's variables names.")
+        public String restic = "";
+
+        @Option(names = "--from", paramLabel = "ID", description = "With --restic: the origin of the backup, or the id of its snapshot.")
+        public String from = "";
+
+        @Option(names = "--rehearsal", description = "The cluster reads backups; it writes none, sends no alert and orders no certificate.")
+        public boolean rehearsal;
 
         @Option(names = "--identity", paramLabel = "FILE", description = "Key file of age, for a backup that is encrypted to it.")
         public String identity = "";

@@ -1,10 +1,12 @@
 package io.osmia.localdata.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import io.osmia.store.LocalStore;
 import io.osmia.store.SlotHomes;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
@@ -77,6 +79,34 @@ class BackupTimerTest {
                 threads.shutdownNow();
             }
         }
+    }
+
+    @Test
+    void aLastBackupInTheFutureDelaysNothing() {
+        VolumeSlot slot = createService("db").getFirst();
+        store.update(1, tx -> SlotHomes.put(tx,
+                slot.read(tx).toBuilder().setBackupTried(Times.of(CREATED.plus(Duration.ofDays(365)))).build()));
+
+        assertTimeoutPreemptively(Duration.ofMinutes(1),
+                () -> new BackupTimer(() -> CREATED, Runnable::run, store::view, (_, _) -> {
+                    events.add("saved");
+                    Thread.currentThread().interrupt();
+                }).review(store.view(), List.of(slot)));
+
+        assertThat(events).containsExactly("saved");
+    }
+
+    @Test
+    void aBackupIsOverdueWhenThisLeaderHasNotBegunItForHours() {
+        List<VolumeSlot> slots = createService("db");
+        AtomicReference<Instant> now = new AtomicReference<>(CREATED.plus(Duration.ofDays(9)));
+        BackupTimer timer = new BackupTimer(now::get, _ -> {}, store::view, (_, _) -> {});
+        timer.review(store.view(), slots);
+        assertThat(timer.overdue()).isEmpty();
+
+        now.updateAndGet(time -> time.plus(Duration.ofHours(7)));
+        timer.review(store.view(), slots);
+        assertThat(timer.overdue()).isEqualTo(slots);
     }
 
     private List<VolumeSlot> createService(String name) {

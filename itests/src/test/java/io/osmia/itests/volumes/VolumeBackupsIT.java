@@ -1,0 +1,213 @@
+package io.osmia.itests.volumes;
+
+import static io.osmia.itests.network.HostCluster.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.itests.LongTest;
+import io.osmia.itests.harness.Node;
+import io.osmia.itests.harness.NodeLogs;
+import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.Wanted;
+import io.osmia.itests.network.HostCluster;
+import io.osmia.itests.network.Images;
+import io.osmia.wire.swarmkit.Task;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Backups that go wrong, and the manual's recipes, on one machine with an S3 server. */
+@LongTest
+@ExtendWith(NodeLogs.class)
+@Timeout(value = 20, unit = TimeUnit.MINUTES)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class VolumeBackupsIT {
+
+    private static final String PASSWORD = "RESTIC_PASSWORD=x\n";
+    private static final String MARIADB = """
+            flags="--user=root --datadir=${DATA:-/var/lib/mysql} --innodb-log-file-size=4M"
+            mkdir -p /run/mysqld
+            [ -d ${DATA:-/var/lib/mysql}/mysql ] || mariadb-install-db --force --skip-test-db $flags
+            echo "alter user root@localhost identified by '$MARIADB_ROOT_PASSWORD';" >/init.sql
+            exec mariadbd $flags --skip-networking --init-file=/init.sql
+            """;
+
+    @TempDir(factory = OnDisk.class)
+    private static Path dir;
+
+    private VolumeHosts hosts;
+    private HostCluster cluster;
+    private PrivateS3 s3;
+
+    @BeforeAll
+    void start() throws Exception {
+        Wanted.command("restic", "restic");
+        hosts = new VolumeHosts(dir, 1);
+        cluster = hosts.start();
+        s3 = PrivateS3.start(cluster.hosts(), dir.resolve("s3"));
+        hosts.useRepository(dir, s3.variables("owner") + PASSWORD);
+    }
+
+    @AfterAll
+    void close() {
+        if (hosts != null) {
+            hosts.close();
+        }
+    }
+
+    @Test
+    void emptyBackupsLeaveTheGoodOneWhichIsRestoredBesideANewVolume() throws Exception {
+        Task first = create("files", "--stop-signal KILL --backup-keep 1");
+        backUpWith("files", "false | gzip >/data/d.gz");
+        assertThat(hosts.refusal("volume backup files.1")).contains("ended with code 1");
+        backUpWith("files", "true");
+        hosts.in(1, "files", "rm d.gz; head -c 2048 /dev/zero >rows");
+        String good = hosts.osmia("volume backup files.1").strip().replaceAll(".* ", "");
+        hosts.in(1, "files", "mv rows later; : >later");
+        assertThat(hosts.osmia("volume backup files.1")).contains("it is empty");
+        await("the problem", () -> problems().contains("volume-backup-suspect"));
+        assertThat(hosts.osmia("volume backups files")).contains(good, "2 KiB", "0 B", "suspect");
+
+        hosts.osmia("service update --volume-add added:/added files");
+        hosts.task("files", first);
+        hosts.in(1, "added", "touch kept");
+        assertThat(hosts.refusal("volume restore --overwrite files.1")).contains("the last good one is " + good);
+        hosts.osmia("volume restore --overwrite --from " + good + " files.1");
+        assertThat(exec("files", "ls /data; ls /added")).isEqualTo("rows\nkept");
+        assertThat(hosts.in(1, "files", "ls ../osmia-replaced-*")).isEqualTo("later");
+        hosts.osmia("volume discard files.1");
+        assertThat(hosts.in(1, "files", "rm rows; ls ..")).doesNotContain("replaced");
+
+        hosts.osmia("volume backup --accept files.1");
+        await("the end of the problem", () -> !problems().contains("volume-backup-suspect"));
+        assertThat(hosts.osmia("volume backups files")).containsOnlyOnce("files.1").doesNotContain(good);
+    }
+
+    @Test
+    void aRestoreThatDoesNotFitIsRefused() throws Exception {
+        Task task = create("large", "--backup-command true");
+        hosts.in(1, "large", "head -c 3M /dev/zero >rows");
+        hosts.osmia("volume backup large.1");
+        String folder = hosts.in(1, "large", "cd ..; mount -t tmpfs -o size=4M tmpfs $PWD; cp -a . $PWD; echo $PWD");
+        try {
+            assertThat(hosts.refusal("volume restore --overwrite large.1")).contains("need 3 MiB", "room for 0 MiB");
+        } finally {
+            cluster.hosts().sh(1, "umount --lazy " + folder);
+        }
+        assertThat(hosts.task("large").getId()).isEqualTo(task.getId());
+    }
+
+    @Test
+    void aStoppedTaskDoesNotWaitForASilentRepository() throws Exception {
+        Task task = create("stopped", "--stop-grace-period 3s");
+        FutureTask<String> backup = new FutureTask<>(() -> hosts.refusal("volume backup stopped.1"));
+        Thread.startVirtualThread(backup);
+        await("the stop", () -> cluster.running("stopped").isEmpty());
+        s3.signal("STOP");
+        try {
+            assertThat(backup.get(90, TimeUnit.SECONDS)).contains("check the connection");
+            hosts.task("stopped", task);
+        } finally {
+            s3.signal("CONT");
+        }
+    }
+
+    @Test
+    void aRepositoryThatRefusesReadsOrIsGoneIsNotCreatedAgain() throws Exception {
+        Path mount = Files.createDirectory(dir.resolve("mount"));
+        try {
+            use("blind", s3.variables("blind"));
+            assertThat(hosts.refusal("cluster backup now")).contains("restic unlock", "Access Denied");
+            use("mount", "RESTIC_REPOSITORY=" + mount + "\n");
+            hosts.osmia("cluster backup now");
+            Files.move(mount, dir.resolve("unmounted"));
+            Files.createDirectory(mount);
+            assertThat(hosts.refusal("cluster backup now")).contains("repository is gone");
+            assertThat(mount).isEmptyDirectory();
+        } finally {
+            hosts.osmia("cluster update --backup-restic backups");
+            hosts.osmia("cluster backup now");
+        }
+    }
+
+    @Test
+    void theRecipeForRedisFailsWithoutThePassword() throws Exception {
+        Wanted.command("redis-server", "redis-server");
+        Images images = new Images(hosts.engine(1), dir);
+        images.build("localhost/redis", images.with("redis", "redis-server", "redis-cli"), "redis-server", "--dir",
+                "/data", "--requirepass", "word");
+        hosts.osmia(
+                "service create --wait --no-resolve-image --name redis --backup @yearly --volume redis:/data localhost/redis");
+        backUpWith("redis", Recipe.of("Redis").save());
+        assertThat(hosts.refusal("volume backup redis.1")).contains("ended with code 1");
+
+        hosts.osmia("service update --wait --env-add REDISCLI_AUTH=word redis");
+        awaitServer("redis", "redis-cli -e set row saved");
+        hosts.osmia("volume backup redis.1");
+        exec("redis", "redis-cli flushall");
+        hosts.osmia("volume restore --overwrite redis.1");
+        awaitServer("redis", "redis-cli -e ping");
+        assertThat(exec("redis", "redis-cli get row")).isEqualTo("saved");
+    }
+
+    @Test
+    void theRecipeForMariaDbBringsTheRowsIntoANewFolder() throws Exception {
+        Wanted.command("mariadbd", "mariadb-server-core");
+        Wanted.command("mariadb-dump", "mariadb-client");
+        Images images = new Images(hosts.engine(1), dir);
+        Path root =
+                images.with("maria", "mariadbd", "mariadb", "mariadb-dump", "mariadb-install-db", "my_print_defaults");
+        cluster.hosts().sh(1, "cp -r --parents $(ls -d /usr/share/mysql /usr/share/mariadb) " + root);
+        Files.writeString(root.resolve("start"), MARIADB);
+        images.build("localhost/maria", root, "sh", "-e", "/start");
+        hosts.osmia(
+                "service create --wait --no-resolve-image --name maria --backup @yearly --env MARIADB_ROOT_PASSWORD=word"
+                        + " --volume maria:/var/lib/mysql localhost/maria");
+        awaitServer("maria", "mariadb -pword -e 'create database shop; create table shop.items as select 42'");
+        backUpWith("maria", Recipe.of("MariaDB").save());
+        hosts.osmia("volume backup maria.1");
+        exec("maria", "rm /var/lib/mysql/dump.sql");
+
+        hosts.osmia("volume restore --overwrite maria.1");
+        hosts.osmia("service update --wait --env-add DATA=/var/lib/mysql/new maria");
+        awaitServer("maria", "mariadb -pword -e 'create database shop'");
+        exec("maria", Recipe.of("MariaDB").load());
+        assertThat(exec("maria", "mariadb -pword -Ne 'select * from shop.items'")).isEqualTo("42");
+    }
+
+    private Task create(String name, String flags) throws Exception {
+        hosts.create(name, "--backup @yearly --volume " + name + ":/data " + flags, "sleep 100000");
+        return hosts.task(name);
+    }
+
+    private void backUpWith(String service, String command) throws Exception {
+        cluster.osmia("service", "update", "--backup-command", command, service);
+    }
+
+    private void use(String secret, String variables) throws Exception {
+        hosts.osmia("secret create " + secret + " "
+                + Files.writeString(dir.resolve(secret + ".env"), variables + PASSWORD));
+        hosts.osmia("cluster update --backup-restic " + secret);
+    }
+
+    private void awaitServer(String service, String script) {
+        Awaitility.await().atMost(Node.SOON).pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() -> exec(service, script));
+    }
+
+    private String exec(String service, String script) throws Exception {
+        return cluster.osmia("task", "exec", service + ".1", "sh", "-c", script);
+    }
+
+    private String problems() {
+        return cluster.manager().cli("problem", "ls").out();
+    }
+}
