@@ -26,6 +26,7 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-lib-grpc</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-metric-load</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-orchestrator</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-overview</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-plans</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-roles</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-settings</artifactId></dependency>

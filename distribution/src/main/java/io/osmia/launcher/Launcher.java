@@ -69,7 +69,11 @@ public final class Launcher {
             Logging.configure(flags.getOrDefault(NodeSetting.LOG_LEVEL, NodeSetting.LOG_LEVEL.fallback()));
             NodeBuilder builder = Osmia.node().installation(Path.of(System.getProperty("osmia.home", ".")));
             flags.forEach((flag, value) -> builder.flag(flag.flag(), value));
-            return runUntilEnd(builder.stateDir(stateDir).launch(), err);
+            EmbeddedNode node = builder.stateDir(stateDir).launch();
+            stopOnSignal(node);
+            try (var _ = new DiagnosisSocket(node, flags)) {
+                return runUntilEnd(node, err);
+            }
         } catch (UsageException e) {
             Terminal.error(err, "osmia node: " + e.getMessage());
             return USAGE;
@@ -80,7 +84,6 @@ public final class Launcher {
     }
 
     private static int runUntilEnd(EmbeddedNode node, PrintStream err) {
-        stopOnSignal(node);
         CarrierWatchdog.watch(LOOK, Logger.getLogger(Launcher.class.getName())::warning);
         HeapTrimmer.start();
         try {

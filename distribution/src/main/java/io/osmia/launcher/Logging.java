@@ -1,10 +1,11 @@
 package io.osmia.launcher;
 
 import io.osmia.text.Terminal;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.logging.ConsoleHandler;
+import java.util.logging.Filter;
 import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -29,31 +30,40 @@ final class Logging {
             "io.grpc.netty.NettyServerStream", Level.SEVERE,
             "io.netty", Level.WARNING);
 
-    /** LogManager only has weak references to loggers; without this list their levels would be lost. */
-    private static final List<Logger> KEPT = new ArrayList<>();
+    /** LogManager only has weak references to loggers; without this set their levels would be lost. */
+    private static final Set<Logger> KEPT = new HashSet<>();
+
+    static final LogTail TAIL = new LogTail();
 
     private Logging() {}
 
     static void configure(String level) {
         System.setProperty("java.util.logging.SimpleFormatter.format", FORMAT);
+
+        Handler handler = new ConsoleHandler();
+        handler.setLevel(Level.ALL);
+        handler.setFormatter(new LogFormat(Terminal.isStandardError()));
+        TAIL.setFormatter(new LogFormat(false));
+        TAIL.setFilter(new RatisWarnings());
+        Logger root = Logger.getLogger("");
+        for (Handler former : root.getHandlers()) {
+            root.removeHandler(former);
+        }
+        root.addHandler(handler);
+        root.addHandler(TAIL);
+        Filter warnings = new RatisWarnings();
+        handler.setFilter(record -> root.isLoggable(Level.FINE) || warnings.isLoggable(record));
+        setLevel(level);
+    }
+
+    static synchronized void setLevel(String level) {
         Level least = switch (level) {
             case "error" -> Level.SEVERE;
             case "warn" -> Level.WARNING;
             case "debug" -> Level.FINE;
             default -> Level.INFO;
         };
-        Handler handler = new ConsoleHandler();
-        handler.setLevel(Level.ALL);
-        handler.setFormatter(new LogFormat(Terminal.isStandardError()));
-        if (least != Level.FINE) {
-            handler.setFilter(new RatisWarnings());
-        }
-        Logger root = Logger.getLogger("");
-        for (Handler former : root.getHandlers()) {
-            root.removeHandler(former);
-        }
-        root.addHandler(handler);
-        root.setLevel(least);
+        Logger.getLogger("").setLevel(least);
         QUIET.forEach((name, quiet) -> {
             Logger logger = Logger.getLogger(name);
             boolean debug = least == Level.FINE;

@@ -57,6 +57,7 @@ public final class OnDisk {
             throws UsageException, IOException, InterruptedException {
         Path stateDir = asForNode(NodeSetting.STATE_DIR, command.stateDir, env)
                 .stateDir(env, System.getProperty("user.name"), System.getProperty("user.home"));
+        Path home = Path.of(System.getProperty("osmia.home", "."));
         switch (command) {
             case OfflineCommand.Leave leave -> new Leave(stateDir, leave.force, out).run();
             case OfflineCommand.Recover recover when !recover.dryRun -> throw new UsageException(
@@ -65,8 +66,13 @@ public final class OnDisk {
             case OfflineCommand.Restore restore ->
                 new Restore(stateDir, restore, unlockKey(restore.unlockKey, env), out)
                         .run();
+            case OfflineCommand.Report report -> new Report(home, stateDir).write(Path.of(report.file), out);
+            case OfflineCommand.LogLevel change when !DiagnosisSocket.LEVELS.contains(change.level) ->
+                throw new UsageException(
+                        "'" + change.level + "' is no level; there are " + String.join(", ", DiagnosisSocket.LEVELS));
+            case OfflineCommand.LogLevel change -> out.println(DiagnosisSocket.ask(stateDir, change.level));
             case OfflineCommand.Doctor _ -> {
-                return new Doctor(Path.of(System.getProperty("osmia.home", ".")), stateDir, out).run() ? 0 : REFUSED;
+                return new Doctor(home, stateDir, out).run() ? 0 : REFUSED;
             }
         }
         return 0;

@@ -3,7 +3,7 @@
 /**
  * @typedef {{waiting: number, starting: number, running: number, completed: number, failed: number}} TaskCounts
  * @typedef {{severity: string, kind: string, id: string, name: string, reason: string, nextStep: string, command: string,
- *   taskId: string, code: string, key: string, since?: string, acknowledgement?: {by: string, until?: string}}} Problem
+ *   taskId: string, code: string, key: string, since?: string, ended?: string, acknowledgement?: {by: string, until?: string}}} Problem
  * @typedef {{leaderId: string, managers: number, reachableManagers: number, nodes: number, readyNodes: number, services: number,
  *   tasks: TaskCounts, concerns: Problem[], concernsTotal: number}} ClusterSummary
  * @typedef {{serviceId: string, serviceName: string, tasks: TaskCounts}} ServiceTasks

@@ -14,8 +14,8 @@ export function ProblemList({ problems, total = problems.length, folded = 4 }) {
   const [all, setAll] = useState(false);
   if (!problems.length) return null;
   return html`
-    <ul class="problems card" aria-label="Needs attention">
-      ${(all ? problems : problems.slice(0, folded)).map((problem) => html`<${Item} key=${problem.key} problem=${problem} />`)}
+    <ul class="problems card" aria-label=${problems[0]?.ended ? 'Ended' : 'Needs attention'}>
+      ${(all ? problems : problems.slice(0, folded)).map((problem) => html`<${Item} key=${problem.key + (problem.ended ?? '')} problem=${problem} />`)}
       ${
         problems.length > folded &&
         html`
@@ -31,7 +31,7 @@ export function ProblemList({ problems, total = problems.length, folded = 4 }) {
 
 /** @param {{problem: Problem}} props */
 function Item({ problem }) {
-  const tone = problem.acknowledgement ? 'idle' : problem.severity === 'CRITICAL' ? 'bad' : 'warn';
+  const tone = problem.acknowledgement || problem.ended ? 'idle' : problem.severity === 'CRITICAL' ? 'bad' : 'warn';
   const name =
     problem.id && ['node', 'service'].includes(problem.kind)
       ? link(problem.kind, problem.id, problem.name)
@@ -40,14 +40,14 @@ function Item({ problem }) {
     <li class="problem ${tone}">
       <${Icon} name=${tone} /><span class="unseen">${problem.severity.toLowerCase()}</span>
       <div><strong>${name}</strong>: <${Text} value=${problem.reason} limit=${1000} /></div>
-      <p class="muted">
+      <p class="muted" hidden=${Boolean(problem.ended)}>
         <${Text} value=${problem.nextStep} />${' '}
         ${problem.taskId && html`<a href=${href('tasks', problem.taskId)}>Show a task</a>${' '}`}
         ${problem.command && html`<${Command} value=${problem.command} />`}
       </p>
       <footer class="muted">
         <span>${problem.code}${problem.since && html`, began <${Time} value=${problem.since} />`}</span>
-        <p><${Acknowledgement} problem=${problem} /></p>
+        <p>${problem.ended ? html`ended <${Time} value=${problem.ended} />` : html`<${Acknowledgement} problem=${problem} />`}</p>
       </footer>
     </li>`;
 }

@@ -10,16 +10,20 @@ const PERIOD_MILLIS = 10_000;
 /** @param {{summary: import('../ui/overview.js').ClusterSummary}} props */
 export function Problems({ summary }) {
   const { data, error } = useCall('Problems/ListProblems', {}, JSON.stringify(summary.concerns), PERIOD_MILLIS);
+  const past = useCall('Problems/ListProblems', { ended: true }, '', PERIOD_MILLIS).data;
   /** @type {import('../ui/overview.js').Problem[]} */
-  const all = data?.problems ?? [];
+  const all = [...(data?.problems ?? []), ...(past?.problems ?? [])];
   const found = useFound(all, (problem) => [problem.name, problem.code, problem.reason]);
   const wholeCluster = useWholeCluster();
   if (!data) return html`<${Pending} error=${error} />`;
-  const { open, known } = Object.groupBy(found, (problem) => (problem.acknowledgement ? 'known' : 'open'));
+  const { open, known, ended } = Object.groupBy(found, (problem) =>
+    problem.ended ? 'ended' : problem.acknowledgement ? 'known' : 'open',
+  );
   return html`
     <${Page} title="Problems" actions=${html`<${Search} label="Find a problem" />`}>
       ${open ? html`<${ProblemList} problems=${open} folded=${20} />` : html`<${Empty} title=${found.length < all.length ? 'No open problem matches' : 'Nothing needs attention'} />`}
       ${known && html`<${Section} title="Acknowledged"><${ProblemList} problems=${known} /><//>`}
+      ${ended && html`<${Section} title="Ended"><${ProblemList} problems=${ended} /><//>`}
       ${wholeCluster && html`<${Alerts} />`}
     <//>`;
 }

@@ -47,6 +47,14 @@ class DashboardActionsIT extends OneManager {
     }
 
     @Test
+    void anEndedProblemStaysOnThePage() {
+        osmia("plugin set retire managers=3");
+        browser.go("/problems?find=retire").await("retire-incomplete, began");
+        osmia("plugin set retire managers=0");
+        browser.await("Ended\n", "retire-incomplete", "ended ");
+    }
+
+    @Test
     void aNodeShowsItsDisksAndNoErrorAfterAnUpdateOfAPlugin() throws IOException {
         osmia("plugin update " + Files.write(dir.resolve("process.jar"),
                 PluginJars.withVersion(PluginJars.shipped("osmia-executor-process.jar"), "1.0.7")));

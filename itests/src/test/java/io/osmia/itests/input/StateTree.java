@@ -27,7 +27,8 @@ final class StateTree {
             for (Path path : paths.toList()) {
                 String name = stateDir.relativize(path).toString();
                 // Even a start that fails replaces the socket that a killed node has left.
-                if (!name.startsWith("felix-cache") && !name.equals("docker.sock") && !name.equals("osmia.sock.cli")) {
+                if (!name.startsWith("felix-cache") && !name.equals("docker.sock") && !name.equals("node.sock")
+                        && !name.equals("osmia.sock.cli")) {
                     tree.put(name, describe(path, !name.equals("node.lock")));
                 }
             }

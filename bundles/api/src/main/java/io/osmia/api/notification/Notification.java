@@ -7,13 +7,14 @@ import java.util.List;
  * One message to a receiver. Names and causes come from users and tasks: escape them for the format of the message.
  *
  * @param cluster the id of the cluster
- * @param begun the problems that are new to the receiver, the most severe first
+ * @param begun the problems that are new to the receiver or have become critical, the most severe first
  * @param ended the problems that it was told of, and that are over
  * @param lasting the other problems that it was told of
  * @param events the oldest first. At most 200 wait for a receiver, and only in the memory of the leader
+ * @param superseded the warnings that it was told of, and that are in {@code begun} as critical problems; they get no end of their own
  */
 public record Notification(String cluster, List<Problem> begun, List<Problem> ended, List<Problem> lasting,
-        List<Event> events) {
+        List<Event> events, List<Problem> superseded) {
 
     /**
      * A change of an object, or the failure of a task.
@@ -29,6 +30,12 @@ public record Notification(String cluster, List<Problem> begun, List<Problem> en
         ended = List.copyOf(ended);
         lasting = List.copyOf(lasting);
         events = List.copyOf(events);
+        superseded = List.copyOf(superseded);
+    }
+
+    public Notification(String cluster, List<Problem> begun, List<Problem> ended, List<Problem> lasting,
+            List<Event> events) {
+        this(cluster, begun, ended, lasting, events, List.of());
     }
 
     /** Whether it has no news, and only shows that the cluster has a leader. */

@@ -12,6 +12,8 @@ public enum NodeCondition {
     /** The node gets no new tasks. */
     DISK_FULL("osmia.condition.disk-full"),
     LOOP_FAILING("osmia.condition.loop-failing"),
+    /** The other conditions are out of date. */
+    UNMEASURED("osmia.condition.unmeasured"),
     MEMORY_LOW("osmia.condition.memory-low"),
     CLOCK_OFF("osmia.condition.clock-off");
 

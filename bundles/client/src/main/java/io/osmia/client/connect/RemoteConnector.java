@@ -13,6 +13,8 @@ import io.osmia.text.HostPort;
 import io.osmia.transport.OptionalAlpn;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -103,9 +105,15 @@ final class RemoteConnector {
     }
 
     private static NotReachableException noManager(String address, Path certificates) {
+        X509Certificate own = NodeIdentity.read(certificates).chain().getFirst();
+        Instant end = own.getNotAfter().toInstant();
+        if (Instant.now().isAfter(end)) {
+            return new NotReachableException("the certificate in " + certificates + " has expired at " + end
+                    + "; log in again, or get a new one with 'osmia cluster certificate' on a manager");
+        }
         return new NotReachableException("no manager at " + address + " that takes the certificate in " + certificates
-                + "; see whether it runs, is a manager of the same cluster, and whether the certificate has ended"
-                + " or is older than a rotation of the root");
+                + "; see whether it runs, is a manager of the same cluster, and whether the certificate"
+                + " is older than a rotation of the root");
     }
 
     private static InetSocketAddress address(String text) {

@@ -27,6 +27,21 @@ public abstract sealed class OfflineCommand implements Callable<Integer> {
         "", "Ends with 1 when it finds a problem. Run it as the node's user, on the node's machine."})
     public static final class Doctor extends OfflineCommand {}
 
+    @Command(name = "report", description = "Write versions, settings, problems, log and threads of this machine's node to a file.", footer = {
+        "", "It has no keys, tokens, secrets or variables, and needs no leader. Run it as the node's user."})
+    public static final class Report extends OfflineCommand {
+
+        @Parameters(paramLabel = "FILE", description = "A new text file.")
+        public String file = "";
+    }
+
+    @Command(name = "log-level", description = "Change the log level of this machine's node until it stops.")
+    public static final class LogLevel extends OfflineCommand {
+
+        @Parameters(paramLabel = "LEVEL", description = "error, warn, info or debug.")
+        public String level = "";
+    }
+
     @Command(name = "restore", description = "Found a cluster of one manager from a backup, with the same id, objects, root and tokens.", footer = {
         "", "The state directory must hold no node yet; 'osmia node --state-dir DIR' starts it afterwards.",
         "While managers of the cluster still run, restore only with --rehearsal, on another machine."})
@@ -72,6 +87,8 @@ public abstract sealed class OfflineCommand implements Callable<Integer> {
         OfflineCommand command = switch (String.join(" ", words.stream().limit(2).toList())) {
             case "node leave" -> new Leave();
             case "node doctor" -> new Doctor();
+            case "node report" -> new Report();
+            case "node log-level" -> new LogLevel();
             case "cluster restore" -> new Restore();
             case "cluster recover" -> new Recover();
             default -> throw new IllegalArgumentException("is no command");

@@ -77,7 +77,7 @@ class CommandRolesTest {
         assertThat(of("nobody"))
                 .containsExactly("cluster certificate", "cluster import", "cluster recover", "cluster restore",
                         "completion", "dashboard", "docker context", "docker env", "image push", "login", "node doctor",
-                        "node leave",
+                        "node leave", "node log-level", "node report",
                         "quickstart", "shell");
     }
 

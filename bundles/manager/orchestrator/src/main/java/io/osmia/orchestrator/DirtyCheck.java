@@ -38,6 +38,11 @@ public final class DirtyCheck {
         return new DirtyCheck((wanted, node) -> rules.check(wanted, node) != PlacementRules.Match.NO);
     }
 
+    /** Whether the constraints of the service allow a task to stay on the node. */
+    public boolean allows(Service service, Node node) {
+        return placement.test(service.getSpec().getTask().getPlacement(), node);
+    }
+
     /**
      * Whether the task must be replaced.
      *

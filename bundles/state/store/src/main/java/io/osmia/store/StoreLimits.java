@@ -1,5 +1,7 @@
 package io.osmia.store;
 
+import io.osmia.store.internal.State;
+
 /**
  * Limits for new data, checked by the leader. Every manager holds the whole state in memory, and for a moment twice,
  * when it receives a newer state from another manager. Existing data and removals are never refused.
@@ -18,6 +20,15 @@ public record StoreLimits(long bytes, long tasks) {
 
     private static final long STEP = 512L << 20;
     private static final long TASKS_PER_STEP = 100_000;
+
+    /** The amounts that count against the limits. */
+    public record Used(long bytes, long tasks) {
+
+        /** @param committed a state of a store, and no transaction or filtered view */
+        public static Used in(View committed) {
+            return ((State) committed).used();
+        }
+    }
 
     public StoreLimits {
         if (bytes < 1 || tasks < 1) {

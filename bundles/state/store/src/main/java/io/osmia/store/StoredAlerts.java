@@ -3,6 +3,7 @@ package io.osmia.store;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.osmia.wire.osmia.Alert;
 import io.osmia.wire.swarmkit.Secret;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -24,6 +25,10 @@ public final class StoredAlerts {
             }
         }
         return all;
+    }
+
+    public static List<String> ids(View view) {
+        return view.find(Table.SECRETS, By.namePrefix(PREFIX)).stream().map(Secret::getId).toList();
     }
 
     public static void create(Tx tx, String id, Alert alert) {

@@ -15,6 +15,7 @@ import io.osmia.wire.osmia.JobRuns;
 import io.osmia.wire.swarmkit.Resource;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +62,10 @@ final class ScheduleRules {
                 .toList();
         Instant first = Times.of(before.getNextDue());
         Instant next = Times.of(after.getNextDue());
+        if (next.isBefore(first) && first.isAfter(now.plus(Duration.ofDays(1)))) {
+            require(added.isEmpty() && next.isAfter(now), "a schedule returns from the future without a run", after);
+            return;
+        }
         require(!next.isBefore(first), "no due time comes twice", after);
         if (next.equals(first)) {
             require(added.isEmpty(), "no run without a due time", after);

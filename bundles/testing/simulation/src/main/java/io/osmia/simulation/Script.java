@@ -16,11 +16,15 @@ import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a scenario line by line, and writes the cluster's state under each {@code show}. {@link #play(String)} lists the
@@ -34,6 +38,8 @@ public final class Script {
 
     private SimulatedCluster cluster = new SimulatedCluster(1);
     private Users users = new Users(cluster);
+
+    private @Nullable SimulatedProblems problems;
 
     private Script() {}
 
@@ -61,6 +67,8 @@ public final class Script {
      * leader dies                      another one takes over some seconds later
      * clock +2h                        the time of day is set, here forward
      * after 30s                        time passes
+     * repeat 3 after 1m; run sum       commands, several times
+     * alerts                           a receiver of alerts is added; show alerts: the new ones
      * show history                     the revisions of all services
      * show                             all tasks that are wanted; show all: the ended ones too; show nodes: nodes and their load
      * </pre>
@@ -99,6 +107,9 @@ public final class Script {
                 cluster = new SimulatedCluster(1);
                 users = new Users(cluster);
             }
+            case "alerts" -> problems = new SimulatedProblems(cluster, Duration.ofMinutes(30));
+            case "repeat" -> Collections.nCopies(Integer.parseInt(name), String.join(" ", more).split("; ")).stream()
+                    .flatMap(Stream::of).forEach(command -> run(List.of(command.split(" "))));
             case "cluster" -> users.keepHistory(Long.parseLong(name.replace("history=", "")));
             case "nodes" -> words.subList(1, words.size()).forEach(users::join);
             case "networks" -> words.subList(1, words.size())
@@ -166,6 +177,7 @@ public final class Script {
         List<String> lines = switch (line) {
             case "show nodes" -> nodes();
             case "show scaling" -> scaling();
+            case "show alerts" -> Objects.requireNonNull(problems, "no command 'alerts'").takeAlerts();
             case "show runs" -> runs();
             case "show history" -> history();
             default -> tasks(line.equals("show all"));

@@ -53,7 +53,9 @@ final class JsonBodies {
     /** For {@code /api/v2/alerts}. It repeats the lasting problems, which Alertmanager forgets at a restart. */
     static String alertmanager(Notification news, Instant now) {
         return GSON.toJson(Stream.concat(
-                news.ended().stream().map(problem -> alert(news, problem, now)),
+                // The severity is a label, so a rise is another alert.
+                Stream.concat(news.ended().stream(), news.superseded().stream())
+                        .map(problem -> alert(news, problem, now)),
                 Stream.concat(news.begun().stream(), news.lasting().stream())
                         .map(problem -> alert(news, problem, now.plus(LEASE))))
                 .toList());

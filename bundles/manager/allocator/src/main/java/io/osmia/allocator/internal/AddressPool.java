@@ -1,6 +1,7 @@
 package io.osmia.allocator.internal;
 
 import io.osmia.model.Subnet;
+import io.osmia.roles.PoolUsage;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -26,6 +27,10 @@ final class AddressPool {
         this.first = Math.max(range.base(), subnet.firstHost());
         this.last = Math.min(range.last(), subnet.lastHost());
         this.latest = first - 1;
+    }
+
+    PoolUsage.Use use() {
+        return new PoolUsage.Use(used, last - first + 1);
     }
 
     Subnet subnet() {

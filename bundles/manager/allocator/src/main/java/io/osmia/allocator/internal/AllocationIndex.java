@@ -2,6 +2,7 @@ package io.osmia.allocator.internal;
 
 import io.osmia.model.Rejections;
 import io.osmia.model.Subnet;
+import io.osmia.roles.PoolUsage;
 import io.osmia.store.NetworkUse;
 import io.osmia.wire.VxlanIds;
 import io.osmia.wire.swarmkit.Endpoint;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -93,6 +95,13 @@ final class AllocationIndex {
         boolean was = released;
         released = false;
         return was;
+    }
+
+    PoolUsage.Pools usage() {
+        PoolUsage.Pools usage = new PoolUsage.Pools(new TreeMap<>(), new TreeMap<>());
+        pools.forEach((network, pool) -> usage.subnets().put(network, pool.use()));
+        ports.forEach((protocol, pool) -> usage.ports().put(protocol.name(), pool.use()));
+        return usage;
     }
 
     NodeUse nodes() {

@@ -5,6 +5,7 @@ import io.osmia.allocator.internal.AllocationEdits.GiveNetwork;
 import io.osmia.allocator.internal.AllocationEdits.GiveNode;
 import io.osmia.allocator.internal.AllocationEdits.GiveService;
 import io.osmia.allocator.internal.AllocationEdits.GiveTask;
+import io.osmia.roles.PoolUsage;
 import io.osmia.settings.Dependencies;
 import io.osmia.store.By;
 import io.osmia.store.Change;
@@ -54,6 +55,10 @@ public final class Allocator implements Reconciler {
 
     /** The view from which the index is being updated. */
     private @Nullable View current;
+
+    PoolUsage.Pools usage() {
+        return index.usage();
+    }
 
     private boolean isMember(String nodeId) {
         return current == null || current.get(Table.NODES, nodeId) != null;

@@ -1,5 +1,6 @@
 package io.osmia.allocator.internal;
 
+import io.osmia.roles.PoolUsage;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,11 @@ final class NumberPool {
         this.first = first;
         this.last = last;
         this.latest = first - 1;
+    }
+
+    PoolUsage.Use use() {
+        return new PoolUsage.Use(owners.keySet().stream().filter(number -> number >= first && number <= last).count(),
+                last - first + 1);
     }
 
     void clear() {

@@ -10,6 +10,7 @@ import io.osmia.wire.Times;
 import io.osmia.wire.osmia.JobRun;
 import io.osmia.wire.osmia.JobRun.Result;
 import io.osmia.wire.osmia.JobRuns;
+import io.osmia.wire.osmia.JobRunsOrBuilder;
 import io.osmia.wire.swarmkit.Service;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,6 +34,9 @@ public final class PeriodicJob {
 
     /** A run may start this late without counting as missed; a change of leader takes seconds. */
     private static final Duration LATE = Duration.ofMinutes(1);
+
+    /** A clock that is set back further was wrong before, so its due times come again. */
+    private static final Duration LONGEST_SETBACK = Duration.ofDays(1);
 
     /** How many runs are kept, and how many due times without a run. */
     private static final int KEPT = 10;
@@ -76,18 +80,23 @@ public final class PeriodicJob {
     }
 
     /** The wall clock time at which {@link #advance} has something to do for a service; empty for never. */
-    public static Optional<Instant> nextAction(View view, String serviceId) {
+    public static Optional<Instant> nextAction(View view, String serviceId, Instant now) {
         Service job = view.get(Table.SERVICES, serviceId);
         JobRuns record = JOB_RUNS.get(view, serviceId);
         Schedule schedule = job == null ? null : Schedule.of(job.getSpec()).orElse(null);
         if (job == null || schedule == null) {
             return record.equals(JOB_RUNS.empty()) ? Optional.empty() : Optional.of(Instant.EPOCH);
         }
-        if (!record.getSchedule().equals(schedule.identity())) {
+        if (!record.getSchedule().equals(schedule.identity()) || isFromTheFuture(record, schedule, now)) {
             return Optional.of(Instant.EPOCH);
         }
         Optional<Instant> due = record.hasNextDue() ? Optional.of(Times.of(record.getNextDue())) : Optional.empty();
         return Stream.concat(due.stream(), limit(job, schedule, record.getRunsList()).stream()).min(Instant::compareTo);
+    }
+
+    private static boolean isFromTheFuture(JobRunsOrBuilder record, Schedule schedule, Instant now) {
+        return record.hasNextDue()
+                && Times.of(record.getNextDue()).isAfter(schedule.times().next(now.plus(LONGEST_SETBACK)));
     }
 
     private static Optional<Instant> limit(Service job, Schedule schedule, List<JobRun> runs) {
@@ -105,6 +114,9 @@ public final class PeriodicJob {
         Instant now = Times.of(tx.now());
         if (!record.getSchedule().equals(schedule.identity())) {
             begin();
+        }
+        if (isFromTheFuture(record, schedule, now)) {
+            returnTo(now);
         }
         if (limit(job, schedule, record.getRunsList()).filter(limit -> !limit.isAfter(now)).isPresent()) {
             endAndStartQueued(Result.TIMED_OUT);
@@ -132,6 +144,17 @@ public final class PeriodicJob {
         } else {
             record.setNextDue(Times.of(schedule.times().next(Times.of(job.getMeta().getUpdatedAt()))));
         }
+    }
+
+    /** Also moves the times from which the time limit and problems count. */
+    private void returnTo(Instant now) {
+        record.setNextDue(Times.of(schedule.times().next(now)));
+        if (Times.of(record.getLastSuccess()).isAfter(now)) {
+            record.setLastSuccess(tx.now());
+        }
+        record.getRunsBuilderList().stream()
+                .filter(run -> run.getResult() == Result.RUNNING && Times.of(run.getStarted()).isAfter(now))
+                .forEach(run -> run.setStarted(tx.now()));
     }
 
     /** Starts a run outside of the schedule. */

@@ -30,7 +30,7 @@ import java.util.function.BinaryOperator;
 /** Finds certificates near their end: the root, those of ready nodes, and the newest of each client. Not thread-safe. */
 final class CertificateProblems {
 
-    /** Problem: a certificate is in the last tenth of its life, and in its last 90 days. */
+    /** Problem: a certificate is in the last tenth of its life, and in its last 90 days; or it has expired. */
     private static final String CERTIFICATE_ENDING = "certificate-ending";
     /** Problem: as {@code certificate-ending}, for the cluster's root. */
     private static final String ROOT_ENDING = "root-ending";
@@ -42,10 +42,14 @@ final class CertificateProblems {
 
     private static final Duration LONGEST_NOTICE = Duration.ofDays(90);
 
+    /** The cluster forgets an expired certificate of a client after this time. */
+    private static final Duration ON_RECORD = Duration.ofDays(30);
+
     private record Validity(Instant begin, Instant end) {
 
-        String cause() {
-            return "The certificate ends at " + end.truncatedTo(ChronoUnit.SECONDS) + ".";
+        String cause(Instant now) {
+            return "The certificate " + (now.isBefore(end) ? "ends" : "has expired") + " at "
+                    + end.truncatedTo(ChronoUnit.SECONDS) + ".";
         }
 
         boolean isEnding(Instant now) {
@@ -65,12 +69,12 @@ final class CertificateProblems {
         for (Cluster cluster : view.find(Table.CLUSTERS, By.ALL)) {
             validity(cluster.getRootCa().getCaCert(), earlier).filter(root -> root.isEnding(now))
                     .ifPresent(
-                            root -> found.add(Problem.critical(ROOT_ENDING, "certificate", "", "root", root.cause())
+                            root -> found.add(Problem.critical(ROOT_ENDING, "certificate", "", "root", root.cause(now))
                                     .next("Rotate the root.", "osmia cluster update --rotate-ca")));
             clients(view).forEach((name, client) -> {
-                if (client.isEnding(now) && now.isBefore(client.end())
+                if (client.isEnding(now) && now.isBefore(client.end().plus(ON_RECORD))
                         && !cluster.containsBlacklistedCertificates(name)) {
-                    found.add(Problem.warning(CERTIFICATE_ENDING, "certificate", "", name, client.cause())
+                    found.add(Problem.warning(CERTIFICATE_ENDING, "certificate", "", name, client.cause(now))
                             .next("Issue a new one, or revoke the name.", "osmia cluster certificate"));
                 }
             });
@@ -79,7 +83,7 @@ final class CertificateProblems {
             if (node.getStatus().getState() == NodeStatus.State.READY) {
                 validity(node.getCertificate().getCertificate(), earlier).filter(own -> own.isEnding(now))
                         .ifPresent(own -> found.add(Problem
-                                .warning(CERTIFICATE_ENDING, "node", node.getId(), Texts.name(node), own.cause())
+                                .warning(CERTIFICATE_ENDING, "node", node.getId(), Texts.name(node), own.cause(now))
                                 .next("The node's log tells why it has not renewed it.",
                                         "osmia node inspect " + node.getId())));
             }

@@ -40,7 +40,7 @@ public final class LiveOverview implements ClusterHealth {
     @ObjectClassDefinition(name = "Problems", description = "When waiting becomes a problem")
     @interface Config {
 
-        @AttributeDefinition(description = "Seconds that a task may take for a step of its start, and an update may wait for its promotion", min = "1")
+        @AttributeDefinition(description = "Seconds for which a service may differ from its spec without a known cause", min = "1")
         int patience() default 1800;
     }
 
@@ -55,7 +55,7 @@ public final class LiveOverview implements ClusterHealth {
         Duration patience = Duration.ofSeconds(config.patience());
         loop = new FeedLoop<>("overview", store, REST, commits -> new OverviewSource(
                 new Overview(credentials.nodeId(), DirtyCheck.of(placement), patience, commits.start()),
-                membership, this::reports, clock, commits::wake));
+                membership, this::reports, clock, () -> reported != null, commits::wake));
     }
 
     private Map<String, List<Concern>> reports() {

@@ -3,6 +3,7 @@ package io.osmia.overview.internal;
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.roles.Membership;
 import io.osmia.roles.loops.Ticker;
+import io.osmia.settings.ConvergenceRules;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
@@ -38,10 +39,13 @@ import org.jspecify.annotations.Nullable;
  * The derived state of a cluster. Commits are applied one by one; {@link #round} then tells the streams what they have touched.
  * The cost of both follows the change. Not thread-safe.
  */
-final class Overview {
+public final class Overview {
 
     static final int MOST_PROBLEMS = 50;
     private static final Duration REVIEW = Duration.ofSeconds(3);
+
+    /** A review may read all tasks, so each task makes reviews this much rarer. */
+    private static final Duration REVIEW_PER_TASK = Duration.ofNanos(200_000);
 
     /**
      * One state, with the differences from the last round.
@@ -52,7 +56,8 @@ final class Overview {
      * @param specsChanged whether a service object has changed, which can make tasks on any node outdated
      * @param hostnamesChanged whether a node has come, gone or changed its name, which tasks of any service may show
      */
-    record Round(View view, Summaries summaries, ClusterSummary cluster, List<Concern> problems, Set<String> nodes,
+    public record Round(View view, Summaries summaries, ClusterSummary cluster, List<Concern> problems,
+            Set<String> nodes,
             Set<String> services,
             boolean specsChanged, boolean hostnamesChanged, List<EventLog.Item> events,
             Function<TaskList.Key, TaskList> lists) {}
@@ -70,6 +75,13 @@ final class Overview {
     private final Set<String> unsettled = new HashSet<>();
     private Instant reviewed = Instant.EPOCH;
 
+    /** By the id of a service that lacks tasks. */
+    private final Map<String, Instant> shortSince = new HashMap<>();
+    private final Set<String> globalServices = new HashSet<>();
+
+    /** By constraints. Each review forgets them, because an evaluator may have come or gone. */
+    private final Map<List<String>, List<String>> suitableNodes = new HashMap<>();
+
     private View view;
     private TaskIndex index;
     private List<Membership.Member> members = List.of();
@@ -81,7 +93,7 @@ final class Overview {
     private boolean specsChanged;
     private boolean hostnamesChanged;
 
-    Overview(String managerId, DirtyCheck dirtyCheck, Duration patience, View view) {
+    public Overview(String managerId, DirtyCheck dirtyCheck, Duration patience, View view) {
         this.patience = patience;
         this.managerId = managerId;
         this.dirtyCheck = dirtyCheck;
@@ -96,6 +108,7 @@ final class Overview {
         view = next;
         index = new TaskIndex(next);
         lists.clear();
+        suitableNodes.clear();
         problems.recordsChanged();
         touchAll();
     }
@@ -106,7 +119,7 @@ final class Overview {
     }
 
     /** @param now the time of a removal, which the object does not record */
-    void apply(Commit commit, Instant now) {
+    public void apply(Commit commit, Instant now) {
         view = commit.after();
         for (Change<?> change : commit.changes()) {
             events.add(new EventLog.Item(commit.version(), change, now));
@@ -120,6 +133,8 @@ final class Overview {
                 case Task task -> replace((Task) change.former(), task);
                 case Node node -> {
                     nodes.add(node.getId());
+                    suitableNodes.clear();
+                    services.addAll(globalServices);
                     hostnamesChanged |=
                             !(change.former() instanceof Node former && Texts.name(former).equals(Texts.name(node)));
                 }
@@ -140,20 +155,20 @@ final class Overview {
         }
     }
 
-    /** Whether a slot keeps too few tasks for two failures and their successor. */
+    /** Whether a slot keeps too few tasks for the failures of a crash loop and their successor. */
     private boolean hasShortHistory() {
         return view.find(Table.CLUSTERS, By.ALL).stream().map(Cluster::getSpec).filter(ClusterSpec::hasOrchestration)
                 .mapToLong(spec -> spec.getOrchestration().getTaskHistoryRetentionLimit())
-                .anyMatch(limit -> limit >= 0 && limit < 3);
+                .anyMatch(limit -> limit >= 0 && limit <= CrashLoops.ENDS);
     }
 
-    /** The codes that a follower takes from the records: only the leader knows who answers it, and has seen each reaped task. */
+    /** The codes that a follower takes from the records: only the leader knows who answers it, and watches all the time. */
     private Set<String> codesOfLeader() {
         if (members.stream().noneMatch(one -> one.leader() && !one.nodeId().equals(managerId))) {
             return Set.of();
         }
-        return hasShortHistory() ? Set.of("quorum-at-risk", "manager-unreachable", "tasks-failing")
-                : Set.of("quorum-at-risk", "manager-unreachable");
+        return hasShortHistory() ? Set.of("quorum-at-risk", "manager-unreachable", "tasks-missing", "tasks-failing")
+                : Set.of("quorum-at-risk", "manager-unreachable", "tasks-missing");
     }
 
     private void replace(@Nullable Task former, @Nullable Task task) {
@@ -175,7 +190,7 @@ final class Overview {
     }
 
     /** The result is valid until the next commit is applied. */
-    Round round(List<Membership.Member> known, Map<String, List<Concern>> reported, Instant now) {
+    public Round round(List<Membership.Member> known, Map<String, List<Concern>> reported, Instant now) {
         List<Membership.Member> current = known.stream().map(this::withNodeState).toList();
         if (!current.equals(members)) {
             Stream.concat(members.stream(), current.stream()).forEach(member -> nodes.add(member.nodeId()));
@@ -229,17 +244,36 @@ final class Overview {
 
     private void judgeServices(Instant now) {
         Set<String> due = new HashSet<>(services);
-        if (Ticker.hasPassed(REVIEW, reviewed, now)) {
+        boolean first = reviewed.equals(Instant.EPOCH);
+        if (Ticker.hasPassed(REVIEW.plus(REVIEW_PER_TASK.multipliedBy(view.count(Table.TASKS))), reviewed, now)) {
+            suitableNodes.clear();
             reviewed = now;
             due.addAll(unsettled);
         }
-        ServiceProblems.Facts facts = new ServiceProblems.Facts(view, index, now, patience);
+        ServiceProblems.Facts facts = new ServiceProblems.Facts(view, index, this::suitableNodes, now, patience);
         for (String id : due) {
-            Optional<ServiceProblems> rules = Optional.ofNullable(view.get(Table.SERVICES, id))
-                    .map(service -> new ServiceProblems(facts, service));
-            problems.derive(id, rules.map(ServiceProblems::all).orElse(List.of()));
-            mark(unsettled, id, rules.filter(ServiceProblems::isUnsettled).isPresent());
+            Service service = view.get(Table.SERVICES, id);
+            mark(globalServices, id, service != null && ConvergenceRules.needsNodes(service));
+            if (service == null) {
+                problems.derive(id, List.of());
+                unsettled.remove(id);
+                shortSince.remove(id);
+            } else {
+                ServiceProblems rules = new ServiceProblems(facts, service);
+                // A new leader does not begin the wait again.
+                Instant since = shortSince.getOrDefault(id, first ? index.service(id).lastChange(service) : now);
+                shortSince.compute(id, (_, _) -> rules.isShort() ? since : null);
+                problems.derive(id, rules.all(since));
+                mark(unsettled, id, rules.isUnsettled());
+            }
         }
+    }
+
+    private List<String> suitableNodes(Service service) {
+        return suitableNodes.computeIfAbsent(service.getSpec().getTask().getPlacement().getConstraintsList(),
+                _ -> activeNodes.stream().filter(
+                        id -> view.get(Table.NODES, id) instanceof Node node && dirtyCheck.allows(service, node))
+                        .toList());
     }
 
     private void judgeCluster() {

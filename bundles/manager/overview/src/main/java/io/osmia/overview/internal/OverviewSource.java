@@ -9,6 +9,7 @@ import io.osmia.wire.osmia.Concern;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Feeds an {@link Overview} with the commits, and with the changes that no commit announces. */
@@ -19,10 +20,13 @@ final class OverviewSource implements FeedLoop.Source<Overview.Round> {
     private final Clock clock;
     private final Supplier<Map<String, List<Concern>>> reported;
     private final Registration watch;
+    private final ProblemLog log = new ProblemLog();
+    private final BooleanSupplier leads;
 
     /** @param wake causes a round */
     OverviewSource(Overview overview, Membership membership, Supplier<Map<String, List<Concern>>> reported, Clock clock,
-            Runnable wake) {
+            BooleanSupplier leads, Runnable wake) {
+        this.leads = leads;
         this.overview = overview;
         this.membership = membership;
         this.clock = clock;
@@ -33,6 +37,9 @@ final class OverviewSource implements FeedLoop.Source<Overview.Round> {
     @Override
     public void apply(Commit commit) {
         overview.apply(commit, clock.now());
+        if (leads.getAsBoolean()) {
+            log.failures(commit, clock.now());
+        }
     }
 
     @Override

@@ -5,13 +5,16 @@ import io.osmia.api.notification.ProblemReports;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Leadership;
 import io.osmia.roles.PluginFaults;
+import io.osmia.roles.PoolUsage;
 import io.osmia.roles.loops.Ticker;
 import io.osmia.store.Store;
+import io.osmia.store.StoreLimits;
 import io.osmia.store.TeamScope;
 import io.osmia.wire.osmia.Concern;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
@@ -24,7 +27,7 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
 
-/** On the leader: records the problems each second, and looks for those of certificates and plugins, which no commit announces. */
+/** On the leader: records the problems each second, and looks for those that no commit announces. */
 @Component(service = ProblemKeeper.class, immediate = true)
 public final class ProblemKeeper {
 
@@ -40,6 +43,9 @@ public final class ProblemKeeper {
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY)
     volatile List<PluginFaults> faults = List.of();
 
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY)
+    volatile @Nullable PoolUsage pools;
+
     private final BundleContext context;
     private final long term;
     private final Store store;
@@ -50,8 +56,12 @@ public final class ProblemKeeper {
     private volatile @Nullable List<Concern> problems;
 
     // only for the ticker's thread
-    private final ProblemLedger ledger = new ProblemLedger();
+    private final ProblemLedger ledger;
+    private final FlappingNodes flapping;
+    private final CapacityProblems capacity;
+    private final ProblemLog log = new ProblemLog();
     private final CertificateProblems certificates = new CertificateProblems();
+    private @Nullable CompletableFuture<PoolUsage.Pools> measurement;
     private long ticks;
 
     @Activate
@@ -64,12 +74,17 @@ public final class ProblemKeeper {
         this.clock = clock;
         this.overview = overview;
         this.reported = reported;
+        ledger = new ProblemLedger(store.view(), clock.now());
+        flapping = new FlappingNodes(store.view());
+        capacity = new CapacityProblems(store.view());
         ticker = new Ticker("problems", Duration.ofSeconds(1), this::tick);
     }
 
     private void tick() {
         if (ticks++ % TICKS_PER_POLL == 0) {
             reported.report("certificates", certificates.find(store.view(), clock.now()));
+            reported.report("flapping", flapping.find(store.view(), clock.now()));
+            reportCapacity();
         }
         reportPlugins();
         List<Concern> present = overview.problems(TeamScope.ALL);
@@ -79,8 +94,21 @@ public final class ProblemKeeper {
         ProblemLedger.Step step = ledger.step(present, store.view(), clock.now());
         // Before the write, so that a leader with a full disk still sends alerts.
         problems = step.problems();
+        step.ended().forEach(flapping::ended);
+        log.problems(step, store.view(), clock.now());
         if (!step.edits().isEmpty()) {
             store.batch(term, step.edits());
+        }
+    }
+
+    /** Uses the measurement of the last poll, so that a busy allocator delays no alert. */
+    private void reportCapacity() {
+        if (measurement instanceof CompletableFuture<PoolUsage.Pools> last && last.isDone()) {
+            measurement = null;
+            reported.report("capacity", capacity.find(store.view(), StoreLimits.ofThisProcess(), last.join()));
+        }
+        if (measurement == null && pools instanceof PoolUsage present) {
+            measurement = present.measure();
         }
     }
 

@@ -76,19 +76,24 @@ public final class ProblemMessages {
         return all;
     }
 
-    /** The problem with the beginning and the acknowledgement of its record. */
+    /** The problem with the beginning and the acknowledgement of its record. An acknowledged warning covers nothing critical. */
     static Concern withRecord(Concern problem, @Nullable Concern record) {
         if (record == null || !record.hasSince()) {
             return problem;
         }
         Concern.Builder merged = problem.toBuilder().setSince(record.getSince()).clearAcknowledgement();
-        return (record.hasAcknowledgement() ? merged.setAcknowledgement(record.getAcknowledgement()) : merged).build();
+        boolean acknowledged = record.hasAcknowledgement() && problem.getSeverityValue() <= record.getSeverityValue();
+        return (acknowledged ? merged.setAcknowledgement(record.getAcknowledgement()) : merged).build();
     }
 
     /** A caller with teams sees only the problems of their objects. */
     static List<Concern> within(TeamScope scope, Overview.Round round) {
-        return round.problems().stream().filter(problem -> !scope.limited() || Table.ALL.stream().anyMatch(
-                table -> table.kind().equals(problem.getKind()) && scope.owns(round.view(), table, problem.getId())))
+        return within(scope, round.view(), round.problems());
+    }
+
+    static List<Concern> within(TeamScope scope, View view, List<Concern> problems) {
+        return problems.stream().filter(problem -> !scope.limited() || Table.ALL.stream().anyMatch(
+                table -> table.kind().equals(problem.getKind()) && scope.owns(view, table, problem.getId())))
                 .toList();
     }
 

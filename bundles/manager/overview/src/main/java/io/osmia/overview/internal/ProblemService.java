@@ -4,6 +4,7 @@ import io.grpc.BindableService;
 import io.osmia.control.UnaryService;
 import io.osmia.store.Store;
 import io.osmia.store.TeamScope;
+import io.osmia.store.View;
 import io.osmia.transport.Caller;
 import io.osmia.wire.osmia.ProblemsGrpc;
 import org.osgi.service.component.annotations.Activate;
@@ -17,7 +18,12 @@ public final class ProblemService extends UnaryService {
     @Activate
     public ProblemService(@Reference Store store, @Reference LiveOverview overview) {
         super(ProblemsGrpc.getServiceDescriptor());
-        serve(ProblemsGrpc.getListProblemsMethod(),
-                request -> overview.list(TeamScope.of(store.view(), Caller.currentRole()), request.getWithServices()));
+        serve(ProblemsGrpc.getListProblemsMethod(), request -> {
+            View view = store.view();
+            TeamScope scope = TeamScope.of(view, Caller.currentRole());
+            return request.getEnded()
+                    ? LiveOverview.listOf(ProblemMessages.within(scope, view, EndedProblems.all(view))).build()
+                    : overview.list(scope, request.getWithServices());
+        });
     }
 }

@@ -1,8 +1,11 @@
 package io.osmia.overview.internal;
 
+import static io.osmia.overview.internal.TaskIndex.BY_END;
 import com.google.protobuf.Timestamp;
 import io.osmia.api.notification.Problem;
 import io.osmia.model.GoDuration;
+import io.osmia.model.ServiceDefaults;
+import io.osmia.roles.loops.Ticker;
 import io.osmia.settings.ConvergenceRules;
 import io.osmia.settings.Schedule;
 import io.osmia.settings.ServiceSettings;
@@ -17,23 +20,29 @@ import io.osmia.wire.osmia.JobRun;
 import io.osmia.wire.osmia.StagedUpdate;
 import io.osmia.wire.osmia.TaskCounts;
 import io.osmia.wire.osmia.UpdateCode;
+import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskSpec;
 import io.osmia.wire.swarmkit.TaskState;
-import io.osmia.wire.swarmkit.TaskStatus;
+import io.osmia.wire.swarmkit.UpdateConfig;
 import io.osmia.wire.swarmkit.UpdateStatus;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The problems of a service, with their texts: at most one of its update, and one of its tasks. */
+/**
+ * The problems of a service, with their texts. A known cause makes a difference from the spec a problem at once; any other
+ * difference becomes one after the patience.
+ */
 final class ServiceProblems {
 
     /** Problem: a task of an update or a rollback has failed. */
@@ -54,24 +63,29 @@ final class ServiceProblems {
     static final String TASKS_WAITING = "tasks-waiting";
     /** Problem: tasks are kept on a node that is down. */
     static final String TASKS_LOST = "tasks-lost";
+    /** Problem: a global service fits no node, a server has ended for good, or tasks are missing too long for any other cause. */
+    static final String TASKS_MISSING = "tasks-missing";
+    /** Problem: a task runs on too long after its grace period. */
+    private static final String TASKS_NOT_STOPPING = "tasks-not-stopping";
+    /** Problem: an update or a rollback has changed no task for too long. */
+    private static final String UPDATE_STALLED = "update-stalled";
+    /** Problem: a run of a periodic job hangs, or its runs do not start or end. */
+    static final String RUN_OVERDUE = "run-overdue";
 
-    /** A slot that fails twice within this time is in a crash loop. */
-    private static final Duration LOOP = Duration.ofMinutes(5);
+    /** A slow crash loop is not critical during a restart of up to this time. */
+    private static final Duration RESTART = Duration.ofMinutes(1);
 
-    /** The loop is over after twice the time between the failures, and at least after this time. */
-    private static final Duration RECOVERY = Duration.ofSeconds(30);
-
-    private static final Comparator<Task> BY_END =
-            Comparator.comparing(ServiceProblems::end).thenComparing(Task::getId);
-
-    /** @param patience how long a task may start, and an update may wait for its promotion */
-    record Facts(View view, TaskIndex index, Instant now, Duration patience) {}
+    /** @param suitableNodes the ids of the nodes that should have a task of a global service */
+    record Facts(View view, TaskIndex index, Function<Service, List<String>> suitableNodes, Instant now,
+            Duration patience) {}
 
     private final Facts facts;
     private final Service service;
     private final String name;
     private final TaskIndex.OfService tasks;
     private final TaskCounts counts;
+    private final Census census;
+    private final CrashLoops loops;
 
     ServiceProblems(Facts facts, Service service) {
         this.facts = facts;
@@ -79,18 +93,31 @@ final class ServiceProblems {
         name = service.getSpec().getAnnotations().getName();
         tasks = facts.index().service(service.getId());
         counts = tasks.tally.counts();
+        census = Census.of(facts, service);
+        loops = ConvergenceRules.isJob(service) ? CrashLoops.NONE : CrashLoops.of(service, tasks, facts.now());
     }
 
-    List<Concern> all() {
-        Optional<Concern> ofTasks =
-                (ConvergenceRules.isJob(service) ? failedJob() : failing()).or(this::waiting).or(this::lost);
-        return Stream.concat(ofUpdate().stream(), ofTasks.stream()).toList();
+    boolean isShort() {
+        return census.isShort();
+    }
+
+    /** @param shortSince since when {@link #isShort} has held */
+    List<Concern> all(Instant shortSince) {
+        Optional<Concern> ofTasks = (ConvergenceRules.isJob(service) ? failedJob() : failing()).or(this::waiting)
+                .or(this::lost).or(() -> missing(shortSince)).or(this::slowLoop);
+        Optional<Concern> ofUpdate = ofUpdate().or(() -> ofTasks.isEmpty() ? stalled() : Optional.empty());
+        return Stream.of(ofUpdate, ofTasks, overdue(), notStopping()).flatMap(Optional::stream).toList();
     }
 
     /** Whether the result can change without a change of the service or its tasks. */
     boolean isUnsettled() {
-        return service.getUpdateStatus().getState() == UpdateStatus.UpdateState.UPDATING || !tasks.starting.isEmpty()
-                || (!ConvergenceRules.isJob(service) && loopingSlots() > 0);
+        return isUpdating() || census.isShort() || !tasks.starting.isEmpty() || !tasks.stopping.isEmpty()
+                || loops.latest() != null || Schedule.isPeriodic(service.getSpec());
+    }
+
+    private boolean isUpdating() {
+        UpdateStatus.UpdateState state = service.getUpdateStatus().getState();
+        return state == UpdateStatus.UpdateState.UPDATING || state == UpdateStatus.UpdateState.ROLLBACK_STARTED;
     }
 
     private Optional<Concern> ofUpdate() {
@@ -138,6 +165,44 @@ final class ServiceProblems {
                 .next("Promote the update, or roll it back.", command("promote")), null);
     }
 
+    private Optional<Concern> stalled() {
+        if (!isUpdating() || !isLongAgo(tasks.lastChange(service), updatePauses())) {
+            return Optional.empty();
+        }
+        return withTask(
+                problem(UPDATE_STALLED, false, "No task has changed " + tooLong() + " The status of the update: "
+                        + service.getUpdateStatus().getMessage()).next("See which tasks it waits for.", command("ps")),
+                null);
+    }
+
+    /** The longest time for which an update may do nothing on purpose. */
+    private Duration updatePauses() {
+        ServiceSpec spec = service.getSpec();
+        UpdateConfig config =
+                service.getUpdateStatus().getState() == UpdateStatus.UpdateState.UPDATING ? spec.getUpdate()
+                        : spec.getRollback();
+        // The last task is monitored for another delay.
+        return Times.of(config.getDelay()).multipliedBy(2).plus(Times.of(config.getMonitor()))
+                .plus(gracePeriod(spec.getTask()))
+                .plus(restartDelay()).plus(ServiceSettings.PROMOTE_AFTER.find(spec).orElse(Duration.ZERO));
+    }
+
+    private Duration restartDelay() {
+        return Times.of(service.getSpec().getTask().getRestart().getDelay());
+    }
+
+    private static Duration gracePeriod(TaskSpec spec) {
+        return spec.getContainer().hasStopGracePeriod() ? Times.of(spec.getContainer().getStopGracePeriod())
+                : ServiceDefaults.STOP_GRACE_PERIOD;
+    }
+
+    /** A held task has a problem with a better text. */
+    private Optional<Concern> overdue() {
+        return OverdueRuns.cause(facts, service).filter(_ -> tasks.held.isEmpty())
+                .flatMap(cause -> withTask(problem(RUN_OVERDUE, false, cause)
+                        .next("See its runs; --schedule-timeout ends those that hang.", command("runs")), null));
+    }
+
     private Optional<Concern> failedJob() {
         Optional<Task> failed = failedInThisRun();
         if (!Schedule.isPeriodic(service.getSpec())) {
@@ -178,35 +243,67 @@ final class ServiceProblems {
 
     /** A crash loop stays a problem in the moments in which its task runs. */
     private Optional<Concern> failing() {
-        int desired = Summaries.desired(service.getSpec(), tasks.tally);
-        long looping = Math.min(desired, loopingSlots());
-        long steady = Math.min(counts.getRunning(), desired - looping);
-        if (steady >= desired || (looping == 0 && !tasks.held.isEmpty())) {
+        int desired = census.wanted();
+        int looping = Math.min(desired, loops.fast());
+        int steady = Math.min(counts.getRunning(), desired - looping);
+        if (steady >= desired || census.fitsNoNode() || (looping == 0 && !tasks.held.isEmpty())) {
             return Optional.empty();
         }
-        return failuresOfThisSpec().max(BY_END).flatMap(task -> withLogs(problem(TASKS_FAILING, steady == 0,
-                (looping > 0 ? "Crash loop: " : "") + steady + " of " + desired + " tasks run; " + failure(task)),
-                task));
+        if (looping == 0 && loops.latest() instanceof Task task && census.abandoned() == null
+                && !Ticker.hasPassed(RESTART, TaskIndex.end(task), facts.now())) {
+            return slowLoop();
+        }
+        // A failure before the last change of the spec does not explain why tasks are missing now.
+        return Stream.concat(Stream.ofNullable(loops.latest()),
+                tasks.knownFailures().filter(task -> task.getSpecVersion().equals(service.getSpecVersion())))
+                .max(BY_END).flatMap(task -> withLogs(problem(TASKS_FAILING, steady == 0,
+                        (looping > 0 ? "Crash loop: " : "") + steady + " of " + desired + " tasks run; "
+                                + failure(task)),
+                        task));
     }
 
-    /** A failure before the last change of the spec does not explain why tasks are missing now. */
-    private Stream<Task> failuresOfThisSpec() {
-        return Stream.concat(tasks.failures.values().stream(), tasks.reaped.values().stream().flatMap(List::stream))
-                .filter(task -> task.getSpecVersion().equals(service.getSpecVersion()));
+    private Optional<Concern> slowLoop() {
+        return Optional.ofNullable(loops.latest()).filter(_ -> loops.slow() > 0 && census.wanted() > 0)
+                .flatMap(task -> withLogs(problem(TASKS_FAILING, false, "Tasks keep ending; " + failure(task)), task));
     }
 
-    private long loopingSlots() {
-        Instant oldest = facts.now().minus(LOOP.multipliedBy(3));
-        return failuresOfThisSpec().filter(task -> end(task).isAfter(oldest)).sorted(BY_END.reversed())
-                .collect(Collectors.groupingBy(this::slot)).values().stream()
-                .filter(slot -> slot.size() > 1 && isLoop(end(slot.get(1)), end(slot.get(0))))
-                .count();
+    private Optional<Concern> missing(Instant shortSince) {
+        if (!census.isShort()) {
+            return Optional.empty();
+        }
+        boolean critical = census.present() == 0;
+        String count = census.present() + " of " + census.wanted() + " tasks run";
+        if (census.fitsNoNode()) {
+            return withTask(
+                    problem(TASKS_MISSING, critical, "No task runs: no ready and active node meets the constraints.")
+                            .next("Compare them with the nodes and their labels.", command("inspect")),
+                    null);
+        }
+        if (census.abandoned() instanceof Task task) {
+            return withTask(problem(TASKS_MISSING, critical,
+                    count + "; the restart policy starts no other after " + failure(task))
+                    .next("Start it again, with a policy that restarts it.", command("update --restart-condition any")),
+                    task);
+        }
+        // An update and repeated tasks may lack one task after the other for hours.
+        boolean lasting = (isUpdating() || TaskIndex.isRepeated(service.getSpec().getTask()))
+                ? isLongAgo(tasks.lastChange(service), updatePauses())
+                : isLongAgo(shortSince, restartDelay());
+        return lasting ? withTask(problem(TASKS_MISSING, critical, count + ", " + tooLong())
+                .next("See the states of its tasks.", command("ps -a")), null) : Optional.empty();
     }
 
-    private boolean isLoop(Instant former, Instant last) {
-        Duration between = Duration.between(former, last);
-        return between.compareTo(LOOP) < 0
-                && facts.now().isBefore(last.plus(Collections.max(List.of(RECOVERY, between.multipliedBy(2)))));
+    /** A node that is not ready cannot report a stop, and has a problem of its own. */
+    private Optional<Concern> notStopping() {
+        return tasks.stopping.values().stream()
+                .filter(task -> isLongAgo(Times.of(task.getMeta().getUpdatedAt()), gracePeriod(task.getSpec()))
+                        && facts.view().get(Table.NODES, task.getNodeId()) instanceof Node node
+                        && node.getStatus().getState() == NodeStatus.State.READY)
+                .findFirst()
+                .flatMap(task -> withTask(problem(TASKS_NOT_STOPPING, false,
+                        Texts.name(task, facts.view()) + " has been stopping " + tooLong())
+                        .next("Look at the engine and the log of its node.", "osmia task inspect " + task.getId()),
+                        task));
     }
 
     private Optional<Concern> waiting() {
@@ -234,7 +331,11 @@ final class ServiceProblems {
     }
 
     private boolean isLongAgo(Timestamp time) {
-        return Times.of(time).plus(facts.patience()).isBefore(facts.now());
+        return isLongAgo(Times.of(time), Duration.ZERO);
+    }
+
+    private boolean isLongAgo(Instant time, Duration allowed) {
+        return Ticker.hasPassed(facts.patience().plus(allowed), time, facts.now());
     }
 
     private String tooLong() {
@@ -242,19 +343,11 @@ final class ServiceProblems {
     }
 
     private String slot(Task task) {
-        return ConvergenceRules.needsNodes(service) ? task.getNodeId() : Long.toString(task.getSlot());
-    }
-
-    /** By the clock of the leader, if it has recorded that. */
-    private static Instant end(Task task) {
-        TaskStatus status = task.getStatus();
-        return Times.of(status.hasAppliedAt() ? status.getAppliedAt() : status.getTimestamp());
+        return TaskIndex.slot(service, task);
     }
 
     private String failure(Task task) {
-        return Texts.name(task, facts.view())
-                + (TaskIndex.hasFailed(task) ? " has failed: " + task.getStatus().getErr()
-                        : " has ended with exit code 0");
+        return Texts.name(task, facts.view()) + " " + Texts.end(task);
     }
 
     private String command(String verb) {

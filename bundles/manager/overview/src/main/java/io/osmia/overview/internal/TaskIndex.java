@@ -1,15 +1,23 @@
 package io.osmia.overview.internal;
 
+import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
+import io.osmia.settings.ConvergenceRules;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.wire.Times;
 import io.osmia.wire.osmia.TaskCounts;
+import io.osmia.wire.swarmkit.Meta;
 import io.osmia.wire.swarmkit.Resources;
 import io.osmia.wire.swarmkit.RestartPolicy;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskSpec;
 import io.osmia.wire.swarmkit.TaskState;
+import io.osmia.wire.swarmkit.TaskStatus;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -20,9 +28,12 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** What the tasks add up to, for the cluster, each node and each service. It is kept current task by task. Not thread-safe. */
 final class TaskIndex {
+
+    static final Comparator<Task> BY_END = Comparator.comparing(TaskIndex::end).thenComparing(Task::getId);
 
     record ServiceName(String id, String name) {}
 
@@ -42,12 +53,32 @@ final class TaskIndex {
 
         /** By id, the other tasks that should run and do not yet, in the order of their last change. */
         final SequencedMap<String, Task> starting = new LinkedHashMap<>();
+
+        /** By id, the tasks that their nodes should stop. */
+        final SortedMap<String, Task> stopping = new TreeMap<>();
+
         /** By id, the tasks that have failed, were rejected or have ended to be restarted, also those that are only history. */
         final Map<String, Task> failures = new HashMap<>();
 
-        /** By slot, the last two failures that a short task history has dropped. */
+        /** By slot, the last failures that a short task history has dropped. */
         final Map<String, List<Task>> reaped = new HashMap<>();
         private int stored;
+
+        /** Of the task that has changed last. */
+        private Meta latest = Meta.getDefaultInstance();
+
+        Stream<Task> knownFailures() {
+            return Stream.concat(failures.values().stream(), reaped.values().stream().flatMap(List::stream));
+        }
+
+        boolean hasHistory() {
+            return stored > tally.total();
+        }
+
+        /** The time of the last change of the service or one of its tasks. */
+        Instant lastChange(Service service) {
+            return Times.of(later(latest, service.getMeta()).getUpdatedAt());
+        }
     }
 
     private final Tally all = new Tally();
@@ -80,11 +111,18 @@ final class TaskIndex {
         } else if (TaskFacts.isAlive(task) && !TaskFacts.isRunning(task)
                 && task.getDesiredStateValue() >= TaskState.RUNNING_VALUE) {
             service.starting.compute(task.getId(), (_, _) -> sign > 0 ? task : null);
+        } else if (!TaskFacts.isWanted(task) && Rejections.isOnNode(task)) {
+            service.stopping.compute(task.getId(), (_, _) -> sign > 0 ? task : null);
         }
+        service.latest = later(service.latest, task.getMeta());
         service.stored += sign;
         if (service.stored == 0 && service.reaped.isEmpty()) {
             services.remove(task.getServiceId());
         }
+    }
+
+    private static Meta later(Meta one, Meta other) {
+        return one.getVersion().getIndex() > other.getVersion().getIndex() ? one : other;
     }
 
     void forgetReaped(String serviceId) {
@@ -98,7 +136,8 @@ final class TaskIndex {
                 && !task.hasJobIteration()) {
             service(task.getServiceId()).reaped.merge(
                     task.getSlot() == 0 ? task.getNodeId() : Long.toString(task.getSlot()),
-                    List.of(task), (former, _) -> List.of(former.getLast(), task));
+                    List.of(task),
+                    (former, last) -> Stream.concat(last.stream(), former.stream()).limit(CrashLoops.ENDS).toList());
         }
     }
 
@@ -129,17 +168,36 @@ final class TaskIndex {
         return task.getStatus().getState() == TaskState.FAILED || task.getStatus().getState() == TaskState.REJECTED;
     }
 
+    /** By the clock of the leader, if it has recorded that. */
+    static Instant end(Task task) {
+        TaskStatus status = task.getStatus();
+        return Times.of(status.hasAppliedAt() ? status.getAppliedAt() : status.getTimestamp());
+    }
+
+    static String slot(Service service, Task task) {
+        return ConvergenceRules.needsNodes(service) ? task.getNodeId() : Long.toString(task.getSlot());
+    }
+
     /** A restart delay of a minute or more shows that the task is meant to end and to be repeated. */
-    private static boolean hasEndedEarly(Task task) {
+    static boolean isRepeated(TaskSpec spec) {
+        return spec.getRestart().getDelay().getSeconds() >= 60;
+    }
+
+    static boolean hasEndedEarly(Task task) {
         RestartPolicy restart = task.getSpec().getRestart();
         return task.getStatus().getState() == TaskState.COMPLETE && !task.hasJobIteration()
                 && (!task.getSpec().hasRestart() || restart.getCondition() == RestartPolicy.RestartCondition.ANY)
-                && restart.getDelay().getSeconds() < 60;
+                && !isRepeated(task.getSpec());
     }
 
     /** Returns whether this is a change. */
     boolean setDown(String nodeId, boolean down) {
         return down ? downNodes.add(nodeId) : downNodes.remove(nodeId);
+    }
+
+    boolean hasTask(String nodeId, Service service) {
+        return node(nodeId).services
+                .containsKey(new ServiceName(service.getId(), service.getSpec().getAnnotations().getName()));
     }
 
     /** The number of tasks that count as running, but whose nodes are down. */

@@ -7,6 +7,7 @@ import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskSpec;
+import io.osmia.wire.swarmkit.TaskState;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -40,6 +41,14 @@ final class Texts {
         String place = node == null ? task.getNodeId() : name(node);
         Service service = view.get(Table.SERVICES, task.getServiceId());
         return cut(TaskFacts.name(task, service != null && service.getSpec().hasReplicatedJob() ? "" : place));
+    }
+
+    /** How a task has ended, as the rest of a sentence. */
+    static String end(Task task) {
+        if (TaskIndex.hasFailed(task)) {
+            return "has failed: " + cut(task.getStatus().getErr());
+        }
+        return task.getStatus().getState() == TaskState.COMPLETE ? "has ended with exit code 0" : "was stopped";
     }
 
     /** The image, or the kind of a generic task. */

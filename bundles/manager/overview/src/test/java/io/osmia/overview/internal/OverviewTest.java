@@ -51,6 +51,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The feeds over a store without replication. */
@@ -260,12 +261,44 @@ class OverviewTest {
 
         reported = Map.of("backups", List.of());
         lead(1);
-        assertThat(store.view().count(Table.RESOURCES)).isZero();
+        assertThat(ProblemMessages.stored(store.view())).isEmpty();
+        assertThat(EndedProblems.all(store.view())).extracting(Concern::getCode).containsExactly("stale");
+    }
+
+    @Test
+    void aDifferenceWithoutAKnownCauseIsAProblemAfterThePatienceAlsoForANewLeader() throws InterruptedException {
+        service("short", 2, "one", UpdateStatus.UpdateState.UNKNOWN);
+        task("t1", "short", 1, "a", TaskState.RUNNING, "", true);
+        service("stalled", 1, "two", UpdateStatus.UpdateState.UPDATING);
+        task("t2", "stalled", 1, "a", TaskState.RUNNING, "", true);
+        now = NOW.plus(Duration.ofMinutes(29));
+        assertThat(round().problems()).isEmpty();
+        now = NOW.plus(Duration.ofMinutes(31));
+        assertThat(round().problems()).isEqualTo(overview(store.view()).round(members, reported, now).problems())
+                .extracting(Concern::getCode).containsExactly("tasks-missing", "update-stalled");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 0", "45, 1"})
+    void aRiseShowsAtOnceAndEndsTheAcknowledgementIfItLasts(int seconds, int openAfterwards)
+            throws InterruptedException {
+        service("web", 2, "one", UpdateStatus.UpdateState.UNKNOWN);
+        task("t1", "web", 1, "a", TaskState.FAILED, "exit 3", false);
+        task("t2", "web", 2, "a", TaskState.RUNNING, "", true);
+        lead(5);
+        Concern.Builder known = round().problems().getFirst().toBuilder();
+        known.getAcknowledgementBuilder().setBy("administrator");
+        store.batch(TERM, List.of(tx -> ProblemMessages.STORED.put(tx, known.getKey(), known.build())));
+        task("t2", "web", 2, "a", TaskState.FAILED, "exit 3", false);
+        assertThat(round().cluster().getConcernsTotal()).isOne();
+        lead(seconds);
+        task("t3", "web", 2, "a", TaskState.RUNNING, "", true);
+        assertThat(round().cluster().getConcernsTotal()).isEqualTo(openAfterwards);
     }
 
     /** Each call is a new leader. */
     private void lead(int seconds) throws InterruptedException {
-        ProblemLedger ledger = new ProblemLedger();
+        ProblemLedger ledger = new ProblemLedger(store.view(), now);
         for (int i = 0; i < seconds; i++) {
             store.batch(TERM, ledger.step(round().problems(), store.view(), now).edits());
             now = now.plusSeconds(1);
@@ -286,11 +319,12 @@ class OverviewTest {
         put(Table.CLUSTERS, Cluster.newBuilder().setId("c")
                 .putBlacklistedCertificates("revoked", BlacklistedCertificate.getDefaultInstance()).build());
         put(Table.EXTENSIONS, Extension.newBuilder().setId("e").setAnnotations(named("osmia.certificate")).build());
-        Map.of("ending", 5, "fresh", 50, "expired", -1, "revoked", 5, "renewed", 5).forEach(this::certificate);
+        Map.of("ending", 5, "fresh", 50, "expired", -1, "forgotten", -31, "revoked", 5, "renewed", 5)
+                .forEach(this::certificate);
         certificate("renewed", 99);
 
         assertThat(new CertificateProblems().find(store.view(), NOW)).extracting(Problem::name)
-                .containsExactly("ending");
+                .containsExactly("ending", "expired");
     }
 
     private void certificate(String name, int daysLeft) {

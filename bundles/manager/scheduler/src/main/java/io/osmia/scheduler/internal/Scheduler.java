@@ -16,6 +16,7 @@ import io.osmia.store.HeldVolumes;
 import io.osmia.store.SlotHomes;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.store.loop.LogQuota;
 import io.osmia.store.loop.Reconciler;
 import io.osmia.store.loop.Result;
 import io.osmia.wire.swarmkit.Cluster;
@@ -80,6 +81,8 @@ public final class Scheduler implements Reconciler {
     private List<Decision> decisions = List.of();
     private final List<GroupOutcome> reported = new ArrayList<>(REPORTED);
     private int servicesPlaced;
+
+    private final LogQuota logQuota = new LogQuota();
     /** Number of decisions, at the start of the list, about tasks that already had a node. */
     private int confirmed;
 
@@ -337,7 +340,7 @@ public final class Scheduler implements Reconciler {
                 fold(stored, now);
             }
         }
-        report(placed, missed);
+        report(placed, missed, now);
         decisions = List.of();
     }
 
@@ -356,16 +359,16 @@ public final class Scheduler implements Reconciler {
      * @param placed how many tasks have got a node
      * @param missed ids of the tasks whose assignment was not written
      */
-    private void report(int placed, Set<String> missed) {
+    private void report(int placed, Set<String> missed, Instant now) {
         if (servicesPlaced > REPORTED) {
             LOG.info("placed {} tasks of {} services at once", placed, servicesPlaced);
         } else {
-            reported.forEach(outcome -> report(outcome, missed));
+            reported.forEach(outcome -> report(outcome, missed, now));
         }
         forgetReport();
     }
 
-    private static void report(GroupOutcome outcome, Set<String> missed) {
+    private void report(GroupOutcome outcome, Set<String> missed, Instant now) {
         long own = outcome.decisions().stream()
                 .filter(Decision.Assign.class::isInstance)
                 .filter(decision -> !missed.contains(decision.task().getId()))
@@ -373,12 +376,10 @@ public final class Scheduler implements Reconciler {
         if (own > 0 && outcome.serviceId().isEmpty()) {
             LOG.debug("placed a task without a service");
         } else if (own > 0) {
-            LOG.info(
-                    "service {} ({}): {} placed {} of its tasks",
-                    outcome.serviceName(),
-                    outcome.serviceId(),
-                    outcome.strategy() == null ? "the built-in order" : outcome.strategy().label(),
-                    own);
+            String strategy = outcome.strategy() == null ? "the built-in order" : outcome.strategy().label();
+            logQuota.take(outcome.serviceId() + strategy, now).ifPresent(note -> LOG.info(
+                    "service {} ({}): {} placed {} of its tasks{}", outcome.serviceName(), outcome.serviceId(),
+                    strategy, own, note));
         }
     }
 

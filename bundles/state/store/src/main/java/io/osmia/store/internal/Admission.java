@@ -43,6 +43,11 @@ record Admission(StoreLimits limits) {
         }
     }
 
+    static StoreLimits.Used used(TableState<?>[] tables) {
+        Sum sum = Sum.of(tables);
+        return new StoreLimits.Used(Math.max(sum.memory, sum.repeated), sum.tasks);
+    }
+
     /**
      * @param tables all tables before the change
      * @param next the changed table

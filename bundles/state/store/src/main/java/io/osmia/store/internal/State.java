@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.StateDigest;
+import io.osmia.store.StoreLimits;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import java.util.List;
@@ -54,6 +55,10 @@ public final class State implements View {
             digest = known;
         }
         return known;
+    }
+
+    public StoreLimits.Used used() {
+        return Admission.used(tables);
     }
 
     /** Derives the digest from that of the previous state, which avoids reading all objects. */

@@ -24,6 +24,8 @@ public final class NodeCommands {
                     Entry.command("prune", NodePrune::new).calling("Machines/PruneImages"),
                     Entry.command("rm", NodeRm::new, "remove").calling("Control/RemoveNode"),
                     Entry.command("doctor", session -> new OfflineCommand.Doctor()),
+                    Entry.command("report", session -> new OfflineCommand.Report()),
+                    Entry.command("log-level", session -> new OfflineCommand.LogLevel()),
                     Entry.command("leave", session -> new OfflineCommand.Leave())))
             .withFooter("A node is run by 'osmia node --state-dir DIR'; its flags: 'osmia node --help'.");
 

@@ -1,17 +1,25 @@
 package io.osmia.shell.internal.problem;
 
+import io.osmia.model.GoDuration;
+import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.ListCommand;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.text.Age;
 import io.osmia.shell.internal.text.TextTable;
+import io.osmia.wire.Times;
 import io.osmia.wire.osmia.Concern;
 import io.osmia.wire.osmia.ListProblemsRequest;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 @Command(name = "ls", description = "List the problems, also the acknowledged ones.")
 final class ProblemLs extends ListCommand<Concern> {
+
+    @Option(names = "--ended", description = "The last 100 problems that are over, the latest first.")
+    private boolean ended;
 
     ProblemLs(NodeConnection session) {
         super(session);
@@ -19,7 +27,12 @@ final class ProblemLs extends ListCommand<Concern> {
 
     @Override
     protected List<Concern> ask() {
-        return session.problems().listProblems(ListProblemsRequest.getDefaultInstance()).getProblemsList();
+        List<Concern> problems = session.problems()
+                .listProblems(ListProblemsRequest.newBuilder().setEnded(ended).build()).getProblemsList();
+        if (ended && !problems.stream().allMatch(Concern::hasEnded)) {
+            throw Failure.refused("this manager keeps no ended problems; upgrade it");
+        }
+        return problems;
     }
 
     @Override
@@ -35,7 +48,10 @@ final class ProblemLs extends ListCommand<Concern> {
                     problem.getName(),
                     problem.hasSince() ? Age.of(problem.getSince(), session.now()) : "");
         }
-        if (problems.stream().anyMatch(Concern::hasAcknowledgement)) {
+        if (ended) {
+            table = table.with("Lasted", problems.stream().map(problem -> GoDuration.format(Times.of(
+                    Duration.ofSeconds(problem.getEnded().getSeconds() - problem.getSince().getSeconds())))).toList());
+        } else if (problems.stream().anyMatch(Concern::hasAcknowledgement)) {
             table = table.with("Acknowledged", problems.stream().map(Concern::getAcknowledgement)
                     .map(note -> note.getBy()
                             + (note.hasUntil() ? ", ends " + Age.until(note.getUntil(), session.now()) : ""))

@@ -23,6 +23,8 @@ final class ConditionWatch implements AutoCloseable {
 
     /** Problem: periodic work or a control loop of a node has failed five times in a row. */
     private static final String LOOP_FAILING_CODE = "loop-failing";
+    /** Problem: a node sends heartbeats, but has missed five measurements in a row. */
+    private static final String UNMEASURED_CODE = "node-unmeasured";
     /** Problem: a node's disk is filling. */
     private static final String DISK_LOW_CODE = "disk-low";
     /** Problem: a node has no space for new tasks. */
@@ -100,7 +102,10 @@ final class ConditionWatch implements AutoCloseable {
                 Problem.critical(DISK_FULL_CODE, "node", id, name, cause + ", so the node gets no new tasks")
                         .next("See why its images stay, or make room on the machine.", "osmia node prune --plan " + id);
             case LOOP_FAILING -> Problem.warning(LOOP_FAILING_CODE, "node", id, name, cause)
-                    .next("The log of that node has the exception. Report it, and restart the node.", "");
+                    .next("The log of that node has the exception. Save a report there, and restart the node.",
+                            "osmia node report report.txt");
+            case UNMEASURED -> Problem.warning(UNMEASURED_CODE, "node", id, name, cause)
+                    .next("Look for a file system that hangs on that machine.", "osmia node report report.txt");
             case MEMORY_LOW -> Problem.warning(MEMORY_LOW_CODE, "node", id, name, cause)
                     .next("See which tasks use the memory.", "osmia node top " + id);
             case CLOCK_OFF -> Problem.warning(CLOCK_OFF_CODE, "node", id, name, cause)

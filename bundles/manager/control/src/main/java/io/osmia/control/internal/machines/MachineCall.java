@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** The open call of one node, and the conditions of its last measurement. Thread-safe. */
@@ -20,10 +21,12 @@ final class MachineCall extends QueriedNode<MachineReport, MachineQuery> {
 
     private static final Duration TIME_LIMIT = Duration.ofSeconds(20);
     private static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(10);
+    private static final int MOST_MISSED = 5;
     private static final int LONGEST_TEXT = 500;
 
     private final Clock clock;
     private final Runnable onChange;
+    private final AtomicInteger missed = new AtomicInteger();
     private volatile @Nullable Map<String, String> conditions;
 
     MachineCall(StreamObserver<MachineQuery> queries, Clock clock, Runnable onChange) {
@@ -50,12 +53,24 @@ final class MachineCall extends QueriedNode<MachineReport, MachineQuery> {
     void measure() {
         Instant asked = clock.now();
         var _ = ask(id -> MachineQuery.newBuilder().setId(id).build(), TIME_LIMIT).thenAccept(report -> {
-            Map<String, String> found = conditions(report.getSpace(), asked, clock.now());
-            if (report.hasSpace() && !found.equals(conditions)) {
+            if (report.hasSpace()) {
+                missed.set(0);
+            } else if (missed.incrementAndGet() < MOST_MISSED) {
+                return;
+            }
+            Map<String, String> found =
+                    report.hasSpace() ? conditions(report.getSpace(), asked, clock.now()) : outdated();
+            if (!found.equals(conditions)) {
                 conditions = found;
                 onChange.run();
             }
         });
+    }
+
+    private Map<String, String> outdated() {
+        Map<String, String> last = new TreeMap<>(conditions().orElse(Map.of()));
+        last.put(NodeCondition.UNMEASURED.label(), "it does not report its disks, memory and clock");
+        return last;
     }
 
     /** A right clock shows a time between question and answer, so a slow node or network does not count as a wrong clock. */

@@ -33,6 +33,7 @@ public final class JobTimer implements Reconciler {
     private final DeadlineQueue wallTimes = new DeadlineQueue();
     private final SortedSet<String> changed = new TreeSet<>();
     private @Nullable Instant deadline;
+    private Instant lastWall = Instant.MIN;
 
     public JobTimer(Clock wallClock) {
         this.wallClock = wallClock;
@@ -72,12 +73,16 @@ public final class JobTimer implements Reconciler {
 
     @Override
     public Result decide(View view, Instant now) {
+        Instant wall = wallClock.now();
+        if (wall.isBefore(lastWall)) {
+            changed.addAll(JOB_RUNS.keys(view));
+        }
+        lastWall = wall;
         for (String id : changed) {
             wallTimes.remove(id);
-            PeriodicJob.nextAction(view, id).ifPresent(time -> wallTimes.set(id, time));
+            PeriodicJob.nextAction(view, id, wall).ifPresent(time -> wallTimes.set(id, time));
         }
         changed.clear();
-        Instant wall = wallClock.now();
         List<String> due = wallTimes.takeAllDue(wall);
         // An edit causes no commit if it is refused or finds the clock set back; it is then tried again.
         due.forEach(id -> wallTimes.set(id, wall.plus(LOOK)));

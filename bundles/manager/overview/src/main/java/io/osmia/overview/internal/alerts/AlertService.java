@@ -149,8 +149,8 @@ public final class AlertService extends UnaryService {
                         .of(Problem.warning("test", "alert", "", name, "This is a test; nothing is wrong."))
                         .toBuilder().setSince(Times.of(clock.now())).build());
         try {
-            couriers.notifiers().send(alert, new Outbox.News(test, List.of(), List.of()), List.of());
-            couriers.notifiers().send(alert, new Outbox.News(List.of(), test, List.of()), List.of());
+            couriers.notifiers().send(alert, new Outbox.News(test, List.of(), List.of(), List.of()), List.of());
+            couriers.notifiers().send(alert, new Outbox.News(List.of(), test, List.of(), List.of()), List.of());
         } catch (DeliveryException e) {
             throw Refusal.precondition("alert " + name + ": " + e.getMessage()).exception();
         }

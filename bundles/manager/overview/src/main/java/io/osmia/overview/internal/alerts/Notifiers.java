@@ -68,7 +68,7 @@ final class Notifiers implements Courier.Sender, AutoCloseable {
     public void send(Alert alert, Outbox.News news, List<Notification.Event> events) throws DeliveryException {
         String cluster = store.view().find(Table.CLUSTERS, By.ALL).stream().map(Cluster::getId).findFirst().orElse("");
         Notification notification = new Notification(cluster, problems(news.begun()), problems(news.ended()),
-                problems(news.lasting()), events);
+                problems(news.lasting()), events, problems(news.superseded()));
         call(alert, notifier -> {
             try {
                 notifier.deliver(receiver(alert), notification);

@@ -33,7 +33,8 @@ final class OutboxRecords {
         this.prefix = receiver + ".";
         View view = store.view();
         RECORDS.keys(view).stream().filter(id -> id.startsWith(prefix)).map(id -> RECORDS.get(view, id))
-                .filter(record -> ProblemMessages.isValid(record.getProblem()))
+                .filter(record -> ProblemMessages.isValid(record.getProblem())
+                        && (!record.hasSuperseded() || ProblemMessages.isValid(record.getSuperseded())))
                 .forEach(record -> saved.put(record.getProblem().getKey(), record));
     }
 

@@ -41,6 +41,7 @@ class CourierTest {
                 throw refusal;
             }
             messages.add("+" + news.begun().size() + " -" + news.ended().size()
+                    + (news.superseded().isEmpty() ? "" : " risen")
                     + (events.isEmpty() ? "" : " events " + events.size()));
         });
     }
@@ -137,6 +138,32 @@ class CourierTest {
         begin("warning");
         pass(100);
         assertThat(messages).isEmpty();
+    }
+
+    @Test
+    void eachLastingRiseIsSentOnce() {
+        begin("web");
+        pass(70);
+        passAs(Concern.Severity.CRITICAL, 20);
+        passAs(Concern.Severity.WARNING, 70);
+        assertThat(messages).containsExactly("+1 -0");
+        refusal = new DeliveryException("status 500");
+        passAs(Concern.Severity.CRITICAL, 70);
+        refusal = null;
+        courier = newLeader(ALERT);
+        passAs(Concern.Severity.WARNING, 20);
+        passAs(Concern.Severity.CRITICAL, 70);
+        assertThat(messages).containsExactly("+1 -0", "+1 -0 risen");
+        passAs(Concern.Severity.WARNING, 80);
+        passAs(Concern.Severity.CRITICAL, 70);
+        problems.clear();
+        pass(20);
+        assertThat(messages).containsExactly("+1 -0", "+1 -0 risen", "+1 -0", "+0 -1");
+    }
+
+    private void passAs(Concern.Severity severity, int seconds) {
+        problems.replaceAll(problem -> problem.toBuilder().setSeverity(severity).build());
+        pass(seconds);
     }
 
     @Test

@@ -148,6 +148,7 @@ public final class ReplicatedMachine extends BaseStateMachine {
             try (InputStream in = new BufferedInputStream(Files.newInputStream(file), 1 << 16)) {
                 machine.restore(snapshots.sealer().snapshotFrom(in));
             }
+            snapshots.restored();
         }
         snapshots.size(Files.size(file));
         setLastAppliedTermIndex(snapshot.getTermIndex());

@@ -12,7 +12,7 @@ import java.util.List;
  * The snapshot interval and the retention, from the cluster's {@code spec.raft} (rule 8.1), or from this manager's
  * limits when that is not set.
  *
- * @param interval applied entries between two snapshots; {@link #NEVER} when only a change of the log key takes one
+ * @param interval applied entries between two snapshots; {@link #NEVER} when only a change of the log key or the alerts takes one
  * @param keptEntries entries that stay in the log behind a snapshot for slow followers
  * @param oldSnapshots snapshots that stay besides the newest
  */

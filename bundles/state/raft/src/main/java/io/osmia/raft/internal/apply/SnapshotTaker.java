@@ -10,6 +10,7 @@ import io.osmia.raft.internal.seal.Sealer;
 import io.osmia.roles.DurableFiles;
 import io.osmia.roles.LogTimings;
 import io.osmia.store.StoreMachine;
+import io.osmia.store.StoredAlerts;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import java.io.BufferedOutputStream;
@@ -79,6 +80,12 @@ public final class SnapshotTaker {
     private @Nullable Thread thread;
     private @Nullable LogEntryProto members;
 
+    /** The alerts in the newest snapshot. A manager that starts without a leader applies no log, and needs them for {@code no-leader}. */
+    private List<String> alerts = List.of();
+
+    /** Starts the snapshot that became due for the alerts while another was being written. */
+    private @Nullable Runnable deferred;
+
     /*
      * Log keys that no file used at the last snapshot. Accessed by the snapshot thread, and by open() before that runs.
      */
@@ -103,6 +110,7 @@ public final class SnapshotTaker {
     /** Starts over after a start of Ratis; {@code latest} is the index of the newest snapshot, or negative. */
     public synchronized void open(SimpleStateMachineStorage opened, long latest) {
         storage = opened;
+        deferred = null;
         last = Math.max(latest, 0);
         lookedAt = last;
         notBefore = 0;
@@ -119,6 +127,11 @@ public final class SnapshotTaker {
         space.snapshotBytes(bytes);
     }
 
+    /** Called when the store has the state of the newest snapshot. */
+    synchronized void restored() {
+        alerts = StoredAlerts.ids(machine.committed());
+    }
+
     /** Records the members for the next snapshot. */
     synchronized void members(LogEntryProto applied) {
         members = applied;
@@ -129,18 +142,26 @@ public final class SnapshotTaker {
         SimpleStateMachineStorage into = storage;
         // The newest snapshot may be sealed with a former log key, or the last attempt to take one has failed.
         boolean overdue = sealer.current() != sealedWith && at.getIndex() >= notBefore;
-        if (into == null || thread != null) {
+        if (into == null) {
             return;
         }
         View view = machine.committed();
-        SnapshotSettings pace = SnapshotSettings.of(view, limits);
-        if (!overdue && !isDue(pace, view, at.getIndex())) {
-            return;
+        LogEntryProto named = members;
+        boolean otherAlerts = !StoredAlerts.ids(view).equals(alerts);
+        if (thread != null) {
+            deferred = otherAlerts ? () -> start(into, view, named, at) : null;
+        } else if (otherAlerts || overdue || isDue(SnapshotSettings.of(view, limits), view, at.getIndex())) {
+            start(into, view, named, at);
         }
+    }
+
+    private void start(SimpleStateMachineStorage into, View view, @Nullable LogEntryProto named, TermIndex at) {
+        SnapshotSettings pace = SnapshotSettings.of(view, limits);
+        deferred = null;
+        alerts = StoredAlerts.ids(view);
         last = at.getIndex();
         lookedAt = last;
         sealedWith = sealer.current();
-        LogEntryProto named = members;
         thread = Thread.ofPlatform().name("raft-snapshot").daemon().start(() -> take(into, view, named, at, pace));
     }
 
@@ -188,6 +209,9 @@ public final class SnapshotTaker {
         } finally {
             synchronized (this) {
                 thread = null;
+                if (deferred != null) {
+                    deferred.run();
+                }
             }
         }
     }
@@ -267,6 +291,7 @@ public final class SnapshotTaker {
         Thread running;
         synchronized (this) {
             storage = null;
+            deferred = null;
             running = thread;
         }
         if (running == null) {

@@ -138,7 +138,8 @@ final class ExecutorBinder {
             return true;
         } catch (ExecutorException e) {
             if (!e.temporary()) {
-                LOG.warn("task {}: cannot be run: {}", known.id(), e.getMessage());
+                LOG.warn("task {}: cannot be run: {}", known.id(),
+                        known.withoutSecrets(String.valueOf(e.getMessage())));
                 known.to(TaskMachine.unresolved(known.status(), ExecutorCall.text(e), known.now()));
             } else if (++failed < REPORT_AFTER) {
                 known.trouble(ExecutorCall.text(e));
@@ -177,7 +178,8 @@ final class ExecutorBinder {
             return false;
         }
         asking = false;
-        LOG.info("task {}: taken over in state {}, found {}", known.id(), known.status().getState(), recovery);
+        LOG.info("task {}: taken over in state {}, found {}", known.id(), known.status().getState(),
+                known.withoutSecrets(recovery.toString()));
         prepareAgain = recovery instanceof Recovery.Gone;
         known.to(TaskMachine.recovered(known.status(), recovery, desired, known.now()));
         return true;

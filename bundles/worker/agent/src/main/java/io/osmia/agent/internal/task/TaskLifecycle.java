@@ -216,7 +216,7 @@ final class TaskLifecycle {
         switch (outcome) {
             case StepOutcome.Cancelled() -> pause(request);
             case StepOutcome.Failed(String err, boolean temporary) -> {
-                String text = step + " failed: " + err;
+                String text = step + " failed: " + known.withoutSecrets(err);
                 // A temporary problem is retried each second, and logged once.
                 if (!temporary || !text.equals(problem)) {
                     LOG.warn("task {}: {}", id, text);

@@ -27,6 +27,7 @@ final class TaskRecord {
     private final ExecutorLease lease;
     private final Runnable changed;
     private final ProblemReporter problems;
+    private final SecretMask mask;
 
     private volatile Task task;
     private volatile TaskStatus status;
@@ -48,6 +49,7 @@ final class TaskRecord {
         this.lease = lease;
         this.changed = changed;
         this.problems = new ProblemReporter(id, context.reports());
+        this.mask = new SecretMask(context.payloads());
         this.task = entry.task();
         this.assigned = entry.assigned();
         this.journalled = journalled;
@@ -140,7 +142,8 @@ final class TaskRecord {
 
     /** Writes and reports the status. STARTING and final states are on disk before they are reported. */
     void to(TaskStatus next) throws IOException, InterruptedException {
-        TaskStatus complete = context.executors().networks().withPorts(id, withWorkload(next));
+        TaskStatus shown = next.toBuilder().setErr(withoutSecrets(next.getErr())).build();
+        TaskStatus complete = context.executors().networks().withPorts(id, withWorkload(shown));
         if (complete.equals(status)) {
             problems.settle(status);
             return;
@@ -179,6 +182,10 @@ final class TaskRecord {
         }
     }
 
+    String withoutSecrets(String text) {
+        return mask.hide(task, text);
+    }
+
     Instant now() {
         return context.clock().now();
     }
@@ -191,12 +198,12 @@ final class TaskRecord {
 
     /** Logs a problem that keeps the task from making progress. */
     void trouble(String text) {
-        problems.log(text);
+        problems.log(withoutSecrets(text));
     }
 
     /** Reports the reason why the task waits, as the error of its status. */
     void complain(String text) {
-        problems.complain(status, text);
+        problems.complain(status, withoutSecrets(text));
     }
 
     private void at(TaskStatus reached, CrashPoint starting, CrashPoint running, CrashPoint ended)

@@ -1,0 +1,96 @@
+package io.osmia.simulation;
+
+import io.osmia.orchestrator.DirtyCheck;
+import io.osmia.overview.internal.FlappingNodes;
+import io.osmia.overview.internal.Overview;
+import io.osmia.overview.internal.ProblemLedger;
+import io.osmia.overview.internal.ProblemMessages;
+import io.osmia.overview.internal.alerts.Outbox;
+import io.osmia.roles.Membership;
+import io.osmia.store.Subscription;
+import io.osmia.store.View;
+import io.osmia.wire.osmia.AlertedProblem;
+import io.osmia.wire.osmia.Concern;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** The leader's list of problems, and one receiver of alerts with the default waiting time. */
+final class SimulatedProblems {
+
+    private static final Duration TICK = Duration.ofSeconds(4);
+    private static final Duration WAIT = Duration.ofMinutes(1);
+    private static final List<Membership.Member> MEMBERS =
+            List.of(new Membership.Member(1, "manager", "", "", true, true));
+
+    /** The memory that ends with a leader. */
+    private record Term(long number, Subscription commits, Overview overview, ProblemLedger ledger,
+            FlappingNodes flapping, Outbox outbox) {}
+
+    private final SimulatedCluster cluster;
+    private final Duration patience;
+    private final List<String> alerts = new ArrayList<>();
+    private Term term;
+    private List<Concern> problems = List.of();
+
+    SimulatedProblems(SimulatedCluster cluster, Duration patience) {
+        this.cluster = cluster;
+        this.patience = patience;
+        term = begin(Map.of());
+        cluster.after(TICK, this::tick);
+    }
+
+    private Term begin(Map<String, AlertedProblem> told) {
+        View view = cluster.view();
+        return new Term(cluster.term(), cluster.store().subscribe("problems", 10_000),
+                new Overview("manager", DirtyCheck.of(cluster.placement()), patience, view),
+                new ProblemLedger(view, cluster.clock().now()), new FlappingNodes(view), new Outbox(WAIT, false, told));
+    }
+
+    private void tick() {
+        cluster.after(TICK, this::tick);
+        if (cluster.leader() == null) {
+            return;
+        }
+        if (term.number() != cluster.term()) {
+            term.commits().close();
+            term = begin(term.outbox().state());
+        }
+        Instant now = cluster.clock().now();
+        ProblemLedger.Step step = term.ledger().step(derive(now), cluster.view(), now);
+        step.ended().forEach(term.flapping()::ended);
+        cluster.store().batch(term.number(), step.edits());
+        problems = step.problems();
+        Outbox.News news = term.outbox().news(problems, now);
+        news.begun().forEach(one -> alerts
+                .add(one.getSeverity() + " " + one.getCode() + " " + one.getName() + ": " + one.getReason()));
+        news.ended().forEach(one -> alerts.add("RESOLVED " + one.getCode() + " " + one.getName()));
+        term.outbox().delivered(news);
+    }
+
+    private List<Concern> derive(Instant now) {
+        try {
+            while (term.commits().poll(Duration.ZERO) instanceof Subscription.Committed(var commit)) {
+                term.overview().apply(commit, now);
+            }
+        } catch (InterruptedException e) {
+            throw new IllegalStateException("the simulation was interrupted", e);
+        }
+        List<Concern> reported = term.flapping().find(cluster.view(), now).stream()
+                .map(problem -> ProblemMessages.of(problem).toBuilder().setSource("nodes").build()).toList();
+        return term.overview().round(MEMBERS, Map.of("nodes", reported), now).problems();
+    }
+
+    List<Concern> problems() {
+        return problems;
+    }
+
+    /** The alerts since the last call. */
+    List<String> takeAlerts() {
+        List<String> taken = List.copyOf(alerts);
+        alerts.clear();
+        return taken;
+    }
+}

@@ -1,0 +1,11 @@
+package io.osmia.simulation;
+
+import org.junit.jupiter.api.Test;
+
+class RandomProblemRunTest {
+
+    @Test
+    void theListOfProblemsMatchesTheMachines() {
+        Seeds.check(25, RandomProblemRun::new);
+    }
+}
