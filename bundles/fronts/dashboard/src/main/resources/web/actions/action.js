@@ -12,6 +12,7 @@ import { Plan } from './plan.js';
  * @property {import('./plan.js').PlanResponse} [plan] in place of `planned`
  * @property {() => Promise<unknown>} apply rejects with {@link Outdated} if the object is no longer the planned one
  * @property {string[]} [warnings]
+ * @property {string[]} [notes]
  *
  * @typedef {object} Field
  * @property {string} label
@@ -107,6 +108,7 @@ export function PlanDialog({ label, subject, explanation, field, prepare, danger
         <div class="plan stack" aria-live="polite" aria-busy=${planning}>
           ${[failure, error?.message].map((text) => text && html`<${Notice} tone="bad"><${Text} value=${text} limit=${1000} /><//>`)}
           ${change?.warnings?.map((text) => text && html`<${Notice} tone="warn"><${Text} value=${text} limit=${1000} /><//>`)}
+          ${change?.notes?.map((text) => html`<p><${Text} value=${text} limit=${1000} /></p>`)}
           ${planning && html`<p class="muted">Computing the plan…</p>`}
           ${plan && html`<${Plan} plan=${plan} />`}
         </div>

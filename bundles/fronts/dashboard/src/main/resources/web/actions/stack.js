@@ -13,13 +13,13 @@ import { Action, Outdated } from './action.js';
  * @returns {import('./action.js').Change}
  */
 export function stackChange(request, answer, done) {
-  const { plan, fingerprint, problems, warnings } = answer;
+  const { plan, fingerprint, problems, warnings, mounts } = answer;
   if (problems.length) throw new Error(problems.join('; '));
   async function apply() {
     if (!(await call('Page/Stack', { ...request, fingerprint })).applied) throw new Outdated();
     done?.();
   }
-  return { plan, apply, warnings };
+  return { plan, apply, warnings, notes: mounts };
 }
 
 /** @param {Message} request @param {() => void} [done] */

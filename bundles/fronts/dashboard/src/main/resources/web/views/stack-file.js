@@ -17,6 +17,7 @@ import { useExample } from './stack-example.js';
 /** @typedef {{file: string, variables: string}} Example */
 
 const PRUNE = 'Remove services not in the file';
+const COMPOSE = 'Read as Docker Compose does';
 const SHOWN_CHARACTERS = 500_000;
 
 /** The file of a new stack outlasts a visit to another page, such as for a missing secret. */
@@ -60,10 +61,10 @@ function DeployForm({ running, exported = draft }) {
   }
   async function prepare() {
     const files = await uploads(text, variables, further);
-    const request = { action: 'DEPLOY', stack, files, prune: form?.has('prune'), keepDigests: Boolean(running) };
+    const request = { action: 'DEPLOY', stack, files, prune: form?.has('prune'), compose: form?.has('compose'), keepDigests: Boolean(running) };
     const answer = await call('Page/Stack', request);
-    const warnings = answer.warnings.map((/** @type {string} */ each) => each.replace('; --prune', `; “${PRUNE}”`));
-    setRemarks([...answer.problems.map(remark('bad')), ...warnings.map(remark('warn'))]);
+    const warnings = answer.warnings.map(withLabels);
+    setRemarks([...answer.problems.map(withLabels).map(remark('bad')), ...warnings.map(remark('warn'))]);
     if (answer.problems.length) setForm(null);
     return stackChange(request, { ...answer, warnings }, deployed);
   }
@@ -99,8 +100,9 @@ function DeployForm({ running, exported = draft }) {
         ${!text && html`<${InsertExample} onInsert=${insert} />`}
         <${Field} label="Variables" value=${variables} rows=${4}
           onInput=${(/** @type {InputEvent} */ event) => setVariables(event.currentTarget.value)} hint="NAME=value on each line, as in .env." />
-        <${Field} label="Further files" type="file" multiple onChange=${add} hint="Those of secrets, configs, env_file and extends." />
+        <${Field} label="Further files" type="file" multiple onChange=${add} hint="Those of secrets, configs, mounts, env_file, include and extends." />
         ${further.length > 0 && html`<div class="tags">${further.map(chosen)}</div>`}
+        ${!running && html`<label><input type="checkbox" name="compose" />${COMPOSE}</label>`}
         <label><input type="checkbox" name="prune" defaultChecked=${Boolean(running)} />${PRUNE}</label>
         <button class="primary" aria-haspopup="dialog">Show the plan</button>
       </div>
@@ -113,6 +115,9 @@ function InsertExample({ onInsert }) {
   const example = useExample();
   return html`<button type="button" disabled=${!example} onClick=${() => example && onInsert(example)}>Insert an example</button>`;
 }
+
+/** The text with the labels of the form in place of the command's flags. @param {string} text */
+const withLabels = (text) => text.replace('; --prune', `; “${PRUNE}”`).replace(' --compose', ` “${COMPOSE}”`);
 
 /** @param {Remark['tone']} tone @returns {(text: string) => Remark} */
 const remark = (tone) => (text) => {

@@ -29,7 +29,10 @@ public final class VolumeHosts implements AutoCloseable {
     private final HostCluster cluster;
     private final int machines;
     private final int podman;
+    private final Path ownFolder;
     private final List<PrivateEngine> engines = new ArrayList<>();
+
+    private String allowed = "";
 
     public VolumeHosts(Path dir, int machines) throws IOException, InterruptedException {
         this(dir, machines, 3);
@@ -39,17 +42,33 @@ public final class VolumeHosts implements AutoCloseable {
         this.podman = podman;
         this.cluster = new HostCluster(dir, machines);
         this.machines = machines;
+        this.ownFolder = Files.createDirectories(dir.resolve("own"));
+    }
+
+    /** Sets {@code allow} of all executors. */
+    VolumeHosts allowing(String permissions) {
+        allowed = "allow = " + permissions + "\n";
+        return this;
+    }
+
+    /** A path at which each machine has other files, also the client. */
+    Path ownFolder() {
+        return ownFolder;
     }
 
     public HostCluster start() throws Exception {
+        for (int host = 1; host <= cluster.hosts().client(); host++) {
+            cluster.hosts().sh(host, "mkdir -p %s-%d; mount --bind %1$s-%2$d %1$s".formatted(ownFolder, host));
+        }
         for (int host = 1; host <= machines; host++) {
             List<String> machine = cluster.hosts().node(host);
             engines.add(cluster.own(host == podman ? PrivatePodman.startOn(machine) : PrivateDocker.startOn(machine)));
             if (engine(host) instanceof PrivateDocker docker) {
-                cluster.with(host, "io.osmia.executor.docker.cfg", "host = " + docker.host() + "\npull = never\n")
+                cluster.with(host, "io.osmia.executor.docker.cfg",
+                        "host = " + docker.host() + "\npull = never\n" + allowed)
                         .withoutPodman(host);
             } else {
-                cluster.with(host, "io.osmia.executor.podman.cfg", "socket = " + engine(host).socket() + "\n")
+                cluster.with(host, "io.osmia.executor.podman.cfg", "socket = " + engine(host).socket() + "\n" + allowed)
                         .withoutDocker(host).with(host, "io.osmia.node.cfg", "executor = podman\n");
             }
         }

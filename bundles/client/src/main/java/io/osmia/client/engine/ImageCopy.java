@@ -3,16 +3,19 @@ package io.osmia.client.engine;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import io.osmia.model.ImageReference;
+import io.osmia.model.Sha256;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.swarmkit.Node;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,12 +60,18 @@ public final class ImageCopy {
      * that of its manifest, which even depends on the way by which it arrived.
      */
     public static boolean isSame(JsonElement one, JsonElement other) {
-        return GoJson.text(one, "Id").equals(GoJson.text(other, "Id")) || content(one).equals(content(other));
+        return GoJson.text(one, "Id").equals(GoJson.text(other, "Id"))
+                || (created(one).equals(created(other)) && content(one).equals(content(other)));
+    }
+
+    /** A digest of the files and settings of an image. Unlike its id, it does not depend on the time or the engine's store. */
+    public static String contentDigest(JsonElement image) {
+        return HexFormat.of().formatHex(Sha256.of(content(image).toString().getBytes(StandardCharsets.UTF_8)));
     }
 
     private static List<Object> content(JsonElement image) {
         JsonElement config = GoJson.member(image, "Config");
-        return List.of(created(image), GoJson.text(image, "Architecture"),
+        return List.of(GoJson.text(image, "Architecture"),
                 GoJson.texts(GoJson.member(image, "RootFS"), "Layers"),
                 SETTINGS.stream().map(key -> GoJson.member(config, key))
                         .map(value -> value.toString().matches("\"\"|\\[]|\\{}") ? JsonNull.INSTANCE : value).toList());

@@ -88,7 +88,11 @@ final class StackAction {
         DeployOptions options = new DeployOptions(request.getPrune(),
                 request.getKeepDigests() ? DeployOptions.Resolve.CHANGED : DeployOptions.Resolve.ALWAYS,
                 _ -> Optional.empty());
-        return Stack.read(name, UploadedFiles.input(request.getFilesMap(), memory), response::addWarnings)
+        return Stack
+                .read(name,
+                        UploadedFiles.input(request.getFilesMap(), memory)
+                                .withCompose(request.getCompose() || stacks.isCompose(name)),
+                        response::addWarnings)
                 .changes(client, options, response::addWarnings);
     }
 
@@ -117,7 +121,7 @@ final class StackAction {
     }
 
     private void planOrApply(StackChanges changes) {
-        response.setFingerprint(fingerprint(changes));
+        response.setFingerprint(fingerprint(changes)).addAllMounts(changes.mounts());
         if (request.getFingerprint().isEmpty()) {
             response.setPlan(plan(changes.changes()));
         } else if (request.getFingerprint().equals(response.getFingerprint())) {

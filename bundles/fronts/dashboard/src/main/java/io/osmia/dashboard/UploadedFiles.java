@@ -31,7 +31,7 @@ final class UploadedFiles implements FileSource {
     static StackInput input(Map<String, ByteString> files, MemoryLease memory) {
         return new StackInput(List.of(Path.of("stack.yml")),
                 files.containsKey(".env") ? List.of(Path.of(".env")) : List.of(), Map.of(),
-                InputStream.nullInputStream(), new UploadedFiles(files, memory));
+                InputStream.nullInputStream(), new UploadedFiles(files, memory), false);
     }
 
     @Override

@@ -2,37 +2,66 @@ package io.osmia.stack;
 
 import io.osmia.client.OsmiaClient;
 import io.osmia.stack.internal.compose.ComposeFiles;
+import io.osmia.stack.internal.compose.ProjectFiles;
 import io.osmia.stack.internal.deploy.StackDiff;
+import io.osmia.stack.internal.mounts.ClusterFacts;
+import io.osmia.stack.internal.mounts.ProjectMounts;
 import io.osmia.stack.internal.spec.Namespace;
 import io.osmia.stack.internal.spec.StackSpecs;
+import io.osmia.stack.internal.translate.Builds;
+import io.osmia.stack.internal.translate.Translation;
 import io.osmia.stack.internal.yaml.Findings;
 import io.osmia.stack.internal.yaml.Value;
 import io.osmia.stack.internal.yaml.YamlWriter;
 import io.osmia.wire.swarmkit.ServiceSpec;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /** The networks, secrets, configs and services that Compose files describe. Reading them needs no cluster. */
 public final class Stack {
 
+    private final StackInput input;
+    private final Map<String, String> variables;
+    private final Namespace namespace;
     private final Value document;
+    private final Value translated;
+    private final Builds builds;
     private final StackSpecs specs;
 
-    private Stack(Value document, StackSpecs specs) {
-        this.document = document;
-        this.specs = specs;
+    private Stack(String name, StackInput input, Findings findings) {
+        ComposeFiles files = new ComposeFiles(input, findings);
+        this.input = input;
+        this.document = files.read(name);
+        this.variables = files.variables();
+        this.namespace = new Namespace(document.get("name").text(name));
+        this.translated = input.compose() ? Translation.of(document, namespace, findings) : document;
+        this.specs = StackSpecs.of(namespace, Builds.unbuilt(translated), variables, input.source(), findings);
+        this.builds =
+                new Builds(translated.get("services"), document.get("secrets"), namespace, input.source(), findings);
     }
 
     /**
+     * @param name in the Compose reading, empty for the name of the project
      * @param warnings gets keys without effect and values that may not be meant as they are read, each with file and line
      * @throws StackException if the files have mistakes
      */
     public static Stack read(String name, StackInput input, Consumer<String> warnings) {
         Findings findings = new Findings(warnings);
-        ComposeFiles files = new ComposeFiles(input, findings);
-        Value document = files.read();
-        return new Stack(document,
-                StackSpecs.of(new Namespace(name), document, files.variables(), input.source(), findings));
+        try {
+            return new Stack(name, input.files().isEmpty() ? ProjectFiles.find(input, findings) : input, findings);
+        } finally {
+            findings.summarize();
+        }
+    }
+
+    public String name() {
+        return namespace.name();
+    }
+
+    public List<ImageBuild> builds() {
+        return builds.all();
     }
 
     /** The files as one, in long form and with their variables expanded. */
@@ -51,6 +80,24 @@ public final class Stack {
      * @throws StackException if an external object is missing, or a change would be refused
      */
     public StackChanges changes(OsmiaClient client, DeployOptions options, Consumer<String> warnings) {
-        return new StackDiff(client.linearizable(), specs, options, new Findings(warnings)).changes();
+        Findings findings = new Findings(warnings);
+        OsmiaClient leader = client.linearizable();
+        if (!input.compose()) {
+            return new StackDiff(leader, specs, options, findings).changes();
+        }
+        List<String> mounts = new ArrayList<>();
+        StackSpecs placed = placed(ClusterFacts.of(leader, namespace), options.built(), findings, mounts::add);
+        return new StackChanges(new StackDiff(leader, placed, options, findings).changes().changes(), mounts);
+    }
+
+    /** The specs with their images, and with their mounts at the places that they have in this cluster. */
+    StackSpecs placed(ClusterFacts cluster, Map<ImageBuild, String> built, Findings findings, Consumer<String> report) {
+        Value withImages = translated.change("services",
+                services -> services.changeEach(service -> builds.withImage(service, built, cluster.services())));
+        ProjectMounts mounts = new ProjectMounts(withImages, namespace, input, cluster, findings);
+        Value resolved = mounts.resolve();
+        mounts.report().forEach(report);
+        // The first conversion has given the warnings.
+        return StackSpecs.of(namespace, resolved, variables, input.source(), new Findings(_ -> {}));
     }
 }

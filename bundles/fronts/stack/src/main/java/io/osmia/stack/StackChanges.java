@@ -6,11 +6,20 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
 
-/** The changes that bring a cluster to a wanted state, in their order. */
-public record StackChanges(List<StackChange> changes) {
+/**
+ * The changes that bring a cluster to a wanted state, in their order.
+ *
+ * @param mounts in the Compose reading, a line for each mounted path that says whether it travels or stays
+ */
+public record StackChanges(List<StackChange> changes, List<String> mounts) {
 
     public StackChanges {
         changes = List.copyOf(changes);
+        mounts = List.copyOf(mounts);
+    }
+
+    public StackChanges(List<StackChange> changes) {
+        this(changes, List.of());
     }
 
     /**

@@ -10,14 +10,16 @@ import java.util.Objects;
 /**
  * The sources of a stack.
  *
- * @param files at least one Compose file; later ones override earlier ones, and {@code -} is standard input
+ * @param files Compose files; later ones override earlier ones, and {@code -} is standard input. Without any, they are found
+ *     as Compose finds them
  * @param envFiles files with variables, in the syntax of {@code .env}
  * @param environment its variables win over those of the files
  * @param in standard input
  * @param source has these files, and all that they name
+ * @param compose whether the files mean what they mean to Docker Compose, and not to {@code docker stack deploy}
  */
 public record StackInput(List<Path> files, List<Path> envFiles, Map<String, String> environment, InputStream in,
-        FileSource source) {
+        FileSource source, boolean compose) {
 
     public StackInput {
         files = List.copyOf(files);
@@ -27,19 +29,23 @@ public record StackInput(List<Path> files, List<Path> envFiles, Map<String, Stri
 
     /** With the files of this machine. */
     public StackInput(List<Path> files, List<Path> envFiles, Map<String, String> environment, InputStream in) {
-        this(files, envFiles, environment, in, FileSource.LOCAL);
+        this(files, envFiles, environment, in, FileSource.LOCAL, false);
+    }
+
+    public StackInput withCompose(boolean reading) {
+        return new StackInput(files, envFiles, environment, in, source, reading);
     }
 
     /** The folder of the first file. The relative paths of all files start here. */
     public Path folder() {
-        return Objects.requireNonNullElse(files.getFirst().getParent(), Path.of(""));
+        return files.isEmpty() ? Path.of("") : Objects.requireNonNullElse(files.getFirst().getParent(), Path.of(""));
     }
 
     /** With the local file {@code .env} of {@link #folder}, if that exists and no other file with variables is named. */
     public StackInput withDotEnv() {
         Path dotEnv = folder().resolve(".env");
         return envFiles.isEmpty() && source.equals(FileSource.LOCAL) && Files.isRegularFile(dotEnv)
-                ? new StackInput(files, List.of(dotEnv), environment, in, source)
+                ? new StackInput(files, List.of(dotEnv), environment, in, source, compose)
                 : this;
     }
 }

@@ -3,9 +3,9 @@ package io.osmia.stack;
 import io.osmia.client.OsmiaClient;
 import io.osmia.model.FormerSpecs;
 import io.osmia.stack.internal.deploy.StackDiff;
+import io.osmia.stack.internal.deploy.StoredStack;
+import io.osmia.stack.internal.spec.Namespace;
 import io.osmia.stack.internal.yaml.Findings;
-import io.osmia.wire.osmia.ListStackRevisionsRequest;
-import io.osmia.wire.osmia.RevisionsGrpc;
 import io.osmia.wire.osmia.StackRevision;
 import io.osmia.wire.osmia.StackServiceChange;
 import io.osmia.wire.osmia.TrialRequest;
@@ -18,7 +18,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** The history of a stack, and the changes that lead back to one of its revisions. */
@@ -31,8 +30,7 @@ public final class StackRollback {
     public StackRollback(OsmiaClient client, String stack) {
         this.client = client.linearizable();
         this.stack = stack;
-        this.revisions = RevisionsGrpc.newBlockingStub(client.channel()).withDeadlineAfter(OsmiaClient.CALL_TIMEOUT)
-                .listStackRevisions(ListStackRevisionsRequest.newBuilder().setStack(stack).build()).getRevisionsList();
+        this.revisions = new StoredStack(client, new Namespace(stack)).revisions();
     }
 
     /** The oldest first. */
@@ -98,10 +96,7 @@ public final class StackRollback {
     }
 
     private Map<String, Service> services() {
-        Map<String, Service> services = new TreeMap<>();
-        new Stacks(client).services(stack)
-                .forEach(service -> services.put(service.getSpec().getAnnotations().getName(), service));
-        return services;
+        return new StoredStack(client, new Namespace(stack)).services();
     }
 
     /** In the order of the last deployments, which have dependencies first. A spec that is not kept has no task. */

@@ -2,9 +2,11 @@ package io.osmia.stack;
 
 import io.osmia.client.OsmiaClient;
 import io.osmia.client.trial.PayloadKind;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.StagingLabels;
 import io.osmia.stack.internal.deploy.Payloads;
 import io.osmia.stack.internal.deploy.StackDiff;
+import io.osmia.stack.internal.deploy.StoredStack;
 import io.osmia.stack.internal.spec.Exporter;
 import io.osmia.stack.internal.spec.Namespace;
 import io.osmia.stack.internal.spec.NormalForm;
@@ -15,7 +17,6 @@ import io.osmia.wire.swarmkit.Config;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.ListConfigsRequest;
 import io.osmia.wire.swarmkit.ListSecretsRequest;
-import io.osmia.wire.swarmkit.ListServicesRequest;
 import io.osmia.wire.swarmkit.ListTasksRequest;
 import io.osmia.wire.swarmkit.Network;
 import io.osmia.wire.swarmkit.RemoveNetworkRequest;
@@ -91,11 +92,12 @@ public final class Stacks {
 
     /** Sorted by name. The empty name stands for all stacks. */
     public List<Service> services(String stack) {
-        return client.control().listServices(ListServicesRequest.newBuilder()
-                .setFilters(ListServicesRequest.Filters.newBuilder().putAllLabels(new Namespace(stack).filter()))
-                .build()).getServicesList().stream()
-                .sorted(Comparator.comparing(service -> service.getSpec().getAnnotations().getName()))
-                .toList();
+        return List.copyOf(new StoredStack(client, new Namespace(stack)).services().values());
+    }
+
+    /** Whether the stack was last deployed in the Compose reading. */
+    public boolean isCompose(String stack) {
+        return services(stack).stream().map(Service::getSpec).anyMatch(ServiceSettings.COMPOSE::isSet);
     }
 
     /** Includes the tasks of removed services that have not stopped yet. */
@@ -105,13 +107,15 @@ public final class Stacks {
                 .build()).getTasksList();
     }
 
-    /** Removes services, secrets, configs and networks. Volumes stay. */
+    /** Removes services, secrets, configs and networks. Volumes stay, and so do the configs with the places of folders. */
     public StackChanges removal(String stack) {
         Namespace namespace = new Namespace(stack);
         List<StackChange> changes = new ArrayList<>(services(stack).stream().map(StackDiff::removal).toList());
         for (PayloadKind kind : PayloadKind.values()) {
             kind.list(client, ListSecretsRequest.Filters.newBuilder().putAllLabels(namespace.filter())).stream()
-                    .map(stored -> Payloads.removal(kind, PayloadKind.asSecret(stored)))
+                    .map(PayloadKind::asSecret)
+                    .filter(stored -> !stored.getSpec().getAnnotations().containsLabels(Namespace.FOLDER_LABEL))
+                    .map(stored -> Payloads.removal(kind, stored))
                     .sorted(Comparator.comparing(StackChange::name)).forEach(changes::add);
         }
         client.networks().list().stream()
@@ -148,7 +152,9 @@ public final class Stacks {
         StackInput exported = new StackInput(List.of(Path.of("-")), List.of(), Map.of(),
                 new ByteArrayInputStream(exporter.write(List.of(spec)).getBytes(StandardCharsets.UTF_8)));
         try {
-            ServiceSpec read = Stack.read(namespace.name(), exported, _ -> {}).services().getFirst();
+            ServiceSpec read =
+                    Stack.read(namespace.name(), exported.withCompose(ServiceSettings.COMPOSE.isSet(spec)), _ -> {})
+                            .services().getFirst();
             List<String> lost = NormalForm.differences(comparable(spec), comparable(read));
             return lost.isEmpty() ? Optional.empty()
                     : Optional.of("a stack file cannot express its " + String.join(", ", lost));
@@ -166,6 +172,9 @@ public final class Stacks {
         task.getNetworksBuilderList().forEach(network -> network.clearTarget().clearAliases());
         ContainerSpec.Builder container =
                 task.getContainerBuilder().clearImage().clearPullOptions().removeLabels(Namespace.LABEL);
+        if (ServiceSettings.COMPOSE.isSet(full)) {
+            container.getMountsBuilderList().forEach(mount -> mount.getBindOptionsBuilder().clearCreatemountpoint());
+        }
         container.getSecretsBuilderList().forEach(SecretReference.Builder::clearSecretId);
         container.getConfigsBuilderList().forEach(config -> config.clearConfigId().clearConfigName());
         return spec.build();

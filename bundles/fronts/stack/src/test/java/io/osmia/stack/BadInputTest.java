@@ -144,10 +144,10 @@ class BadInputTest {
                   unused:
                 """));
 
-        assertThat(folder.warnings).allMatch(warning -> warning.contains("has no effect"))
-                .map(warning -> warning.split(":")[0])
-                .containsExactlyInAnyOrder("a.yml, line 3", "a.yml, line 8", "a.yml, line 9", "a.yml, line 10",
-                        "a.yml, line 12");
+        assertThat(folder.warnings).containsExactly(
+                "a.yml, line 9: without effect in a cluster: app_protocol (line 9), the mount option z (line 10), the unused 'unused' (line 12)",
+                "a.yml, line 3: ignored, or not read as Compose reads it: privileged (line 3), restart: no (line 8);"
+                        + " if this file is written for Compose, use --compose");
     }
 
     @Test

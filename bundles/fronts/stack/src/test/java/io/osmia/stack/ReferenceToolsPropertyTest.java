@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,6 +77,28 @@ class ReferenceToolsPropertyTest {
             group_add | [a] | [b, a]
             """;
 
+    private static final String FOR_PROJECTS = """
+            command | 'a #b "c;d"' | 'a && b' | 'a 2>b' | 'a\\ b "c\\"d"'
+            hostname | '${NONE:-a$NONE}' | $COMPOSE_PROJECT_NAME
+            working_dir | '/$V0' | '/${V1}${V2}' | '/${V3:-none}'
+            environment | {SET: '', V1: own} | [V0, 'T={{ .Extension }}']
+            env_file | [{path: raw.env, format: raw}] | [one.env, two.env] | [two.env, one.env]
+            shm_size | 128m | 1gb | 1000000
+            mem_reservation | 64m | 1G
+            privileged | true | false
+            devices | ['/dev/a:/dev/b:r'] | ['/dev/c:/dev/b:rw', '/dev/d:/dev/d:r']
+            tmpfs | /run | ['/tmp:size=1m,mode=755', /run]
+            security_opt | ['no-new-privileges:true'] | !override ['seccomp=unconfined']
+            restart | 'no' | always | on-failure:3
+            """;
+
+    /** Lines for files of variables; {@code @} stands for a name. */
+    private static final String VARIABLES = """
+            @=80 # note | @=a#b | @=http://${V0}/x | @=$V1$SET | @=${V2:-b c} | @="a # b" # c | @='$SET "a"' | @=a b\s\s | \
+            export @=x | @ = y | @: z | @= | @ | # @=1 | @="a\\n\\t\\"\\\\ \\$SET" | @="two\nlines" | @=a$$b | @=it's | @=a\\nb | \
+            @=a=b | @=022 | @=ä | @=crlf\r | @=a\t#b | @= # note | @='a\\'b' | @=5$ | @="a\\qb" | SET=file | \
+            @=${V3:+set}""";
+
     private static final String FOR_DOCKER = """
             user | '${NONE:-$2y$05$abc.D/e}' | '${EMPTY:-a:$apr1$salt$hash}'
             ports | ['80:81']
@@ -135,6 +158,34 @@ class ReferenceToolsPropertyTest {
 
         String flat = run(System.getProperty("osmia.docker.command"), "stack", "config", "-c", "a.yml", "-c", "b.yml");
         compare(seed, folder.read(first, second), flat.replace("$", "$$"), first, second);
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    @EnabledIfSystemProperty(named = "osmia.compose", matches = ".+")
+    void aProjectIsReadAsComposeReadsIt(long seed) throws Exception {
+        Random random = new Random(seed);
+        folder.compose = true;
+        for (String prefix : List.of("", "common/")) {
+            folder.write(prefix + "raw.env", "R=\"$SET\" # kept\n");
+            folder.write(prefix + ".env", variables(random, 3));
+            folder.write(prefix + "one.env", variables(random, 8));
+            folder.write(prefix + "two.env", variables(random, 8));
+        }
+        String plain = FOR_BOTH + FOR_PROJECTS;
+        file("common/part.yml", services(random, plain, "b", "image: app"));
+        Path first = file("compose.yaml", services(random, plain, "a", "image: app") + "include: [common/part.yml]\n");
+        Path second = file("compose.override.yml", services(random, plain + FOR_COMPOSE, "a", "image: app:2"));
+
+        compare(seed, folder.read(first, second), run(System.getProperty("osmia.compose"), "-p", "s", "config"), first,
+                second);
+    }
+
+    private static String variables(Random random, int names) {
+        String[] lines = VARIABLES.split(" \\| ", -1);
+        return Stream
+                .generate(() -> lines[random.nextInt(lines.length)].replace("@", "V" + random.nextInt(names)) + "\n")
+                .limit(names).collect(Collectors.joining());
     }
 
     private Path file(String name, String services) {

@@ -18,6 +18,7 @@ final class StackFolder {
 
     final Map<String, String> environment = new HashMap<>();
     final List<String> warnings = new ArrayList<>();
+    boolean compose;
     private final Path dir;
 
     StackFolder(Path dir) {
@@ -39,7 +40,8 @@ final class StackFolder {
 
     Stack read(Path... files) {
         return Stack.read("s",
-                new StackInput(List.of(files), List.of(), environment, InputStream.nullInputStream()).withDotEnv(),
+                new StackInput(List.of(files), List.of(), environment, InputStream.nullInputStream()).withDotEnv()
+                        .withCompose(compose),
                 warning -> warnings.add(warning.replace(dir + "/", "")));
     }
 

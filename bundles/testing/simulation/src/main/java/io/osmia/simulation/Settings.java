@@ -79,6 +79,7 @@ final class Settings {
                 spec.getTaskBuilder().getContainerBuilder().clearMounts().addMountsBuilder()
                         .setSource(DockerSocket.PATH).setTarget(DockerSocket.PATH);
             }
+            case "compose" -> label(spec, ServiceSettings.COMPOSE.key(), "true");
             case "autoscale" -> label(spec, ServiceSettings.AUTOSCALE.key(), value);
             case "every" -> spec.getAnnotationsBuilder().putLabels(ServiceSettings.SCHEDULE.key(), "@every " + value);
             case "overlap", "missed", "timeout", "suspended" ->

@@ -24,6 +24,10 @@ public final class PlanOptions {
     @Mixin
     private final OutputOptions output = new OutputOptions();
 
+    public boolean isJson() {
+        return output.isJson();
+    }
+
     /** Also validates the flags. */
     public boolean isAsked() {
         if (!plan && output.isJson()) {

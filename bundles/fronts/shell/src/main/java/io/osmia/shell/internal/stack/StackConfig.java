@@ -22,7 +22,7 @@ final class StackConfig extends SessionCommand {
 
     @Override
     protected void run() {
-        Stack stack = files.read("STACK", session);
+        Stack stack = files.read(files.isCompose() ? "" : "STACK", session, files.isCompose());
         if (!quiet) {
             session.out().print(stack.toYaml());
         }

@@ -11,15 +11,18 @@ import io.osmia.shell.internal.plan.PlanOptions;
 import io.osmia.shell.internal.registry.StoredCredentials;
 import io.osmia.shell.internal.service.progress.WaitOptions;
 import io.osmia.stack.DeployOptions;
+import io.osmia.stack.ImageBuild;
 import io.osmia.stack.Stack;
 import io.osmia.stack.StackChange;
 import io.osmia.stack.StackChanges;
 import io.osmia.stack.StackRollback;
+import io.osmia.text.VisibleText;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -30,10 +33,11 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "deploy", description = "Create or update a stack from Compose files. Nothing is changed before all of it is checked.", sortOptions = false, footer = {
     "",
+    "  cd shop && osmia stack up",
     "  osmia stack deploy -c stack.yml --wait shop"})
 final class StackDeploy extends SessionCommand {
 
-    @Parameters(paramLabel = "STACK", description = "Name of the stack. It prefixes the names of its objects.")
+    @Parameters(paramLabel = "STACK", arity = "0..1", description = "Name of the stack. It prefixes the names of its objects. Default in the Compose reading: that of the project.")
     private String name = "";
 
     @Mixin
@@ -48,8 +52,11 @@ final class StackDeploy extends SessionCommand {
     @Option(names = "--with-registry-auth", description = "Store the credentials of 'docker login' or 'podman login' in the services, in place of those of 'osmia registry login'.")
     private boolean withAuth;
 
-    @Option(names = {"-q", "--quiet"}, description = "No progress of --wait.")
+    @Option(names = {"-q", "--quiet"}, description = "No progress of builds and of --wait.")
     private boolean quiet;
+
+    @Option(names = "--no-build", description = "Build no image. A service with 'build' gets its 'image', or else keeps its present one.")
+    private boolean noBuild;
 
     @Option(names = "--atomic", description = "Wait, and take all services back if one of them fails.")
     private boolean atomic;
@@ -70,13 +77,21 @@ final class StackDeploy extends SessionCommand {
             wait.imply();
         }
         wait.check();
-        Stack stack = files.read(StackName.checked(name), session);
-        if (preview.isAsked(wait.isAsked())) {
+        boolean planned = preview.isAsked(wait.isAsked());
+        if (name.isEmpty() && !files.isCompose()) {
+            throw Failure.usage("give the name of the stack, or --compose for that of the project");
+        }
+        Stack stack = files.readAsDeployed(name.isEmpty() ? name : StackName.checked(name), session);
+        name = stack.name();
+        ImageBuilds builds = new ImageBuilds(session, progress());
+        Map<ImageBuild, String> images = noBuild || session.isInNode() ? Map.of() : builds.build(stack.builds());
+        if (planned) {
             exitWith(preview.show(session,
-                    () -> deployment(stack).changes().stream().map(StackChange::planned).toList()));
+                    () -> deployment(stack, images).changes().stream().map(StackChange::planned).toList()));
             return;
         }
-        StackChanges deployment = deployment(stack);
+        StackChanges deployment = deployment(stack, images);
+        images.forEach(builds::copyToNodes);
         if (deployment.changes().isEmpty()) {
             session.out().println("stack " + name + " is up to date");
         }
@@ -137,9 +152,13 @@ final class StackDeploy extends SessionCommand {
         return spec.getAnnotations().getName();
     }
 
-    private StackChanges deployment(Stack stack) {
-        return steps().prepare(() -> stack.changes(session.client(),
-                new DeployOptions(prune, resolve, this::credentials, session.missingImages()::add), steps()::warn));
+    private StackChanges deployment(Stack stack, Map<ImageBuild, String> images) {
+        StackChanges changes = steps().prepare(() -> stack.changes(session.client(),
+                new DeployOptions(prune, resolve, this::credentials, session.missingImages()::add, images),
+                steps()::warn));
+        changes.mounts().stream().map(VisibleText::line)
+                .forEach((preview.isJson() ? session.err() : session.out())::println);
+        return changes;
     }
 
     private Optional<String> credentials(ImageReference image) {

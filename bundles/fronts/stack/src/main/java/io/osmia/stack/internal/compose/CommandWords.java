@@ -11,7 +11,8 @@ final class CommandWords {
 
     private CommandWords() {}
 
-    static List<String> of(String command) {
+    /** @param compose whether {@code #} is text and an operator of the shell ends the command, as with Compose */
+    static List<String> of(String command, boolean compose) {
         List<String> words = new ArrayList<>();
         StringBuilder word = new StringBuilder();
         boolean inWord = false;
@@ -24,7 +25,10 @@ final class CommandWords {
                 }
                 word.setLength(0);
                 inWord = false;
-            } else if (c == '#' && !inWord) {
+            } else if (compose && quote == 0 && ";&|<>".indexOf(c) >= 0) {
+                inWord &= c != '>' || !word.toString().matches("[0-9].*");
+                break;
+            } else if (c == '#' && !inWord && !compose) {
                 int end = command.indexOf('\n', i);
                 i = end < 0 ? command.length() : end;
             } else {

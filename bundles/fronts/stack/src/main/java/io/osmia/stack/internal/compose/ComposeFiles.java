@@ -11,13 +11,18 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Reads the files of a stack into one document in long form. */
 public final class ComposeFiles {
 
     private static final String STANDARD_INPUT = "-";
+    private static final String PROJECT_NAME = "COMPOSE_PROJECT_NAME";
+    private static final int MOST_INCLUDES = 100;
     private static final int LONGEST_EXTENSION = 10;
     private static final List<String> DEFINITIONS = List.of("networks", "volumes", "secrets", "configs");
 
@@ -27,45 +32,118 @@ public final class ComposeFiles {
     private final StackInput input;
     private final Findings findings;
     private final Variables variables;
+    private final AtomicInteger includes;
     private final Map<Path, Source> extended = new HashMap<>();
 
     public ComposeFiles(StackInput input, Findings findings) {
-        this.input = input;
-        this.findings = findings;
-        this.variables = new Variables(input.environment(), findings);
+        this(input, findings, variables(input, input.environment(), input.envFiles(), findings), new AtomicInteger());
     }
 
-    /** The environment, and after {@link #read} also the variables of {@code .env}. */
+    private ComposeFiles(StackInput input, Findings findings, Variables variables, AtomicInteger includes) {
+        this.input = input;
+        this.findings = findings;
+        this.variables = variables;
+        this.includes = includes;
+    }
+
+    static Variables variables(StackInput input, Map<String, String> environment, List<Path> files, Findings findings) {
+        Variables variables = new Variables(environment, findings, input.compose());
+        for (Path file : files) {
+            DotEnv.read(file.toString(),
+                    InputFiles.lines(file.toString(), InputFiles.bytes(input.source(), file, ""), findings),
+                    environment, variables, false);
+        }
+        return variables;
+    }
+
+    /** The environment, and the variables of {@code .env}. */
     public Map<String, String> variables() {
         return variables.values();
     }
 
-    public Value read() {
-        for (Path file : input.envFiles()) {
-            DotEnv.read(file.toString(),
-                    InputFiles.lines(file.toString(), InputFiles.bytes(input.source(), file, ""), findings),
-                    input.environment(), variables);
+    /**
+     * In the Compose reading, the key {@code name} of the result has the name of the stack.
+     *
+     * @param name empty to take the name that Compose gives the project
+     */
+    public Value read(String name) {
+        Path folder = input.source().workingFolder().resolve(input.folder()).normalize();
+        List<Value> files = input.files().stream().map(file -> written(file, "")).toList();
+        String project = name.isEmpty() ? projectName(files, folder) : name;
+        if (input.compose()) {
+            variables.define(PROJECT_NAME, project);
+        } else if (files.size() == 1) {
+            ProjectFiles.override(input.files().getFirst(), input.source()).ifPresent(
+                    override -> findings.unlikeCompose(files.getFirst(),
+                            override + ", which is read if -c is left out"));
         }
-        Value merged = input.files().stream()
-                .map(file -> longForm(source(file, input.source().workingFolder().resolve(input.folder()), "")))
-                .reduce(Merge::documents)
-                .orElseThrow()
-                .change("services", services -> ofActiveProfiles(services).changeEach(Merge::withEnvFiles));
+        Value merged = merged(files, folder).change("services", services -> findings.changeEach(
+                ofActiveProfiles(services),
+                input.compose() ? new EnvFiles(input.source(), variables(), findings)::resolve : Merge::withEnvFiles));
+        if (input.compose()) {
+            merged = merged.put("name", project);
+            Keys.checkCompose(merged, findings);
+        }
+        findings.throwIfAny();
         if (merged.get("services").map().isEmpty()) {
             throw merged.problem("there are no services; a stack file has them below 'services:'");
         }
         return merged;
     }
 
-    private Source source(Path file, Path folder, String origin) {
+    private String projectName(List<Value> files, Path folder) {
+        return Stream.of(Stream.ofNullable(variables().get(PROJECT_NAME)),
+                files.reversed().stream().map(file -> variables.expand(file.get("name")).text("")),
+                Stream.ofNullable(folder.getFileName()).map(Path::toString)).flatMap(names -> names)
+                .map(name -> name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9_-]", "").replaceFirst("^[_-]+", ""))
+                .filter(name -> !name.isEmpty()).findFirst()
+                .orElseThrow(() -> new StackException(
+                        "the folder " + folder + " gives no name for the stack; name it in the command"));
+    }
+
+    private Value merged(List<Value> files, Path folder) {
+        return files.stream().map(file -> withIncludes(source(file, folder)))
+                .reduce(input.compose() ? Merge::composeDocuments : Merge::documents).orElseThrow();
+    }
+
+    private Value withIncludes(Source source) {
+        return Stream
+                .concat(source.document().get("include").list().stream().map(entry -> included(entry, source.forms())),
+                        Stream.of(longForm(source).without("include")))
+                .reduce(Merge::composeDocuments).orElseThrow();
+    }
+
+    /** An included project has its own folder and its own {@code .env}. */
+    private Value included(Value written, LongForms forms) {
+        if (includes.incrementAndGet() > MOST_INCLUDES) {
+            throw written.problem("'include' leads in a circle, or to more than " + MOST_INCLUDES + " projects");
+        }
+        Value entry = written.isText() ? written.with(null).put("path", written.text()) : written;
+        List<Path> files = LongForms.asList(entry.get("path")).list().stream().map(forms::path).toList();
+        if (files.isEmpty()) {
+            throw entry.problem("an entry of 'include' needs a 'path'");
+        }
+        Path folder = entry.has("project_directory") ? forms.path(entry.get("project_directory"))
+                : files.getFirst().resolveSibling("");
+        List<Path> envFiles = entry.has("env_file")
+                ? LongForms.asList(entry.get("env_file")).list().stream().map(forms::path).toList()
+                : Stream.of(folder.resolve(".env")).filter(Path::isAbsolute).filter(input.source()::exists).toList();
+        return new ComposeFiles(input, findings, variables(input, variables(), envFiles, findings), includes)
+                .merged(files.stream().map(file -> written(file, entry.position() + ": ")).toList(), folder);
+    }
+
+    private Value written(Path file, String origin) {
         boolean piped = file.toString().equals(STANDARD_INPUT);
         Value written = InputFiles.yaml(piped ? "standard input" : file.toString(),
-                piped ? standardInput() : InputFiles.bytes(input.source(), file, origin), findings);
+                piped ? standardInput() : InputFiles.bytes(input.source(), file, origin), findings).without("version");
         input.source().expanded(written::size);
-        Value effective = Keys.effective(written.without("version"), findings);
+        Value effective = input.compose() ? Keys.ofCompose(written, findings) : Keys.effective(written, findings);
         findings.throwIfAny();
-        return new Source(variables.expand(effective),
-                new LongForms(input.source(), folder, variables.values(), findings));
+        return effective;
+    }
+
+    private Source source(Value written, Path folder) {
+        return new Source(variables.expand(written), new LongForms(input, folder, variables.values(), findings));
     }
 
     private byte[] standardInput() {
@@ -87,13 +165,11 @@ public final class ComposeFiles {
     }
 
     private Value each(Value section, UnaryOperator<Value> change) {
-        Map<String, Value> entries = new LinkedHashMap<>();
-        section.map().forEach((name, entry) -> findings.attempt(() -> {
+        return findings.changeEach(section, entry -> {
             Value changed = change.apply(entry);
             input.source().expanded(changed::size);
-            entries.put(name, changed);
-        }));
-        return section.with(entries);
+            return changed;
+        });
     }
 
     private Value service(Value service, Source source, int depth) {
@@ -107,7 +183,7 @@ public final class ComposeFiles {
         Source other = source;
         if (base.isMap() && base.has("file")) {
             other = extended.computeIfAbsent(source.forms().path(base.get("file")),
-                    file -> source(file, file.resolveSibling(""), base.position() + ": "));
+                    file -> source(written(file, base.position() + ": "), file.resolveSibling("")));
         }
         String name = (base.isMap() ? base.get("service") : base).text();
         Value found = other.document().get("services").get(name);
@@ -125,7 +201,7 @@ public final class ComposeFiles {
             List<String> profiles = service.get("profiles").texts();
             if (profiles.isEmpty() || active.contains("*") || !Collections.disjoint(profiles, active)) {
                 kept.put(name, service.without("profiles"));
-            } else {
+            } else if (!input.compose()) {
                 findings.warn(service.get("profiles"),
                         "service " + name + " is left out: COMPOSE_PROFILES names none of its profiles");
             }

@@ -4,6 +4,7 @@ import io.osmia.stack.internal.yaml.Value;
 import io.osmia.stack.internal.yaml.Value.Style;
 import io.osmia.text.TextFile;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -16,13 +17,20 @@ import java.util.regex.Pattern;
 final class DotEnv {
 
     private static final Pattern START =
-            Pattern.compile("\\s*+(?:export\\s+)?([\\w.-]++)\\s*+(?:[=:]\\s*+(.*))?", Pattern.DOTALL);
+            Pattern.compile("\\s*+(?:export\\s+)?([\\w.\\[\\]-]++)\\s*+(?:[=:]\\s*+(.*))?", Pattern.DOTALL);
     private static final Pattern COMMENT = Pattern.compile("\\s#");
 
     private DotEnv() {}
 
-    /** @param environment its variables win over those of the file */
-    static void read(String file, List<TextFile.Line> content, Map<String, String> environment, Variables variables) {
+    /**
+     * Returns the variables of the file, and defines them for later lines.
+     *
+     * @param environment its variables are not redefined
+     * @param all whether the result has the file's values for those too
+     */
+    static Map<String, String> read(String file, List<TextFile.Line> content, Map<String, String> environment,
+            Variables variables, boolean all) {
+        Map<String, String> read = new LinkedHashMap<>();
         for (Iterator<TextFile.Line> lines = content.iterator(); lines.hasNext();) {
             TextFile.Line line = lines.next();
             if (line.text().isBlank() || line.text().stripLeading().startsWith("#")) {
@@ -35,15 +43,21 @@ final class DotEnv {
             }
             String rest = start.group(2);
             if (rest == null) {
+                read.compute(start.group(1), environment::getOrDefault);
                 continue;
             }
             String text = rest.startsWith("\"") || rest.startsWith("'")
                     ? quoted(rest, lines, at)
-                    : COMMENT.split(line.text().substring(start.end(1)).stripLeading().substring(1), 2)[0].strip();
-            if (!environment.containsKey(start.group(1))) {
-                variables.define(start.group(1), rest.startsWith("'") ? text : variables.expand(at.with(text)).text());
+                    : variables.isCompose() ? rest.split(" #", 2)[0].strip()
+                            : COMMENT.split(line.text().substring(start.end(1)).stripLeading().substring(1), 2)[0]
+                                    .strip();
+            if (all || !environment.containsKey(start.group(1))) {
+                String value = rest.startsWith("'") ? text : variables.expand(at.with(text)).text();
+                read.put(start.group(1), value);
+                variables.define(start.group(1), environment.getOrDefault(start.group(1), value));
             }
         }
+        return read;
     }
 
     private static String quoted(String first, Iterator<TextFile.Line> lines, Value at) {

@@ -7,6 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /** The keys of a stack file. An unknown key is a problem; a key of the Compose specification that has no effect earns a warning. */
@@ -26,6 +28,10 @@ final class Keys {
                             + " dns_search dns_opt extra_hosts volumes secrets configs cap_add cap_drop sysctls ulimits"
                             + " oom_score_adj isolation restart deploy extends profiles depends_on"),
             Map.entry(SERVICE + ".depends_on.*", "condition required"),
+            Map.entry("include", "path project_directory env_file"),
+            Map.entry(SERVICE + ".build",
+                    "context dockerfile dockerfile_inline args labels target network no_cache pull"
+                            + " cache_from cache_to extra_hosts shm_size additional_contexts ssh secrets platforms"),
             Map.entry(SERVICE + ".extends", "file service"),
             Map.entry(SERVICE + ".env_file", "path required"),
             Map.entry(SERVICE + ".healthcheck", "test interval timeout retries start_period start_interval disable"),
@@ -63,7 +69,7 @@ final class Keys {
             Map.entry("configs.*.external", "name"));
 
     private static final Map<String, String> WITHOUT_EFFECT = Map.ofEntries(
-            Map.entry("", "name models"),
+            Map.entry("", "name models include"),
             Map.entry(SERVICE,
                     "annotations attach blkio_config build cgroup cgroup_parent cgroupns_mode container_name cpu_count"
                             + " cpu_percent cpu_period cpu_quota cpu_rt_period cpu_rt_runtime cpu_shares cpus cpuset credential_spec"
@@ -73,6 +79,7 @@ final class Keys {
                             + " pull_refresh_after scale security_opt shm_size storage_opt tmpfs use_api_socket userns_mode uts volume_driver volumes_from"),
             Map.entry(SERVICE + ".depends_on.*", "restart"),
             Map.entry(SERVICE + ".env_file", "format"),
+            Map.entry(SERVICE + ".build", "tags provenance sbom isolation privileged entitlements ulimits"),
             Map.entry(SERVICE + ".ports", "app_protocol"),
             Map.entry(SERVICE + ".volumes", "consistency image"),
             Map.entry(SERVICE + ".networks.*",
@@ -83,60 +90,101 @@ final class Keys {
             Map.entry("networks.*.ipam", "options"),
             Map.entry("networks.*.ipam.config", "aux_addresses"));
 
-    private static final Map<String, String> ADVICE = Map.ofEntries(
-            Map.entry("name", "the command names the stack"),
-            Map.entry("build", "build and push the image first"),
-            Map.entry("links", "services of one network find each other by name"),
-            Map.entry("expose", "services of one network reach all ports of each other"),
-            Map.entry("network_mode", "for the machine's network, use the external network 'host'"),
-            Map.entry("devices", "use the label osmia.devices"),
-            Map.entry("ipc", "use the label osmia.ipc"),
-            Map.entry("pid", "use the label osmia.pid"),
-            Map.entry("privileged", "use the label osmia.privileged"),
-            Map.entry("tmpfs", "use an entry of 'volumes' with the type tmpfs"),
-            Map.entry("shm_size", "use the label osmia.shm-size"),
-            Map.entry("scale", "use deploy.replicas"),
-            Map.entry("cpus", "use deploy.resources.limits.cpus"),
-            Map.entry("mem_limit", "use deploy.resources.limits.memory"),
-            Map.entry("pids_limit", "use deploy.resources.limits.pids"),
-            Map.entry("mem_reservation", "use deploy.resources.reservations.memory"));
+    /** Those of the keys without effect that the Compose reading applies. */
+    private static final Set<String> OF_COMPOSE = Set.of("name", "include", "build", "container_name", "links", "cpus",
+            "mem_limit", "mem_reservation", "pids_limit", "scale", "devices", "privileged", "network_mode", "shm_size",
+            "tmpfs",
+            "ipc", "pid", "security_opt", "volumes_from", "platform", "format", "create_host_path");
 
-    private Keys() {}
+    private static final String GPUS = "gpus";
+
+    /** Those that the Compose reading refuses, with the alternative. All others are harmless. */
+    private static final Map<String, String> ALTERNATIVES = Map.of(
+            "ipv4_address ipv6_address link_local_ips mac_address interface_name",
+            "tasks have no fixed addresses or interfaces; remove it, and reach the service by its name",
+            GPUS, "reserve the generic resource gpu, and set the label osmia.devices to resource:gpu",
+            "external_links", "join an external network of the other service, and use its name",
+            "post_start pre_start pre_stop", "put the command into the entrypoint, or into a service of its own",
+            "cpu_quota cpu_count cpu_percent", "use 'cpus'",
+            "label_file", "use 'labels'",
+            "volume_driver", "give each volume a 'driver'",
+            "use_api_socket", "mount /var/run/docker.sock",
+            "device_cgroup_rules", "use 'devices'",
+            "cgroup cgroupns_mode credential_spec models provider runtime userns_mode uts",
+            "remove it, or run 'docker compose up' at the cluster's socket");
+
+    private final Findings findings;
+
+    /** Gets the path and the entry of a key without effect in a stack file, and says whether to keep it. */
+    private final BiPredicate<String, Value> keeps;
+
+    private Keys(Findings findings, BiPredicate<String, Value> keeps) {
+        this.findings = findings;
+        this.keeps = keeps;
+    }
 
     /** The document without extensions ({@code x-...}) and without the keys that have no effect. */
     static Value effective(Value document, Findings findings) {
-        return effective(document, "", findings);
+        return new Keys(findings, (path, entry) -> {
+            if (entry.key().equals("include")) {
+                findings.add(entry.problem("'include' needs --compose; or give each file with its own -c"));
+            } else if (OF_COMPOSE.contains(entry.key()) || alternative(path, entry).isPresent()) {
+                findings.unlikeCompose(entry, entry.key());
+            } else {
+                findings.harmless(entry, entry.key());
+            }
+            return false;
+        }).effective(document, "");
     }
 
-    private static Value effective(Value value, String path, Findings findings) {
+    /** The document without extensions. */
+    static Value ofCompose(Value document, Findings findings) {
+        return new Keys(findings, (_, _) -> true).effective(document, "");
+    }
+
+    /** Checks the merged document, so that a later file or a profile can take a refused key away. */
+    static void checkCompose(Value document, Findings findings) {
+        new Keys(findings, (path, entry) -> {
+            Optional<String> alternative = alternative(path, entry).filter(_ -> entry.isSet());
+            if (alternative.isPresent()) {
+                findings.add(entry.problem("a service cannot have '" + entry.key() + "': " + alternative.get()));
+            } else if (!OF_COMPOSE.contains(entry.key())) {
+                findings.harmless(entry, entry.key());
+            }
+            return false;
+        }).effective(document, "");
+    }
+
+    private static Optional<String> alternative(String path, Value entry) {
+        String key = path.endsWith(".reservations") ? GPUS : entry.key();
+        return ALTERNATIVES.entrySet().stream().filter(keys -> List.of(keys.getKey().split(" ")).contains(key))
+                .map(Map.Entry::getValue).findFirst();
+    }
+
+    private Value effective(Value value, String path) {
         if (value.isList()) {
-            return value.changeEach(item -> effective(item, path, findings));
+            return value.changeEach(item -> effective(item, path));
         }
         if (!value.isMap() || !KNOWN.containsKey(path)) {
-            return KNOWN.containsKey(path + ".*") ? value.changeEach(entry -> effective(entry, path + ".*", findings))
-                    : value;
+            return KNOWN.containsKey(path + ".*") ? value.changeEach(entry -> effective(entry, path + ".*")) : value;
         }
         List<String> known = words(KNOWN, path);
         Map<String, Value> kept = new LinkedHashMap<>();
         value.map().forEach((key, entry) -> {
-            if (known.contains(key)) {
-                kept.put(key, effective(entry, path.isEmpty() ? key : path + "." + key, findings));
-            } else if (words(WITHOUT_EFFECT, path).contains(key)) {
-                findings.warn(entry, "'" + key + "' has no effect in a stack"
-                        + (ADVICE.containsKey(key) ? "; " + ADVICE.get(key) : ""));
-            } else if (!key.startsWith("x-")) {
-                findings.add(
-                        entry.problem("unknown key '" + key + "'" + (path.isEmpty() ? "" : " in '" + value.key() + "'")
-                                + "; " + advice(key, path)));
+            if (!known.contains(key) && !words(WITHOUT_EFFECT, path).contains(key)) {
+                if (!key.startsWith("x-")) {
+                    findings.add(entry
+                            .problem("unknown key '" + key + "'" + (path.isEmpty() ? "" : " in '" + value.key() + "'")
+                                    + "; " + advice(key, path)));
+                }
+            } else if (known.contains(key) || keeps.test(path, entry)) {
+                kept.put(key, effective(entry, path.isEmpty() ? key : path + "." + key));
             }
         });
         return value.with(kept);
     }
 
     private static String advice(String key, String path) {
-        if (path.isEmpty() && key.equals("include")) {
-            return "give each file with its own -c";
-        }
         Optional<String> near = Nearest.to(key,
                 Stream.concat(words(KNOWN, path).stream(), words(WITHOUT_EFFECT, path).stream()).toList());
         return Stream.of(SERVICE, DEPLOY, DEPLOY + ".placement")

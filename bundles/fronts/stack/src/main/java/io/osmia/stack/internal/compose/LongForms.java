@@ -6,6 +6,7 @@ import io.osmia.settings.PortAddresses;
 import io.osmia.settings.PortAddresses.Binding;
 import io.osmia.stack.FileSource;
 import io.osmia.stack.StackException;
+import io.osmia.stack.StackInput;
 import io.osmia.stack.internal.yaml.Findings;
 import io.osmia.stack.internal.yaml.Value;
 import io.osmia.stack.internal.yaml.Value.Style;
@@ -17,25 +18,37 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Rewrites the short forms of one file, makes its paths absolute and reads its env files, so that later steps see one form. */
-final class LongForms {
+public final class LongForms {
+
+    /** In the Compose reading, the key of a bind mount with its source relative to the project or to {@code ~}. */
+    public static final String PROJECT_PATH = "x-project-path";
+
+    /** The key of a build with the folder of its file, which is the default context. */
+    public static final String BUILD_FOLDER = "x-folder";
 
     /** The key of the variables in an entry of {@code env_file}. */
     static final String FILE_VARIABLES = "variables";
 
+    private static final Pattern REWRITTEN_BY_COMPOSE = Pattern.compile("^[\\s\"']|\\s$| #|\\$[${A-Za-z_]");
     private static final int MOST_PORTS = 20_000;
 
     private final FileSource fileSource;
+    private final boolean compose;
+    private final Path project;
     private final Path folder;
     private final Map<String, String> variables;
     private final Findings findings;
     private int ports;
 
     /** @param folder relative paths start here */
-    LongForms(FileSource fileSource, Path folder, Map<String, String> variables, Findings findings) {
-        this.fileSource = fileSource;
+    LongForms(StackInput input, Path folder, Map<String, String> variables, Findings findings) {
+        this.fileSource = input.source();
+        this.compose = input.compose();
+        this.project = fileSource.workingFolder().resolve(input.folder()).normalize();
         this.folder = folder;
         this.variables = variables;
         this.findings = findings;
@@ -47,8 +60,9 @@ final class LongForms {
                         written -> pairs(written.isMap() ? written.changeEach(LongForms::secretVariable) : written)
                                 .changeEach(this::inherited))
                 .change("env_file", files -> asList(files).changeEach(this::envFile))
-                .change("command", LongForms::words)
-                .change("entrypoint", LongForms::words)
+                .change("command", this::words)
+                .change("entrypoint", this::words)
+                .change("build", this::build)
                 .change("labels", this::pairs)
                 .change("sysctls", this::pairs)
                 .change("deploy", deploy -> deploy.change("labels", this::pairs))
@@ -60,7 +74,7 @@ final class LongForms {
                 .change("depends_on", services -> services.isList() ? named(services) : services)
                 .change("ports", list -> list.with(list.list().stream().flatMap(this::port).toList()))
                 .change("volumes", list -> list.with(list.list().stream().map(this::mount).toList()));
-        for (String key : List.of("dns", "dns_search", "dns_opt")) {
+        for (String key : List.of("dns", "dns_search", "dns_opt", "tmpfs")) {
             result = result.change(key, LongForms::asList);
         }
         for (String key : List.of("secrets", "configs")) {
@@ -100,12 +114,12 @@ final class LongForms {
                 : value;
     }
 
-    private static Value asList(Value value) {
+    static Value asList(Value value) {
         return value.isText() ? value.with(List.of(value)) : value;
     }
 
     /** Permissions in quotes or from a variable are octal, as for chmod. */
-    private static Value mode(Value mode) {
+    public static Value mode(Value mode) {
         if (mode.style() == Style.PLAIN) {
             return mode;
         }
@@ -115,9 +129,30 @@ final class LongForms {
         return new Value(mode.file(), mode.line(), mode.key(), mode.text().replaceFirst("^(0o?)?", "0"), Style.PLAIN);
     }
 
-    private static Value words(Value command) {
-        return command.isText() ? command.with(command.parse(CommandWords::of).stream().map(command::with).toList())
-                : command;
+    private Value words(Value command) {
+        if (!command.isText()) {
+            return command;
+        }
+        List<String> words = command.parse(text -> CommandWords.of(text, compose));
+        if (!compose && words.stream().anyMatch(word -> word.matches("[;&|<>]+"))) {
+            findings.unlikeCompose(command, command.key());
+        }
+        return command.with(words.stream().map(command::with).toList());
+    }
+
+    private Value build(Value written) {
+        return (written.isText() ? written.with(null).put("context", written.text()) : written)
+                .put(BUILD_FOLDER, folder.toString())
+                .change("context", this::context)
+                .change("additional_contexts", contexts -> pairs(contexts).changeEach(this::context))
+                .change("args", arguments -> pairs(arguments).changeEach(this::inherited))
+                .change("labels", this::pairs)
+                .change("extra_hosts", LongForms::hosts);
+    }
+
+    /** A URL stays as it is. */
+    private Value context(Value context) {
+        return context.text().matches("(?s)\\w[\\w@.-]*:.*") ? context : context.with(path(context).toString());
     }
 
     private static Value named(Value list) {
@@ -168,9 +203,15 @@ final class LongForms {
     /** The entry with the variables of its file, which {@link Merge#withEnvFiles} moves into the environment. */
     private Value envFile(Value file) {
         Path path = path(file.isMap() ? file.get("path") : file);
+        if (compose) {
+            return (file.isMap() ? file : file.with(null)).put("path", path.toString());
+        }
         Map<String, Value> entries = new LinkedHashMap<>();
         if (!file.isMap() || !file.has("required") || file.get("required").isTrue() || fileSource.exists(path)) {
             pairsIn(path, file).forEach(pair -> put(entries, file, pair));
+        }
+        if (entries.values().stream().anyMatch(value -> REWRITTEN_BY_COMPOSE.matcher(value.text("")).find())) {
+            findings.unlikeCompose(file, "env_file");
         }
         return file.with(null).put("path", path.toString())
                 .put(file.child(FILE_VARIABLES, entries).changeEach(this::inherited));
@@ -189,7 +230,8 @@ final class LongForms {
     /** Docker takes an empty variable from the environment too, not only one without a value. */
     private Value inherited(Value variable) {
         String own = variables.get(variable.key());
-        if (own == null || !variable.text("").isEmpty() || variable.style() == Style.REPLACING) {
+        if (own == null || !variable.text("").isEmpty() || variable.style() == Style.REPLACING
+                || (compose && variable.isSet())) {
             return variable;
         }
         if (variable.isSet() && !own.isEmpty()) {
@@ -228,14 +270,31 @@ final class LongForms {
         Value mount = (written.isMap() ? written : shortMount(written))
                 .change("volume", volume -> volume.change("labels", this::pairs))
                 .change("tmpfs", tmpfs -> tmpfs.change("mode", LongForms::mode));
-        return mount.get("type").text("").equals("bind")
-                ? mount.change("source",
-                        source -> source.text().isEmpty() || source.text().startsWith("/") ? source
-                                : absolute(source))
-                : mount;
+        String source = mount.get("source").text("");
+        if (!compose && source.isEmpty() && mount.get("type").text("volume").equals("volume")) {
+            findings.unlikeCompose(written, "a volume without a name");
+        }
+        if (source.isEmpty() || !mount.get("type").text("").equals("bind")) {
+            return mount;
+        }
+        return compose ? ofProject(mount, source)
+                : source.startsWith("/") ? mount : mount.change("source", this::absolute);
+    }
+
+    /** An absolute path within the project counts too, since {@code ${PWD}} gives one. */
+    private Value ofProject(Value mount, String written) {
+        Path path = path(mount.get("source"));
+        if (written.startsWith("/") && !(project.getNameCount() > 1 && path.startsWith(project))) {
+            return mount.put("source", path.toString());
+        }
+        String relative = (written.startsWith("~") ? Path.of(written).normalize()
+                : path.isAbsolute() == project.isAbsolute() ? project.relativize(path) : path).toString();
+        return mount.put("source", path.toString().isEmpty() ? "." : path.toString()).put(PROJECT_PATH,
+                relative.isEmpty() ? "." : relative);
     }
 
     private Value absolute(Value source) {
+        findings.unlikeCompose(source, "a mount of a relative path");
         Path path = path(source);
         if (!path.isAbsolute()) {
             throw source.problem("an uploaded file has no folder in which '" + source.text()
@@ -261,7 +320,7 @@ final class LongForms {
                 case "nocopy" -> mount = mount.put(mount.get("volume").put("nocopy", true));
                 case "private", "rprivate", "shared", "rshared", "slave", "rslave" ->
                     mount = mount.put(mount.get("bind").put("propagation", option));
-                default -> findings.warn(written, "the option '" + option + "' of a volume has no effect in a stack");
+                default -> findings.harmless(written, "the mount option " + option);
             }
         }
         return mount;

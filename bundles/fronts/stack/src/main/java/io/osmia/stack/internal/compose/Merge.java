@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 enum Merge {
     /** A later file, by the rules of {@code docker stack deploy}. */
     FILES,
-    /** The key {@code extends}, which only Compose has, by the rules of Compose. */
+    /** By the rules of Compose: the key {@code extends}, and a later file in the Compose reading. */
     EXTENSION;
 
     private static final Set<String> COMMANDS = Set.of("command", "entrypoint", "test");
@@ -30,6 +30,12 @@ enum Merge {
     static Value documents(Value base, Value over) {
         return FILES.entries(base, over, (section, other) -> FILES.entries(section, other,
                 section.key().equals("services") ? Merge::laterFile : (_, later) -> later));
+    }
+
+    static Value composeDocuments(Value base, Value over) {
+        return EXTENSION.entries(base, over, (section, other) -> section.key().equals("services")
+                ? EXTENSION.entries(section, other, EXTENSION::services)
+                : EXTENSION.values(section, other));
     }
 
     /** The last step: the variables of the env files fill the gaps of {@code environment}. */
@@ -52,6 +58,7 @@ enum Merge {
             case "secrets", "configs" -> references(earlier, later);
             case "env_file" -> this == FILES ? concat(earlier, later)
                     : lastOfEach(concat(earlier, later), file -> file.get("path").text(), new LinkedHashMap<>());
+            case "devices" -> lastOfEach(concat(earlier, later), Merge::deviceTarget, new LinkedHashMap<>());
             case "ulimits" -> entries(earlier, later, (_, limit) -> limit);
             case "logging" -> hasOtherDriver(earlier, later) ? later : values(earlier, later);
             default -> values(earlier, later);
@@ -122,6 +129,11 @@ enum Merge {
     private boolean replacesPort(Value earlier, Value later) {
         return this == FILES || address(earlier).isEmpty() || address(later).isEmpty()
                 || !earlier.get("target").text().equals(later.get("target").text());
+    }
+
+    private static String deviceTarget(Value device) {
+        return device.isMap() ? device.get("target").text(device.get("source").text())
+                : device.text().replaceFirst("^[^:]*:(?=/)", "").split(":", 2)[0];
     }
 
     private static String address(Value port) {

@@ -18,15 +18,21 @@ public final class Variables {
 
     private final Map<String, String> values;
     private final Findings findings;
+    private final boolean compose;
     private long inserted;
 
-    public Variables(Map<String, String> environment, Findings findings) {
+    public Variables(Map<String, String> environment, Findings findings, boolean compose) {
+        this.compose = compose;
         this.values = new HashMap<>(environment);
         this.findings = findings;
     }
 
     public Map<String, String> values() {
         return Collections.unmodifiableMap(values);
+    }
+
+    boolean isCompose() {
+        return compose;
     }
 
     void define(String name, String value) {
@@ -94,7 +100,8 @@ public final class Variables {
         }
         // Docker expands nothing in a default, so its files have password hashes there. Compose's files have variables.
         String result =
-                set ? value(name, at) : expand(form.group(4), at, depth + 1, !form.group(4).matches("\\$" + NAME));
+                set ? value(name, at)
+                        : expand(form.group(4), at, depth + 1, !compose && !form.group(4).matches("\\$" + NAME));
         if (!set && form.group(3).equals("?")) {
             throw at.problem("the variable " + name + " needs a value" + (result.isEmpty() ? "" : ": " + result));
         }

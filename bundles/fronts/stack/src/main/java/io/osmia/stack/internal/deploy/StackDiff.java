@@ -17,8 +17,6 @@ import io.osmia.stack.DeployOptions;
 import io.osmia.stack.StackChange;
 import io.osmia.stack.StackChanges;
 import io.osmia.stack.StackException;
-import io.osmia.stack.StackRollback;
-import io.osmia.stack.Stacks;
 import io.osmia.stack.internal.spec.NormalForm;
 import io.osmia.stack.internal.spec.StackSpecs;
 import io.osmia.stack.internal.spec.StackSpecs.Declared;
@@ -48,7 +46,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -159,9 +156,7 @@ public final class StackDiff {
     }
 
     private void services() {
-        Map<String, Service> stored = new TreeMap<>();
-        new Stacks(client).services(specs.namespace().name())
-                .forEach(service -> stored.put(service.getSpec().getAnnotations().getName(), service));
+        Map<String, Service> stored = new StoredStack(client, specs.namespace()).services();
         List<ServiceSpec.Builder> wanted =
                 specs.services().stream().map(service -> withReferences(service.spec())).toList();
         new Images(client, options, findings).complete(wanted,
@@ -292,7 +287,7 @@ public final class StackDiff {
 
     private Stream<ServiceSpec> formerSpecs() {
         try {
-            return new StackRollback(client, specs.namespace().name()).revisions().stream()
+            return new StoredStack(client, specs.namespace()).revisions().stream()
                     .flatMap(revision -> revision.getChangesList().stream()).map(StackServiceChange::getFormer);
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {

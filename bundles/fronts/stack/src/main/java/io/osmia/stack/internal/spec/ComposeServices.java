@@ -55,6 +55,9 @@ final class ComposeServices {
 
     ServiceSpec of(Value service) {
         Value deploy = service.get("deploy");
+        if (service.key().contains(".")) {
+            findings.unlikeCompose(service, "a dot in a name");
+        }
         ServiceSpec.Builder spec = ServiceSpec.newBuilder();
         TaskSpec.Builder task = spec.getTaskBuilder()
                 .setContainer(new ContainerSpecs(namespace, definitions).of(service))
@@ -197,7 +200,7 @@ final class ComposeServices {
             return plain.isSet() ? plainRestart(plain) : Optional.empty();
         }
         if (plain.isSet()) {
-            findings.warn(plain, "'restart' has no effect beside deploy.restart_policy");
+            findings.harmless(plain, "restart beside deploy.restart_policy");
         }
         RestartPolicy.Builder spec = RestartPolicy.newBuilder()
                 .setCondition(policy.get("condition").oneOf(RestartCondition.ANY))
@@ -220,7 +223,7 @@ final class ComposeServices {
             throw restart.problem(
                     "'restart' is one of no, always, unless-stopped, on-failure, not '" + restart.text() + "'");
         }
-        findings.warn(restart, "'restart: no' has no effect in a stack; use deploy.restart_policy.condition: none");
+        findings.unlikeCompose(restart, "restart: no");
         return Optional.empty();
     }
 

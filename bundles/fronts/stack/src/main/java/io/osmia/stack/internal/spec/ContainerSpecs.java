@@ -3,6 +3,7 @@ package io.osmia.stack.internal.spec;
 import com.google.protobuf.BoolValue;
 import com.google.protobuf.Duration;
 import io.osmia.client.text.Amount;
+import io.osmia.client.text.SecurityOptions;
 import io.osmia.model.GoDuration;
 import io.osmia.model.ImageReference;
 import io.osmia.model.SecretVariables;
@@ -149,8 +150,9 @@ final class ContainerSpecs {
     }
 
     private static void kernel(Value service, ContainerSpec.Builder spec) {
+        Value options = service.get("security_opt");
         Set<String> added = capabilities(service.get("cap_add"));
-        spec.setPrivileges(Privileges.getDefaultInstance())
+        spec.setPrivileges(options.with("").<Privileges>parse(_ -> SecurityOptions.parse(options.texts())))
                 .addAllCapabilityAdd(added)
                 .addAllCapabilityDrop(
                         capabilities(service.get("cap_drop")).stream().filter(name -> !added.contains(name)).toList())
@@ -217,9 +219,13 @@ final class ContainerSpecs {
             spec.getBindOptionsBuilder()
                     .setPropagation(mount.get("bind").get("propagation").oneOf(Mount.BindOptions.Propagation.RPRIVATE));
         }
+        if (mount.get(StackSpecs.CREATES_SOURCE).isTrue()) {
+            spec.getBindOptionsBuilder().setCreatemountpoint(true);
+        }
         if (mount.has("tmpfs")) {
             Value size = mount.get("tmpfs").get("size");
             spec.getTmpfsOptionsBuilder().setSizeBytes(size.isSet() ? size.parse(Amount::bytes) : 0)
+                    .setOptions(mount.get("tmpfs").get("options").text(""))
                     .setMode((int) mount.get("tmpfs").get("mode").number(0, HIGHEST_MODE, 0));
         }
         if (type == Mount.Type.VOLUME && !source.isEmpty()) {

@@ -1,7 +1,10 @@
 package io.osmia.stack.internal.spec;
 
+import io.osmia.model.Sha256;
 import io.osmia.stack.internal.yaml.Value;
 import io.osmia.wire.swarmkit.Annotations;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.Map;
 
 /** The name of a stack, which prefixes and labels its objects as with {@code docker stack deploy}. */
@@ -15,7 +18,24 @@ public record Namespace(String name) {
     /** The label of a later version of a secret or config, with the name of the first one. */
     public static final String VERSION_LABEL = "osmia.stack.version-of";
 
-    String scoped(String key) {
+    /** The label of a config with the place of a mounted folder. Its value is the folder as the file names it. */
+    public static final String FOLDER_LABEL = "osmia.stack.folder";
+
+    /** With the stack's name, a key of this length leaves room for a version or a prefix in the name of an object. */
+    private static final int LONGEST_DERIVED = 55;
+
+    /** The key of an object that stands for a path. Different paths get different keys. */
+    public String keyFor(String kind, String path) {
+        int room = LONGEST_DERIVED - scoped(kind + "-").length();
+        if (path.matches("[a-z0-9]+") && path.length() <= room) {
+            return kind + "-" + path;
+        }
+        String hash = "-" + HexFormat.of().formatHex(Sha256.of(path.getBytes(StandardCharsets.UTF_8)), 0, 4);
+        String last = path.substring(path.lastIndexOf('/') + 1).replaceAll("[^A-Za-z0-9.]+", "-");
+        return kind + "-" + last.substring(0, Math.clamp((long) room - hash.length(), 0, last.length())) + hash;
+    }
+
+    public String scoped(String key) {
         return name + "_" + key;
     }
 

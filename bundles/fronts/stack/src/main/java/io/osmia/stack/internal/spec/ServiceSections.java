@@ -1,5 +1,6 @@
 package io.osmia.stack.internal.spec;
 
+import io.osmia.client.text.SecurityOptions;
 import io.osmia.model.ImageReference;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.wire.swarmkit.ContainerSpec;
@@ -7,12 +8,14 @@ import io.osmia.wire.swarmkit.Driver;
 import io.osmia.wire.swarmkit.GenericResource;
 import io.osmia.wire.swarmkit.HealthConfig;
 import io.osmia.wire.swarmkit.PortConfig;
+import io.osmia.wire.swarmkit.Privileges;
 import io.osmia.wire.swarmkit.Resources;
 import io.osmia.wire.swarmkit.RestartPolicy;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.TaskSpec;
 import io.osmia.wire.swarmkit.UpdateConfig;
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -51,6 +54,8 @@ final class ServiceSections {
                 .put("extra_hosts", spec.getHostsList().stream().flatMap(ServiceSections::hosts).toList())
                 .put("cap_add", spec.getCapabilityAddList())
                 .put("cap_drop", spec.getCapabilityDropList())
+                .put("security_opt",
+                        ServiceSettings.COMPOSE.isSet(service) ? security(spec.getPrivileges()) : List.of())
                 .put("sysctls", spec.getSysctlsMap())
                 .put("ulimits", ulimits)
                 .put("oom_score_adj", spec.getOomScoreAdj());
@@ -62,6 +67,13 @@ final class ServiceSections {
         String image = service.getTask().getContainer().getImage();
         return ImageReference.parse(written).isPresent()
                 && (image + "@").startsWith(ContainerSpecs.image(written) + "@") ? written : image;
+    }
+
+    private static List<String> security(Privileges privileges) {
+        return Stream.of("no-new-privileges", "apparmor=unconfined", "seccomp=unconfined", "label=disable")
+                .filter(option -> privileges.toBuilder().mergeFrom(SecurityOptions.parse(List.of(option))).build()
+                        .equals(privileges))
+                .toList();
     }
 
     private static Stream<String> hosts(String line) {

@@ -29,6 +29,9 @@ public record StackSpecs(
         List<Declared<SecretSpec>> configs,
         List<Declared<ServiceSpec>> services) {
 
+    /** The key of a bind mount whose source the node creates. A file cannot set it. */
+    public static final String CREATES_SOURCE = "x-creates-source";
+
     /**
      * @param external whether the object has to exist already; only its name counts then
      * @param source its entry in the document
@@ -53,8 +56,11 @@ public record StackSpecs(
                 declared(namespace, document.get("configs").map().values(), payload, findings),
                 DependsOn.sorted(services));
         findings.throwIfAny();
+        definitions.used("networks").stream().map(network -> network.get("driver"))
+                .filter(driver -> driver.text("").equals("bridge"))
+                .forEach(driver -> findings.unlikeCompose(driver, "driver: bridge"));
         Stream.of("networks", "volumes").flatMap(definitions::unused)
-                .forEach(unused -> findings.warn(unused, "'" + unused.key() + "' has no effect: no service uses it"));
+                .forEach(unused -> findings.harmless(unused, "the unused '" + unused.key() + "'"));
         Stream.of("networks", "volumes", "secrets", "configs")
                 .flatMap(section -> document.get(section).map().values().stream())
                 .filter(definition -> definition.get("external").isTrue())

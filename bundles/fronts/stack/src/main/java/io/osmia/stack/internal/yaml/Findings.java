@@ -2,9 +2,13 @@ package io.osmia.stack.internal.yaml;
 
 import io.osmia.stack.StackException;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /** Collects the problems of a stack, so that one run names several, and passes each warning on once. */
 public final class Findings {
@@ -13,6 +17,8 @@ public final class Findings {
 
     private final Set<String> problems = new LinkedHashSet<>();
     private final Set<String> warned = new HashSet<>();
+    private final Map<String, Value> harmless = new LinkedHashMap<>();
+    private final Map<String, Value> unlikeCompose = new LinkedHashMap<>();
     private final Consumer<String> warnings;
 
     public Findings(Consumer<String> warnings) {
@@ -27,6 +33,36 @@ public final class Findings {
 
     public void warn(Value at, String text) {
         warn(at.position() + ": " + text);
+    }
+
+    /** Notes something without effect that an application does not depend on. */
+    public void harmless(Value at, String subject) {
+        harmless.putIfAbsent(subject, at);
+    }
+
+    /** Notes something that the Compose reading would take differently. */
+    public void unlikeCompose(Value at, String subject) {
+        unlikeCompose.putIfAbsent(subject, at);
+    }
+
+    /** Gives one warning for each kind of notes. */
+    public void summarize() {
+        summarize(harmless, "without effect in a cluster: ", "");
+        summarize(unlikeCompose, "ignored, or not read as Compose reads it: ",
+                "; if this file is written for Compose, use --compose");
+    }
+
+    private void summarize(Map<String, Value> notes, String before, String after) {
+        notes.values().stream().findFirst().ifPresent(first -> warn(first, notes.entrySet().stream()
+                .map(note -> note.getKey() + " (" + note.getValue().position().replace(first.file() + ", ", "") + ")")
+                .collect(Collectors.joining(", ", before, after))));
+    }
+
+    /** Changes each entry of a mapping, and names the problems of all of them. */
+    public Value changeEach(Value mapping, UnaryOperator<Value> change) {
+        Map<String, Value> entries = new LinkedHashMap<>();
+        mapping.map().forEach((name, entry) -> attempt(() -> entries.put(name, change.apply(entry))));
+        return mapping.with(entries);
     }
 
     /** @throws StackException if there are too many problems to go on */

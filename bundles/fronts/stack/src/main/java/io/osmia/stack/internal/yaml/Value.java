@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +50,41 @@ public record Value(String file, int line, String key, @Nullable Object content,
     /** @param other a string, a number or a boolean */
     public Value put(String name, Object other) {
         return put(new Value(file, line, name, other.toString(), other instanceof String ? Style.OTHER : Style.PLAIN));
+    }
+
+    /** This mapping with a text at a path of keys, such as {@code deploy/replicas}, unless a value is there. */
+    public Value byDefault(String path, String text) {
+        return byDefault(path, child(path, text));
+    }
+
+    /** The same with a value, which keeps its position. */
+    public Value byDefault(String path, Value value) {
+        String[] keys = path.split("/", 2);
+        if (!value.isSet() || (keys.length == 1 && has(path))) {
+            return this;
+        }
+        return put(keys.length == 2 ? get(keys[0]).byDefault(keys[1], value) : value.named(path));
+    }
+
+    /** This value for another key. */
+    public Value named(String name) {
+        return new Value(file, line, name, content, style);
+    }
+
+    /** This mapping with further items in one of its lists. */
+    public Value append(String name, List<Value> items) {
+        return items.isEmpty() ? this
+                : put(get(name).with(Stream.concat(get(name).list().stream(), items.stream()).toList()));
+    }
+
+    /** This mapping or list with only some of its values. */
+    public Value filter(Predicate<Value> kept) {
+        if (isList()) {
+            return with(list().stream().filter(kept).toList());
+        }
+        Map<String, Value> entries = new LinkedHashMap<>(map());
+        entries.values().removeIf(kept.negate());
+        return with(entries);
     }
 
     public Value without(String name) {

@@ -1,0 +1,138 @@
+package io.osmia.shell.internal.stack;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonParser;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.osmia.client.engine.ImageCopy;
+import io.osmia.client.engine.NodeEngines;
+import io.osmia.shell.internal.command.Failure;
+import io.osmia.shell.internal.command.NodeConnection;
+import io.osmia.shell.internal.command.Warning;
+import io.osmia.stack.ImageBuild;
+import io.osmia.text.VisibleText;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/**
+ * Builds images with the user's {@code docker} or {@code podman}, and copies them to the nodes. The tag of an image comes from its
+ * content, so an unchanged build changes no spec, and a later one leaves the image of an earlier revision in place.
+ */
+record ImageBuilds(NodeConnection session, PrintStream progress) {
+
+    private static final int TAG_LENGTH = 12;
+
+    /** Returns the name of each image. */
+    Map<ImageBuild, String> build(List<ImageBuild> builds) {
+        Map<ImageBuild, String> images = new LinkedHashMap<>();
+        for (ImageBuild build : builds) {
+            try {
+                images.put(build, build(build));
+            } catch (IOException e) {
+                throw failure(build,
+                        "the build has failed: " + e.getMessage() + "; correct that, or deploy with --no-build");
+            }
+        }
+        return images;
+    }
+
+    private String build(ImageBuild build) throws IOException {
+        // Two deployments on one machine must not get each other's image.
+        String temporary = build.repository() + ":" + UUID.randomUUID();
+        Process process = command(Stream.concat(Stream.of("build", "--tag", temporary), build.arguments().stream())
+                .toArray(String[]::new)).redirectErrorStream(true).start();
+        try (OutputStream input = process.getOutputStream()) {
+            input.write(build.input().getBytes(StandardCharsets.UTF_8));
+        }
+        String last = "";
+        try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                progress.println(VisibleText.line(line));
+                progress.flush();
+                last = line.isBlank() ? last : line;
+            }
+        }
+        if (process.onExit().join().exitValue() != 0) {
+            throw new IOException(last);
+        }
+        String image = build.repository() + ":" + ImageCopy.contentDigest(inspect(temporary)).substring(0, TAG_LENGTH);
+        run("tag", temporary, image);
+        run("rmi", temporary);
+        return image;
+    }
+
+    void copyToNodes(ImageBuild build, String image) {
+        List<ImageCopy.Outcome> outcomes;
+        try {
+            outcomes = ImageCopy.copy(NodeEngines.of(session.client()), image, inspect(image),
+                    () -> command("save", image).redirectError(ProcessBuilder.Redirect.DISCARD).start()
+                            .getInputStream());
+        } catch (IOException e) {
+            throw failure(build, "image " + image + " cannot be read: " + e.getMessage());
+        } catch (StatusRuntimeException e) {
+            throw e.getStatus().getCode() != Status.Code.PERMISSION_DENIED ? e
+                    : failure(build,
+                            "only an operator may copy images to the nodes; push the image to a registry, name it as 'image', and give --no-build");
+        }
+        for (ImageCopy.Outcome outcome : outcomes) {
+            String lack = "image " + image + " is not on " + outcome.node() + ": " + outcome.reason();
+            switch (outcome.result()) {
+                case COPIED ->
+                    session.out().println(VisibleText.line("image " + image + " copied to " + outcome.node()));
+                case SKIPPED -> Warning.print(session, lack);
+                case FAILED -> throw failure(build, lack + "; correct that, and deploy again");
+                case PRESENT -> {}
+            }
+        }
+        if (outcomes.stream().allMatch(outcome -> outcome.result() == ImageCopy.Result.SKIPPED)) {
+            throw failure(build,
+                    "no node can take the image; see 'osmia executor ls', or give the service the 'platform' of the nodes");
+        }
+    }
+
+    private JsonElement inspect(String image) throws IOException {
+        return JsonParser.parseString(run("image", "inspect", image)).getAsJsonArray().get(0);
+    }
+
+    private String run(String... words) throws IOException {
+        Process process = command(words).start();
+        try (BufferedReader out = process.inputReader(StandardCharsets.UTF_8);
+                BufferedReader err = process.errorReader(StandardCharsets.UTF_8)) {
+            String output = out.readAllAsString();
+            String errors = err.readAllAsString();
+            if (process.onExit().join().exitValue() != 0) {
+                throw new IOException(errors.strip());
+            }
+            return output;
+        }
+    }
+
+    private ProcessBuilder command(String... words) throws IOException {
+        Map<String, String> environment = session.surroundings().environment();
+        Path program = Stream.of("docker", "podman")
+                .flatMap(name -> Stream.of(environment.getOrDefault("PATH", "").split(":"))
+                        .map(folder -> Path.of(folder, name)))
+                .filter(file -> file.isAbsolute() && Files.isRegularFile(file) && Files.isExecutable(file)).findFirst()
+                .orElseThrow(() -> new IOException("neither docker nor podman is on the PATH"));
+        ProcessBuilder command =
+                new ProcessBuilder(Stream.concat(Stream.of(program.toString()), Stream.of(words)).toList());
+        command.environment().clear();
+        command.environment().put("BUILDAH_FORMAT", "docker"); // Podman's own format drops HEALTHCHECK
+        command.environment().putAll(environment);
+        return command;
+    }
+
+    private static Failure failure(ImageBuild build, String text) {
+        return Failure.refused(build.origin() + ": " + text + "; nothing was changed");
+    }
+}

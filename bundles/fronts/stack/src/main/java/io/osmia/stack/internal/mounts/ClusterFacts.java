@@ -1,0 +1,65 @@
+package io.osmia.stack.internal.mounts;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.osmia.client.NodeName;
+import io.osmia.client.OsmiaClient;
+import io.osmia.client.engine.NodeEngines;
+import io.osmia.client.engine.NodePath;
+import io.osmia.stack.StackException;
+import io.osmia.stack.internal.deploy.StoredStack;
+import io.osmia.stack.internal.spec.Namespace;
+import io.osmia.wire.swarmkit.Config;
+import io.osmia.wire.swarmkit.ListConfigsRequest;
+import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.Service;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * The facts of a cluster that decide the places of a stack's mounts.
+ *
+ * @param services those of the stack, by name
+ * @param places see {@link StoredPlaces}
+ * @param nodeNames by id
+ * @param paths asks the nodes for a path
+ */
+public record ClusterFacts(Map<String, Service> services, Map<String, String> places, Map<String, String> nodeNames,
+        Function<String, NodePath> paths) {
+
+    public static ClusterFacts of(OsmiaClient client, Namespace namespace) {
+        Map<String, String> places = client.control().listConfigs(ListConfigsRequest.newBuilder()
+                .setFilters(ListConfigsRequest.Filters.newBuilder().putAllLabels(namespace.filter())
+                        .putLabels(Namespace.FOLDER_LABEL, ""))
+                .build()).getConfigsList().stream().map(Config::getSpec)
+                .collect(Collectors.toMap(spec -> spec.getAnnotations().getName(),
+                        spec -> spec.getData().toStringUtf8()));
+        NodeEngines engines = NodeEngines.of(client);
+        Map<String, NodePath> asked = new HashMap<>();
+        return new ClusterFacts(new StoredStack(client, namespace).services(), places,
+                client.nodes().list().stream().collect(Collectors.toMap(Node::getId, NodeName::of)),
+                path -> asked.computeIfAbsent(path, _ -> ask(engines, path)));
+    }
+
+    String nodeName(String id) {
+        return nodeNames.getOrDefault(id, id);
+    }
+
+    /** For a deployer, who may not ask, no node has any path. */
+    private static NodePath ask(NodeEngines engines, String path) {
+        try {
+            return NodePath.ask(engines.only(_ -> path.startsWith("/")), path);
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() != Status.Code.PERMISSION_DENIED) {
+                throw e;
+            }
+            return new NodePath(Map.of(), List.of());
+        } catch (IOException e) {
+            throw new StackException("the nodes cannot be asked for " + path + ": " + e.getMessage() + "; try again");
+        }
+    }
+}

@@ -1,0 +1,132 @@
+package io.osmia.stack.internal.mounts;
+
+import io.osmia.client.engine.NodePath;
+import io.osmia.stack.internal.mounts.Place.Kind;
+import io.osmia.stack.internal.yaml.Findings;
+import io.osmia.wire.engine.PathState;
+import io.osmia.wire.swarmkit.Mount;
+import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.NodeSpec;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Chooses the place of a mounted path for which the cluster remembers none. */
+record PlaceChoice(MountedPath path, ClusterFacts cluster, Findings findings) {
+
+    /** An absolute path is one of the nodes. A deployed service keeps its mount as it is. */
+    Place ofMachine() {
+        Optional<Mount> stored = path.storedMounts().filter(mount -> mount.getSource().equals(path.key())).findFirst();
+        if (stored.isPresent()) {
+            return anywhere(stored.get().getBindOptions().getCreatemountpoint());
+        }
+        NodePath found = cluster.paths().apply(path.key());
+        List<Node> holders = found.holders();
+        if (holders.isEmpty()) {
+            if (path.mustExist() && !found.states().isEmpty() && found.silent().isEmpty()) {
+                throw path.at().problem(
+                        "no node has " + path + "; create it on one, or mount a file of the project, which travels");
+            }
+            warnOfEmptyStart(found);
+            return anywhere(!path.mustExist());
+        }
+        boolean choice = holders.size() > 1 && (path.isReadOnly() || holders.size() == found.states().size());
+        return choice || path.isPlacedByFile() ? anywhere(false) : onOneOf(holders, found, path.key(), "");
+    }
+
+    private Place anywhere(boolean created) {
+        return new Place(created ? Kind.CREATED_FOLDER : Kind.FOLDER, "", path.key());
+    }
+
+    /** @param project its folder; not absolute for uploaded files */
+    Place ofProject(LocalFiles local, Path project) {
+        if (local.canTravel() && path.isSettings(local)) {
+            return new Place(Kind.TRAVELS);
+        }
+        // The stack may have been deployed without the Compose reading, from another folder.
+        Optional<String> deployed = path.storedMounts().filter(mount -> mount.getType() == Mount.Type.BIND)
+                .map(Mount::getSource)
+                .filter(source -> source.endsWith("/" + path.key().replaceFirst("^(~/|(\\.\\./)+)", ""))).findFirst();
+        String source = deployed.orElse(path.source());
+        NodePath found = cluster.paths().apply(source);
+        if (!found.where(PathState::hasContent).isEmpty()) {
+            return onOneOf(found.holders(), found, source, deployed.isPresent() ? "" : local.state().identity());
+        }
+        if (deployed.isPresent() && (found.states().isEmpty() || !found.silent().isEmpty())) {
+            return new Place(Kind.FOLDER, "", source);
+        }
+        Place place = local.state().hasContent() ? onlyHere(local) : empty(local, project);
+        warnOfEmptyStart(found);
+        return place;
+    }
+
+    private Place onOneOf(List<Node> holders, NodePath found, String source, String identity) {
+        List<Node> own = holders.stream()
+                .filter(node -> !identity.isEmpty() && state(found, node).identity().equals(identity)).toList();
+        Node first = (own.isEmpty() ? holders : own).getFirst();
+        Kind kind = state(found, first).kind() == PathState.Kind.FILE ? Kind.FILE : Kind.FOLDER;
+        boolean copies = own.isEmpty() && state(found, first).hasContent()
+                && holders.stream().anyMatch(node -> !state(found, node).equals(state(found, first)));
+        if (holders.size() > 1 && path.isPlacedByFile()) {
+            return new Place(kind, "", source);
+        }
+        if (copies && !path.isReadOnly()) {
+            throw path.at().problem(source + " has files on " + names(holders)
+                    + "; choose the node with deploy.placement.constraints, or rename the other copies");
+        }
+        return new Place(kind, first.getId(), source);
+    }
+
+    private static PathState state(NodePath found, Node node) {
+        return Objects.requireNonNull(found.states().get(node));
+    }
+
+    private Place onlyHere(LocalFiles local) {
+        if (local.isFile() ? !local.canTravel() || path.isDeclaredWritable() : !local.isAllText()) {
+            throw path.at().problem(path + " is on no node, and cannot travel: "
+                    + (local.canTravel() ? "it may hold data; add ':ro' if it does not"
+                            : local.obstacle() + "; put it into the image")
+                    + ", or copy the project to a node and deploy once from there");
+        }
+        findings.warn(path.at(),
+                path + " is on no node, so tasks cannot change its present files; if they have to, copy the project"
+                        + " to a node and deploy from there");
+        return new Place(local.isFile() ? Kind.TRAVELS : Kind.VOLUME_WITH_FILES);
+    }
+
+    private Place empty(LocalFiles local, Path project) {
+        if (!project.isAbsolute() && (path.mustExist() || path.isReadOnly())) {
+            throw path.at().problem(
+                    path + " was not uploaded; add it to the further files, or use 'osmia stack up' for a folder");
+        }
+        if (path.mustExist() && local.state().kind() == PathState.Kind.ABSENT) {
+            throw path.at().problem(path + " does not exist; create it, or remove the mount");
+        }
+        if (path.isReadOnly()) {
+            return new Place(Kind.TRAVELS);
+        }
+        return cluster.paths().apply(project.toString()).where(state -> state.equals(PathState.of(project))).stream()
+                .filter(node -> node.getSpec().getAvailability() == NodeSpec.Availability.ACTIVE
+                        && !path.isPlacedByFile())
+                .map(node -> new Place(Kind.CREATED_FOLDER, node.getId(), path.source())).findFirst()
+                .orElse(new Place(Kind.VOLUME));
+    }
+
+    private void warnOfEmptyStart(NodePath found) {
+        if (!found.silent().isEmpty() && !path.isReadOnly()) {
+            findings.warn(path.at(),
+                    path + " is taken to be new; " + names(found.silent()) + " did not answer, and may have it");
+        }
+        path.storedMounts()
+                .filter(mount -> !mount.getReadonly() && !mount.getSource().isEmpty()
+                        && !mount.getSource().equals(path.source()))
+                .forEach(mount -> findings.warn(path.at(), path + " is new, and takes the place of " + mount.getSource()
+                        + ", whose data stay on their node"));
+    }
+
+    private String names(List<Node> nodes) {
+        return nodes.stream().map(node -> cluster.nodeName(node.getId())).collect(Collectors.joining(" and "));
+    }
+}

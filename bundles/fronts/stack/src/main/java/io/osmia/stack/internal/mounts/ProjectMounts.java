@@ -1,0 +1,234 @@
+package io.osmia.stack.internal.mounts;
+
+import io.osmia.settings.ServiceSettings;
+import io.osmia.stack.StackInput;
+import io.osmia.stack.internal.compose.LongForms;
+import io.osmia.stack.internal.mounts.MountedPath.Use;
+import io.osmia.stack.internal.mounts.Place.Kind;
+import io.osmia.stack.internal.spec.Namespace;
+import io.osmia.stack.internal.spec.StackSpecs;
+import io.osmia.stack.internal.yaml.Findings;
+import io.osmia.stack.internal.yaml.Value;
+import io.osmia.wire.engine.PathState;
+import io.osmia.wire.swarmkit.ContainerSpec;
+import io.osmia.wire.swarmkit.Service;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** Rewrites the bind mounts of one deployment to their places, and keeps services with their data. */
+public final class ProjectMounts {
+
+    private static final String FIRST_NODE = "deploy/labels/" + ServiceSettings.FIRST_NODE.key();
+
+    private final Namespace namespace;
+    private final StackInput input;
+    private final ClusterFacts cluster;
+    private final Findings findings;
+    private final StoredPlaces stored;
+    private final Map<String, Place> chosen = new TreeMap<>();
+    private final List<String> report = new ArrayList<>();
+    private Value document;
+
+    public ProjectMounts(Value document, Namespace namespace, StackInput input, ClusterFacts cluster,
+            Findings findings) {
+        this.document = document;
+        this.namespace = namespace;
+        this.input = input;
+        this.cluster = cluster;
+        this.findings = findings;
+        this.stored = new StoredPlaces(namespace, cluster.places());
+    }
+
+    public Value resolve() {
+        Map<String, List<Use>> uses = new TreeMap<>();
+        for (Value service : document.get("services").map().values()) {
+            ContainerSpec deployed =
+                    cluster.services().getOrDefault(namespace.scoped(service.key()), Service.getDefaultInstance())
+                            .getSpec().getTask().getContainer();
+            data(service).filter(mount -> isBind(mount) && !mount.get("source").text().contains("{{"))
+                    .forEach(mount -> uses
+                            .computeIfAbsent(MountedPath.keyOf(mount), _ -> new ArrayList<>())
+                            .add(new Use(service, mount, deployed)));
+        }
+        uses.forEach((key, all) -> findings.attempt(() -> resolve(new MountedPath(key, all))));
+        findings.throwIfAny();
+        document.get("services").map().values().stream().filter(service -> firstNode(service).isSet())
+                .forEach(this::spreadFirstNode);
+        return document.change("services",
+                services -> services.changeEach(service -> data(service).findAny().isEmpty() ? service
+                        : service.byDefault("deploy/labels/" + ServiceSettings.VOLUMES.key(), "stay")));
+    }
+
+    /** A line for each mounted path, after {@link #resolve}. */
+    public List<String> report() {
+        return report;
+    }
+
+    private static boolean isBind(Value mount) {
+        return mount.get("type").text("").equals("bind");
+    }
+
+    private static Stream<Value> data(Value service) {
+        return service.get("volumes").list().stream().filter(mount -> mount.has(LongForms.PROJECT_PATH)
+                || (mount.has("source") && !PathState.isOfSystem(mount.get("source").text())));
+    }
+
+    private void resolve(MountedPath path) {
+        Optional<Place> known = stored.find(path);
+        LocalFiles local = path.isOfProject() && known.map(Place::hasFiles).orElse(true)
+                ? LocalFiles.read(input.source(), Path.of(path.source()))
+                : LocalFiles.ABSENT;
+        if (known.map(Place::hasFiles).orElse(local.equals(LocalFiles.ABSENT)) && !local.canTravel()
+                && path.hasTravelled(namespace)) {
+            throw path.at().problem(path + " has travelled with the stack, but here "
+                    + (local.obstacle().isEmpty() ? "it is missing" : local.obstacle())
+                    + "; put its files there, or remove the mount");
+        }
+        Place place = known.or(() -> withinAnother(path, local)).orElseGet(() -> choose(path, local));
+        chosen.put(path.key(), place);
+        stored.config(path, place).ifPresent(config -> define("configs", config));
+        path.uses().forEach(use -> change(use.service().key(), service -> mounted(service, use, path, place, local)));
+        report.add("mount " + path + " " + describe(path, place, local, known.isEmpty()));
+    }
+
+    private Place choose(MountedPath path, LocalFiles local) {
+        PlaceChoice choice = new PlaceChoice(path, cluster, findings);
+        return path.isOfProject()
+                ? choice.ofProject(local, input.source().workingFolder().resolve(input.folder()).normalize())
+                : choice.ofMachine();
+    }
+
+    /** A folder within another mounted one shows the same files. The order of the keys has put the outer one first. */
+    private Optional<Place> withinAnother(MountedPath path, LocalFiles local) {
+        if (!path.isOfProject() || local.isFile() || path.mustExist()) {
+            return Optional.empty();
+        }
+        return chosen.entrySet().stream()
+                .filter(outer -> path.key().startsWith(outer.getKey() + "/") && outer.getValue().kind() != Kind.TRAVELS)
+                .findFirst().map(outer -> {
+                    if (outer.getValue().isVolume()) {
+                        throw path.at().problem(path + " is within the mounted " + outer.getKey()
+                                + ", which is on no node; use absolute paths, or deploy first from a copy of the project on a node");
+                    }
+                    return new Place(Kind.CREATED_FOLDER, outer.getValue().nodeId(),
+                            outer.getValue().path() + path.key().substring(outer.getKey().length()));
+                });
+    }
+
+    private Value mounted(Value service, Use use, MountedPath path, Place place, LocalFiles local) {
+        Value mount = use.mount();
+        Value result = service.change("volumes", mounts -> mounts.filter(other -> !other.equals(mount)));
+        if (place.hasFiles()) {
+            result = result.append("secrets", local.files().stream().filter(file -> !isHidden(use, file))
+                    .map(file -> secret(use, path, file)).toList());
+        }
+        if (place.isVolume()) {
+            define("volumes", mount.child(stored.key(path), null));
+            return result.append("volumes",
+                    List.of(mount.without("bind").put("type", "volume").put("source", stored.key(path))));
+        }
+        if (place.kind() == Kind.TRAVELS) {
+            // It hides the image's files as a bind mount does, and a write fails instead of getting lost.
+            Value folder = mount.with(null).put("type", "tmpfs").put(mount.get("target")).put("read_only", true);
+            return local.isFile() ? result
+                    : result.append("volumes", List.of(folder.put(folder.get("tmpfs").put("mode", 0755))));
+        }
+        result = result.append("volumes", List.of(mount.put("source", place.path())
+                .put(StackSpecs.CREATES_SOURCE, place.kind() == Kind.CREATED_FOLDER)));
+        return place.nodeId().isEmpty() ? result : onNode(result, path, place);
+    }
+
+    /** Whether another mount of the service lies over this file of a folder. */
+    private static boolean isHidden(Use use, LocalFiles.Entry file) {
+        return use.service().get("volumes").list().stream()
+                .map(other -> new Use(use.service(), other, use.stored()).target())
+                .anyMatch(other -> other.startsWith(use.target() + "/")
+                        && (use.target() + file.below() + "/").startsWith(other + "/"));
+    }
+
+    /** The cluster follows a writable folder through moves and restores. Anything else needs a constraint. */
+    private Value onNode(Value service, MountedPath path, Place place) {
+        if (!firstNode(service).text(place.nodeId()).equals(place.nodeId())) {
+            findings.warn(path.at(), path + " was found on another node than other data of " + service.key()
+                    + "; its tasks need all on one");
+        }
+        Value result = service.byDefault(FIRST_NODE, place.nodeId());
+        if (!path.isReadOnly() && place.kind() != Kind.FILE) {
+            return result;
+        }
+        if (!cluster.nodeNames().containsKey(place.nodeId())) {
+            throw path.at()
+                    .problem(path + " was on a node that has left; after 'osmia config rm " + stored.name(path, place)
+                            + "' it is looked for again");
+        }
+        String constraint = "node.id==" + place.nodeId();
+        return result.change("deploy", deploy -> deploy.get("placement").get("constraints").texts().contains(constraint)
+                ? deploy
+                : deploy.put(deploy.get("placement").append("constraints", List.of(path.at().with(constraint)))));
+    }
+
+    private Value secret(Use use, MountedPath path, LocalFiles.Entry file) {
+        Value secret = use.mount().child(path.secret(namespace, file.below()), null);
+        // A secret cannot be empty, but the result of its template can.
+        define("secrets", file.size() > 0 ? secret.put("file", file.path().toString())
+                : secret.put("content", "{{\"\"}}").put("template_driver", "golang"));
+        Value reference =
+                secret.put("source", secret.key()).put("target", use.target() + file.below()).put("mode", file.mode());
+        // Owners differ between machines, so they count only where they decide who may read.
+        return file.isPublic() ? reference
+                : reference.put("uid", Integer.toUnsignedString(file.uid())).put("gid",
+                        Integer.toUnsignedString(file.gid()));
+    }
+
+    private static Value firstNode(Value service) {
+        return service.get("deploy").get("labels").get(ServiceSettings.FIRST_NODE.key());
+    }
+
+    /** Another user of a shared volume may get its node earlier, and would take the volume there. */
+    private void spreadFirstNode(Value service) {
+        for (String name : document.get("services").map().keySet()) {
+            Value other = document.get("services").get(name);
+            if (!firstNode(other).isSet() && !Collections.disjoint(sources(service), sources(other))) {
+                change(name, sharing -> sharing.byDefault(FIRST_NODE, firstNode(service)));
+                spreadFirstNode(document.get("services").get(name));
+            }
+        }
+    }
+
+    private static List<String> sources(Value service) {
+        return data(service).map(mount -> mount.get("source").text()).toList();
+    }
+
+    private void change(String name, UnaryOperator<Value> change) {
+        Value changed = change.apply(document.get("services").get(name));
+        define("services", changed);
+    }
+
+    private void define(String section, Value definition) {
+        document = document.put(document.get(section).put(definition));
+    }
+
+    private String describe(MountedPath path, Place place, LocalFiles local, boolean fresh) {
+        String files = local.files().size() + (local.files().size() == 1 ? " file" : " files");
+        String volume = (fresh ? "the new volume " : "the volume ") + namespace.scoped(stored.key(path));
+        String node = cluster.nodeName(place.nodeId());
+        boolean created = place.kind() == Kind.CREATED_FOLDER;
+        return switch (place.kind()) {
+            case TRAVELS -> "travels with the stack: " + files + ", read-only";
+            case VOLUME -> "stays in " + volume;
+            case VOLUME_WITH_FILES ->
+                "travels with the stack: " + files + ", read-only; further files stay in " + volume;
+            case FILE, FOLDER, CREATED_FOLDER -> node.isEmpty()
+                    ? "stays on the node of its task" + (created ? ", which creates it" : "")
+                    : "stays in " + place.path() + ", " + (!created ? "found" : fresh ? "new" : "created") + " on "
+                            + node;
+        };
+    }
+}

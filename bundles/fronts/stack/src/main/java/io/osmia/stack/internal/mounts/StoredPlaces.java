@@ -1,0 +1,59 @@
+package io.osmia.stack.internal.mounts;
+
+import io.osmia.stack.internal.spec.Namespace;
+import io.osmia.stack.internal.yaml.Value;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The places of a stack's data, with a config for each. They outlast the stack as its data do, so that a deployment from another
+ * folder or machine finds the data again.
+ */
+final class StoredPlaces {
+
+    /** A deployer cannot create a config with this prefix, and so cannot make an operator's deployment mount another path. */
+    private static final String OF_OPERATORS = "osmia.";
+
+    private static final Pattern ON_NODE = Pattern.compile("(?s)(FILE|FOLDER|CREATED_FOLDER) (\\w+) (/.*)");
+
+    private final Namespace namespace;
+    private final Map<String, String> configs;
+
+    /** @param configs the data of the stack's configs with {@link Namespace#FOLDER_LABEL}, by name */
+    StoredPlaces(Namespace namespace, Map<String, String> configs) {
+        this.namespace = namespace;
+        this.configs = configs;
+    }
+
+    /** The key of the config, and of the volume if there is one. */
+    String key(MountedPath path) {
+        return namespace.keyFor("folder", path.key());
+    }
+
+    String name(MountedPath path, Place place) {
+        return (place.isVolume() ? "" : OF_OPERATORS) + namespace.scoped(key(path));
+    }
+
+    Optional<Place> find(MountedPath path) {
+        String name = namespace.scoped(key(path));
+        Matcher onNode = ON_NODE.matcher(configs.getOrDefault(OF_OPERATORS + name, ""));
+        return onNode.matches()
+                ? Optional.of(new Place(Place.Kind.valueOf(onNode.group(1)), onNode.group(2), onNode.group(3)))
+                : Stream.of(Place.Kind.VOLUME, Place.Kind.VOLUME_WITH_FILES)
+                        .filter(kind -> kind.name().equals(configs.get(name)))
+                        .map(Place::new).findFirst();
+    }
+
+    /** The definition of the config for a place that has to be remembered, and is not yet. */
+    Optional<Value> config(MountedPath path, Place place) {
+        if (find(path).isPresent() || (!place.isVolume() && place.nodeId().isEmpty())) {
+            return Optional.empty();
+        }
+        return Optional.of(path.at().child(key(path), null).put("name", name(path, place))
+                .put("content", place.kind() + (place.isVolume() ? "" : " " + place.nodeId() + " " + place.path()))
+                .byDefault("labels/" + Namespace.FOLDER_LABEL, path.toString()));
+    }
+}

@@ -1,0 +1,131 @@
+package io.osmia.stack.internal.translate;
+
+import io.osmia.model.ImageReference;
+import io.osmia.stack.FileSource;
+import io.osmia.stack.ImageBuild;
+import io.osmia.stack.internal.compose.LongForms;
+import io.osmia.stack.internal.spec.Namespace;
+import io.osmia.stack.internal.yaml.Findings;
+import io.osmia.stack.internal.yaml.Value;
+import io.osmia.wire.swarmkit.Service;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The builds of a document, and the services that run their images. */
+public final class Builds {
+
+    /** Stands for the image of a service without the key {@code image} until it is built. */
+    private static final String UNBUILT = "localhost/unbuilt";
+
+    /** The keys with a text, a list or a mapping, and the flag for each value. */
+    private static final Map<String, String> FLAGS = new TreeMap<>(Map.of("args", "--build-arg", "labels", "--label",
+            "target", "--target", "network", "--network", "cache_from", "--cache-from", "cache_to", "--cache-to",
+            "extra_hosts", "--add-host", "shm_size", "--shm-size", "additional_contexts", "--build-context", "ssh",
+            "--ssh"));
+
+    private final Namespace namespace;
+    private final Value secrets;
+    private final Map<String, ImageBuild> byService = new LinkedHashMap<>();
+
+    /** @param secrets the top-level definitions */
+    public Builds(Value services, Value secrets, Namespace namespace, FileSource files, Findings findings) {
+        this.namespace = namespace;
+        this.secrets = secrets;
+        for (Value service : services.filter(any -> any.has("build")).map().values()) {
+            // Projects publish a file with both keys, and most of its users have no sources.
+            if (service.has("image") && !dockerfile(service.get("build")).map(files::exists).orElse(true)) {
+                findings.harmless(service.get("build"), "build without a Dockerfile");
+                continue;
+            }
+            ImageBuild own = build(service);
+            ImageBuild build = byService.values().stream()
+                    .filter(other -> other.arguments().equals(own.arguments()) && other.input().equals(own.input()))
+                    .findFirst().orElse(own);
+            byService.put(service.key(), build);
+            services.filter(other -> service.has("image") && image(other).equals(image(service))).map().keySet()
+                    .forEach(name -> byService.putIfAbsent(name, build));
+        }
+    }
+
+    private static String image(Value service) {
+        return ImageReference.localName(service.get("image").text(""));
+    }
+
+    public List<ImageBuild> all() {
+        return byService.values().stream().distinct().toList();
+    }
+
+    /** The document with some image for each service, so that it can be checked before a build. */
+    public static Value unbuilt(Value document) {
+        return document.change("services", services -> services.changeEach(
+                service -> service.has("build") ? service.byDefault("image", UNBUILT) : service));
+    }
+
+    /** Without a built image a service gets that of its key {@code image}, or else keeps its present one. */
+    public Value withImage(Value service, Map<ImageBuild, String> built, Map<String, Service> stored) {
+        Optional<String> image = Optional.ofNullable(byService.get(service.key())).map(built::get);
+        if (image.isPresent() || service.has("image")) {
+            return image.map(name -> service.put("image", name)).orElse(service);
+        }
+        Service present = stored.get(namespace.scoped(service.key()));
+        if (present == null) {
+            throw service.get("build").problem("the image of " + service.key()
+                    + " is not built; run 'osmia stack up' on a machine with Docker or Podman, or name an 'image'");
+        }
+        return service.put("image", present.getSpec().getTask().getContainer().getImage());
+    }
+
+    private static String context(Value build) {
+        return build.get("context").text(build.get(LongForms.BUILD_FOLDER).text());
+    }
+
+    /** Empty if it is no file of this machine. */
+    private static Optional<Path> dockerfile(Value build) {
+        return build.has("dockerfile_inline") || !context(build).startsWith("/") ? Optional.empty()
+                : Optional.of(build.byDefault("dockerfile", "Dockerfile").get("dockerfile")
+                        .parse(Path.of(context(build))::resolve));
+    }
+
+    private ImageBuild build(Value service) {
+        Value build = service.get("build");
+        List<String> words = new ArrayList<>();
+        FLAGS.forEach((key, flag) -> values(build.get(key)).forEach(value -> words.add(flag + "=" + value)));
+        Stream.of("no_cache", "pull").filter(key -> build.get(key).isTrue())
+                .forEach(key -> words.add("--" + key.replace('_', '-')));
+        Stream.concat(values(service.get("platform")), values(build.get("platforms"))).limit(1)
+                .forEach(platform -> words.add("--platform=" + platform));
+        build.get("secrets").list().forEach(secret -> words.add("--secret=" + secret(secret)));
+        if (build.has("dockerfile_inline") || build.has("dockerfile")) {
+            words.add("--file=" + dockerfile(build).map(Path::toString).orElse(build.get("dockerfile").text("-")));
+        }
+        words.add(context(build));
+        String name = namespace.scoped(service.key()).toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
+        return new ImageBuild("localhost/" + name, build.position(), words, build.get("dockerfile_inline").text(""));
+    }
+
+    private static Stream<String> values(Value value) {
+        if (value.isMap()) {
+            return value.map().values().stream().map(entry -> entry.key() + (entry.isSet() ? "=" + entry.text() : ""));
+        }
+        return value.isText() ? Stream.of(value.text()) : value.texts().stream();
+    }
+
+    private String secret(Value reference) {
+        String name = (reference.isMap() ? reference.get("source") : reference).text();
+        Value secret = secrets.get(name);
+        if (!secret.has("file") && !secret.has("environment")) {
+            throw reference.problem(
+                    "the secret '" + name + "' of a build needs 'file' or 'environment' in the top-level 'secrets'");
+        }
+        return "id=" + (reference.isMap() ? reference.get("target").text(name) : name)
+                + (secret.has("file") ? ",src=" + secret.get("file").text()
+                        : ",env=" + secret.get("environment").text());
+    }
+}

@@ -1,0 +1,65 @@
+package io.osmia.stack.internal.translate;
+
+import io.osmia.stack.internal.spec.Namespace;
+import io.osmia.stack.internal.yaml.Value;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Names the anonymous volumes, so that they outlast a task, and resolves {@code volumes_from}. */
+final class VolumeKeys {
+
+    private final Namespace namespace;
+    private final List<Value> added = new ArrayList<>();
+
+    VolumeKeys(Namespace namespace) {
+        this.namespace = namespace;
+    }
+
+    Value translate(Value document) {
+        Value services = document.get("services").changeEach(service -> service.change("volumes",
+                mounts -> mounts.changeEach(mount -> mount(mount, service, document.get("volumes")))));
+        Value volumes = document.get("volumes").filter(volume -> !isFolder(volume));
+        return document.put(services.changeEach(service -> withVolumesFrom(service, services)))
+                .put(added.stream().reduce(volumes, Value::put));
+    }
+
+    private Value mount(Value mount, Value service, Value volumes) {
+        if (!mount.get("type").text("volume").equals("volume")) {
+            return mount;
+        }
+        if (!mount.get("source").text("").isEmpty()) {
+            Value volume = volumes.get(mount.get("source").text());
+            return isFolder(volume) ? mount.without("volume").put("type", "bind")
+                    .put("source", volume.get("driver_opts").get("device").text()) : mount;
+        }
+        String key = namespace.keyFor(service.key(), mount.get("target").text().replaceAll("^/|/$", ""));
+        boolean slots = service.get("deploy").get("mode").text("replicated").equals("replicated");
+        added.add(mount.child(key, null).put("name", namespace.scoped(key) + (slots ? "-{{.Task.Slot}}" : "")));
+        return mount.put("source", key);
+    }
+
+    /** Such a volume is a bind mount under another name, and has to find its node like one. */
+    private static boolean isFolder(Value volume) {
+        Value options = volume.get("driver_opts");
+        return volume.get("driver").text("local").equals("local") && options.get("o").text("").equals("bind")
+                && options.get("device").text("").startsWith("/");
+    }
+
+    private static Value withVolumesFrom(Value service, Value services) {
+        Value result = service;
+        for (Value entry : service.get("volumes_from").list()) {
+            Value other = services.get(entry.text().replaceFirst(":r[ow]$", ""));
+            if (!other.isSet() || other.has("volumes_from") || other.get("volumes").list().isEmpty()) {
+                throw entry.problem(
+                        "'volumes_from' needs a service of this stack that lists all its volumes; or mount a named volume in both");
+            }
+            List<String> taken =
+                    result.get("volumes").list().stream().map(mount -> mount.get("target").text()).toList();
+            result = result.append("volumes", other.get("volumes").list().stream()
+                    .filter(mount -> mount.has("source") && !taken.contains(mount.get("target").text()))
+                    .map(mount -> entry.text().endsWith(":ro") ? mount.put("read_only", true) : mount).toList())
+                    .byDefault("depends_on/" + other.key() + "/condition", "service_started");
+        }
+        return result;
+    }
+}

@@ -1,0 +1,238 @@
+package io.osmia.stack;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import io.osmia.client.engine.NodePath;
+import io.osmia.settings.ServiceSettings;
+import io.osmia.stack.internal.mounts.ClusterFacts;
+import io.osmia.stack.internal.spec.StackSpecs;
+import io.osmia.stack.internal.yaml.Findings;
+import io.osmia.wire.engine.PathState;
+import io.osmia.wire.swarmkit.ContainerSpec;
+import io.osmia.wire.swarmkit.Mount;
+import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.ServiceSpec;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Deployments to two nodes, of which n1 may be the machine with the project. */
+class MountPlacesTest {
+
+    private static final PathState NOTHING = new PathState(PathState.Kind.ABSENT, "");
+
+    private final Map<String, Service> services = new HashMap<>();
+    private final Map<String, String> places = new HashMap<>();
+    private final List<String> warnings = new ArrayList<>();
+    private Function<Path, PathState> first = PathState::of;
+    private Function<Path, PathState> second = _ -> NOTHING;
+
+    @TempDir
+    private Path dir;
+
+    private StackFolder folder;
+
+    @BeforeEach
+    void project() throws IOException {
+        enter("shop");
+        folder.write("site.conf", "text");
+        folder.write("conf/a.conf", "text");
+        folder.write("conf/empty", "");
+        folder.write("db/rows", new byte[1]);
+        folder.write("kept/.gitkeep", "");
+        folder.write("large/film", new byte[512_000]);
+        Files.createSymbolicLink(folder.write("linked/a", "text").resolveSibling("b"), Path.of("../site.conf"));
+    }
+
+    private void enter(String name) {
+        folder = new StackFolder(dir.resolve(name));
+        folder.compose = true;
+    }
+
+    private NodePath ask(String path) {
+        Map<Node, PathState> states = new LinkedHashMap<>();
+        states.put(Node.newBuilder().setId("n2").build(), second.apply(Path.of(path)));
+        states.put(Node.newBuilder().setId("n1").build(), first.apply(Path.of(path)));
+        return new NodePath(states, List.of());
+    }
+
+    /** Returns the lines about the mounts, or the problems. */
+    private String deploy(String file) {
+        List<String> lines = new ArrayList<>();
+        try {
+            StackSpecs specs = folder.read(folder.write("a.yml", file)).placed(
+                    new ClusterFacts(services, places, Map.of("n1", "n1", "n2", "n2"), this::ask), Map.of(),
+                    new Findings(warnings::add), lines::add);
+            specs.services().forEach(
+                    service -> services.put(service.name(), Service.newBuilder().setSpec(service.spec()).build()));
+            specs.configs().forEach(config -> places.put(config.name(), config.spec().getData().toStringUtf8()));
+        } catch (StackException e) {
+            lines.addAll(e.problems());
+        }
+        return String.join("\n", lines).replace(dir.toString(), "");
+    }
+
+    private String mount(String mounts) {
+        return deploy(StackFolder.service("volumes: [" + mounts + "]"));
+    }
+
+    private ServiceSpec spec(String name) {
+        return services.get("s_" + name).getSpec();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ./site.conf:/a        | travels with the stack: 1 file  | travels with the stack: 1 file
+            ./conf:/etc/app       | travels with the stack: 2 files | travels with the stack: 2 files
+            ./db:/a:ro            | travels with the stack: 1 file  | travels with the stack: 1 file
+            ./conf:/a             | /shop/conf, found on n1         | further files stay in the new volume s_folder-conf
+            ./conf:/etc/app:rw    | /shop/conf, found on n1         | further files stay
+            ./db:/etc/app         | /shop/db, found on n1           | cannot travel: it may hold data
+            ./large:/a:ro         | /shop/large, found on n1        | film has 500 KiB or more; put it into the image
+            ./linked:/a:ro        | /shop/linked, found on n1       | b is a link
+            ./new:/a              | /shop/new, new on n1            | stays in the new volume s_folder-new
+            ./kept:/etc/app       | /shop/kept, new on n1           | stays in the new volume s_folder-kept
+            ./new:/a, ./new/b:/b  | /shop/new/b, new on n1          | ./new/b is within the mounted new
+            ./none.conf:/a        | ./none.conf does not exist      | ./none.conf does not exist
+            /nonexistent/data:/a  | which creates it                | which creates it
+            """)
+    void aMountTravelsOrStays(String mounts, String fromANode, String fromALaptop) {
+        assertThat(mount(mounts)).contains(fromANode);
+        services.clear();
+        places.clear();
+        first = _ -> NOTHING;
+        assertThat(mount(mounts)).contains(fromALaptop);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"./db:/a, true", "./new:/a, true", "./large:/a:ro, true", "./new:/a, false"})
+    void dataKeepTheirPlaceFromAnotherFolderAndAfterARemoval(String mount, boolean fromANode) {
+        first = fromANode ? PathState::of : _ -> NOTHING;
+        mount(mount);
+        ServiceSpec before = spec("web");
+        services.clear();
+        first = PathState::of;
+        enter("copy");
+        folder.write("new/other", "of the developer");
+
+        mount(mount);
+
+        assertThat(spec("web")).isEqualTo(before);
+        assertThat(ServiceSettings.VOLUMES.find(before)).contains("stay");
+    }
+
+    @Test
+    void aStackOfTheOtherReadingKeepsItsFolder() {
+        folder.compose = false;
+        services.put("s_web", Service.newBuilder().setSpec(folder.spec("volumes: [./db:/a]")).build());
+        enter("copy");
+
+        assertThat(mount("./db:/a")).endsWith("/shop/db, found on n1");
+    }
+
+    @Test
+    void filesThatHaveTravelledAreNotReplacedByAnEmptyFolder() {
+        mount("./conf:/etc/app");
+        enter("copy");
+
+        assertThat(mount("./conf:/etc/app"))
+                .contains("line 4: ./conf has travelled with the stack, but here it is missing");
+    }
+
+    @Test
+    void aRenamedFolderIsNotEmptyInSilence() {
+        mount("./db:/a");
+        mount("./other:/a");
+
+        assertThat(warnings).singleElement().asString().contains("./other is new, and takes the place of");
+    }
+
+    @Test
+    void amongCopiesOnlyTheUsersOwnIsChosen() {
+        second = _ -> new PathState(PathState.Kind.FOLDER, "a copy");
+        assertThat(mount("./db:/a")).endsWith("found on n1");
+
+        first = _ -> new PathState(PathState.Kind.FOLDER, "another copy");
+        assertThat(mount("./new:/b")).contains("has files on n2 and n1; choose the node");
+    }
+
+    @Test
+    void aConfigThatADeployerCanCreateNamesNoPath() {
+        places.put("s_folder-db", "FOLDER n2 /of/another/team");
+
+        assertThat(mount("./db:/a")).endsWith("/shop/db, found on n1");
+    }
+
+    @Test
+    void aFolderTravelsWithItsModesOverAnEmptyOne() throws IOException {
+        Files.setAttribute(folder.write("bin/start", "text"), "unix:mode", 0750);
+
+        mount("./bin/:/opt/:ro");
+
+        ContainerSpec container = spec("web").getTask().getContainer();
+        assertThat(container.getMountsList()).singleElement()
+                .matches(tmpfs -> tmpfs.getType() == Mount.Type.TMPFS && tmpfs.getReadonly());
+        assertThat(container.getSecrets(0).getFile().getName()).isEqualTo("/opt/start");
+        assertThat(container.getSecrets(0).getFile().getMode()).isEqualTo(0750);
+    }
+
+    @Test
+    void usersOfSharedVolumesStartOnTheNodeOfTheFolder() {
+        deploy("""
+                services:
+                  a: {image: app, volumes: ['one:/a']}
+                  b: {image: app, volumes: ['one:/a', 'two:/b']}
+                  c: {image: app, volumes: ['two:/b', './db:/c']}
+                  d: {image: app, volumes: ['/etc/localtime:/etc/localtime']}
+                volumes: {one: {}, two: {}}
+                """);
+
+        assertThat(Stream.of("a", "b", "c", "d").map(name -> ServiceSettings.FIRST_NODE.find(spec(name)).orElse("")))
+                .containsExactly("n1", "n1", "n1", "");
+    }
+
+    @Test
+    void anUploadedFileMountsNoFileOfThisMachine() {
+        FileSource uploads = new FileSource() {
+            @Override
+            public InputStream open(Path file) throws IOException {
+                throw new IOException("it was not uploaded");
+            }
+
+            @Override
+            public boolean exists(Path file) {
+                return false;
+            }
+
+            @Override
+            public Path workingFolder() {
+                return Path.of("");
+            }
+        };
+        String file = StackFolder
+                .service("volumes: ['./" + Path.of("").toAbsolutePath().relativize(dir) + "/shop/conf:/a:ro']");
+        Stack stack = Stack.read("s", new StackInput(List.of(Path.of("-")), List.of(), Map.of(),
+                new ByteArrayInputStream(file.getBytes(StandardCharsets.UTF_8)), uploads, true), warnings::add);
+        first = _ -> NOTHING;
+
+        assertThatThrownBy(() -> stack.placed(new ClusterFacts(services, places, Map.of(), this::ask), Map.of(),
+                new Findings(warnings::add), warnings::add))
+                .hasMessageContaining("/shop/conf was not uploaded; add it");
+    }
+}

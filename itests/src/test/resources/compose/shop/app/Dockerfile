@@ -1,0 +1,2 @@
+FROM localhost/postgres
+COPY root /
