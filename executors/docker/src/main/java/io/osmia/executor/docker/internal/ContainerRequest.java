@@ -47,6 +47,9 @@ record ContainerRequest(String name, String image, ObjectNode body, ApiVersion n
         text(body, "User", workload.user());
         text(body, "WorkingDir", workload.dir());
         text(body, "StopSignal", workload.stopSignal());
+        // For the stops that the engine makes by itself, at its own end.
+        body.put("StopTimeout",
+                Math.clamp(workload.stopGracePeriod().plusMillis(999).toSeconds(), 0, Integer.MAX_VALUE));
         if (!workload.command().isEmpty()) {
             strings(body, "Entrypoint", workload.command());
         }

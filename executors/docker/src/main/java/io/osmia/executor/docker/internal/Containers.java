@@ -3,6 +3,7 @@ package io.osmia.executor.docker.internal;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.osmia.api.executor.OtherContainers;
+import io.osmia.api.executor.TaskExit;
 import io.osmia.executor.shared.ContainerLabels;
 import io.osmia.executor.shared.Pause;
 import io.osmia.executor.shared.engine.EngineFormats;
@@ -28,6 +29,9 @@ final class Containers {
     private static final Duration POLL = Duration.ofMillis(50);
 
     private static final Duration JUST_NOW = Duration.ofSeconds(10);
+
+    /** The engine remembers so many events, and none from before its start. */
+    private static final int KEPT_EVENTS = 256;
 
     private final Engine engine;
     private final Semaphore heavy;
@@ -60,7 +64,7 @@ final class Containers {
      */
     Container settled(Container seen) throws EngineException, InterruptedException {
         if (seen.endMayBeUnseen()) {
-            return sawEnd(seen) ? seen : seen.withUnseenEnd();
+            return sawEnd(seen, engine.get("/info", "tell its time")) ? seen : seen.withUnseenEnd();
         }
         if (!seen.mayBeOutOfMemory() || seen.finishedAt().isBefore(Instant.now().minus(JUST_NOW))) {
             return seen;
@@ -78,11 +82,34 @@ final class Containers {
      * changes to ended. The end of the time range has to come from the engine's own clock: if it were in the future
      * there, the engine would wait for more events.
      */
-    private boolean sawEnd(Container ended) throws EngineException, InterruptedException {
-        Instant now = EngineFormats.instant(engine.get("/info", "tell its time").path("SystemTime").asText());
+    private boolean sawEnd(Container ended, JsonNode info) throws EngineException, InterruptedException {
         String filters = Query.filters(Map.of("container", List.of(ended.id()), "event", List.of("die")));
-        String path = "/events?since=1&until=" + EngineFormats.seconds(now) + "&filters=" + filters;
+        String path = pastEvents(info) + "&filters=" + filters;
         return engine.get(path, "tell how " + ended.name() + " ended").isObject();
+    }
+
+    private static String pastEvents(JsonNode info) {
+        return "/events?since=1&until="
+                + EngineFormats.seconds(EngineFormats.instant(info.path("SystemTime").asText()));
+    }
+
+    /**
+     * The exit of an ended container. Without {@code live-restore}, an engine that stops takes its containers along, and many programs
+     * then end with 0. So that code counts only if the engine has not restarted since (rule 6.14.10).
+     *
+     * @param away whether the engine is known to have been unavailable around the end
+     */
+    TaskExit exit(Container ended, boolean away) throws EngineException, InterruptedException {
+        TaskExit exit = settled(ended).exit();
+        boolean withEngine =
+                exit.message().isEmpty() && (ended.exitCode() == 0 ? hasRestartedSince(ended, away) : away);
+        return withEngine ? new TaskExit(exit.code(), TaskExit.ENGINE_STOPPED, exit.at()) : exit;
+    }
+
+    private boolean hasRestartedSince(Container ended, boolean away) throws EngineException, InterruptedException {
+        JsonNode info = engine.getOnNewConnection("/info", "tell its time");
+        return !info.path("LiveRestoreEnabled").asBoolean(true) && !sawEnd(ended, info)
+                && (away || engine.count(pastEvents(info), "tell its events") < KEPT_EVENTS);
     }
 
     /**

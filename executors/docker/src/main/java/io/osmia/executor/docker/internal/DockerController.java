@@ -253,11 +253,10 @@ final class DockerController implements TaskController, OwnNamespace {
             for (boolean waited = false;; waited = true) {
                 boolean told = false;
                 try {
-                    Optional<TaskExit> exit = exit();
+                    // An end before this call is reported as recovery reports it.
+                    Optional<TaskExit> exit = exit(look(), away || (waited && !host.watch().state().available()));
                     if (exit.isPresent()) {
-                        // An end before this call is reported as recovery reports it.
-                        boolean engineStopped = away || (waited && !host.watch().state().available());
-                        return engineStopped ? withEngine(exit.get()) : exit.get();
+                        return exit.get();
                     }
                     told = true;
                 } catch (EngineException e) {
@@ -277,16 +276,11 @@ final class DockerController implements TaskController, OwnNamespace {
                 : LISTEN;
     }
 
-    /** Without {@code live-restore}, an engine that stops takes its containers along. */
-    private static TaskExit withEngine(TaskExit exit) {
-        return exit.message().isEmpty() ? new TaskExit(exit.code(), TaskExit.ENGINE_STOPPED, exit.at()) : exit;
-    }
-
     /** The exit of the container; empty while it runs. */
-    private Optional<TaskExit> exit() throws ExecutorException, InterruptedException {
-        Container container = look();
+    private Optional<TaskExit> exit(Container container, boolean engineWasAway)
+            throws ExecutorException, InterruptedException {
         if (container.ended()) {
-            return Optional.of(host.containers().settled(container).exit());
+            return Optional.of(host.containers().exit(container, engineWasAway));
         }
         if (container.health() == Health.UNHEALTHY) {
             host.containers().stop(name, task.workload().stopGracePeriod());

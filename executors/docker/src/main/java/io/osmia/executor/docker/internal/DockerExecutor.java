@@ -172,7 +172,9 @@ public final class DockerExecutor
             Optional<Container> container = host.containers().inspect(name);
             container.ifPresent(seen -> host.tracker().of(name).know(seen));
             Optional<Container> own = container.filter(found -> found.isOf(handle.taskId()));
-            return own.isPresent() ? host.containers().settled(own.get()).recovery() : new Recovery.Gone();
+            return own.filter(Container::ended).isPresent()
+                    ? new Recovery.Exited(host.containers().exit(own.get(), false))
+                    : own.map(Container::recovery).orElseGet(Recovery.Gone::new);
         } catch (ExecutorException e) {
             return new Recovery.Unknown(String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {

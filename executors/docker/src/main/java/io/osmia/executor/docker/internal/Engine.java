@@ -124,6 +124,27 @@ final class Engine implements AutoCloseable {
         return send(Request.Method.GET, path, null, bound, what).body();
     }
 
+    /** An engine that stops accepts no new connection, but may still answer on the open ones. */
+    JsonNode getOnNewConnection(String path, String what) throws EngineException, InterruptedException {
+        Request request = request(Request.Method.GET, api().prefix() + path, null, Map.of());
+        return call(settings.call(), what, _ -> {
+            try (DockerHttpClient own = connector.get(); Response response = own.execute(request)) {
+                return answer(response.getStatusCode(), response.getBody().readNBytes(LARGEST_ANSWER)).body();
+            }
+        }, _ -> {});
+    }
+
+    /** The number of JSON values in the answer. */
+    int count(String path, String what) throws EngineException, InterruptedException {
+        Request request = request(Request.Method.GET, api().prefix() + path, null, Map.of());
+        return call(settings.call(), what, client -> {
+            try (Response response = client.execute(request)) {
+                return JSON.readerFor(JsonNode.class).readValues(response.getBody().readNBytes(LARGEST_ANSWER))
+                        .readAll().size();
+            }
+        }, _ -> {});
+    }
+
     /** The object at the path; empty if it does not exist. */
     Optional<JsonNode> lookUp(String path, String what) throws EngineException, InterruptedException {
         try {

@@ -2,6 +2,7 @@ package io.osmia.executor.docker.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.osmia.api.ResourceAmounts;
 import io.osmia.api.executor.Dns;
@@ -66,7 +67,7 @@ class ContainerRequestTest {
     void aPlainTaskAsksForNothingMore() throws Exception {
         JsonNode body = body(TASK);
         assertThat(body.properties()).extracting(Map.Entry::getKey)
-                .containsExactlyInAnyOrder("Image", "Labels", "HostConfig");
+                .containsExactlyInAnyOrder("Image", "StopTimeout", "Labels", "HostConfig");
         assertThat(body.path("HostConfig")).isEmpty();
         assertThat(ContainerRequest.of(TASK, "").name()).isEqualTo("web.1.task1");
     }

@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -340,6 +341,28 @@ class DockerExecutorIT {
         assertThat(executor.recover(handle(task))).isEqualTo(new Recovery.Running());
         assertThat(controller(task).status()).isEqualTo(before);
         controller(task).remove();
+    }
+
+    @Test
+    void exitCode0AtTheEndOfTheEngineIsNoCompletion() throws Exception {
+        try (PrivateDocker withoutLiveRestore = PrivateDocker.startForSwarm(List.of())) {
+            executor.detach();
+            executor = new DockerExecutor(Settings.of(withoutLiveRestore.host()), "1.0.0");
+            assertThat(started(Tasks.shell("true")).await().message()).isEmpty();
+            ExecutorTask task = Tasks.shell("trap 'exit 0' TERM; echo ready; sleep 100 & wait");
+            CompletableFuture<TaskExit> awaited = InParallel.call(started(task)::await);
+            Awaitility.await().atMost(Duration.ofSeconds(60))
+                    .until(() -> output(task, OutputRequest.ALL).contains("1:ready"));
+            assertThat(withoutLiveRestore.get("/containers/" + task.name() + "/json"))
+                    .contains("\"StopTimeout\":" + task.workload().stopGracePeriod().toSeconds());
+
+            withoutLiveRestore.stop();
+            withoutLiveRestore.run();
+
+            TaskExit exit = awaited.get(60, TimeUnit.SECONDS);
+            assertThat(exit).isEqualTo(new TaskExit(OptionalInt.of(0), TaskExit.ENGINE_STOPPED, exit.at()));
+            assertThat(executor.recover(handle(task))).isEqualTo(new Recovery.Exited(exit));
+        }
     }
 
     @Test
