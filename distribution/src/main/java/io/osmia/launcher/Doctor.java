@@ -10,8 +10,10 @@ import java.io.PrintStream;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.StandardProtocolFamily;
 import java.net.URI;
 import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,27 +21,33 @@ import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** {@code osmia node doctor}: tells what this machine lacks or blocks for a node. It works whether or not the node runs. */
 final class Doctor {
 
-    /** Checks that may fail: the node then gets no tasks that need the feature. */
-    private static final Set<String> OPTIONAL = Set.of("encryption", "names", "engine");
+    /** Checks that may fail: the node works, at most without the tasks that need the feature. */
+    private static final Set<String> OPTIONAL = Set.of("encryption", "names", "engine", "java");
 
     private static final Pattern MANAGER = Pattern.compile("\"addr\"\\s*:\\s*\"([^\"]+)\"");
     private static final int LIMIT_MILLIS = 3_000;
+    private static final int ENGINE_SECONDS = 10;
     private static final int INDENT = 12;
 
     private final Path home;
     private final Path stateDir;
     private final PrintStream out;
     private final List<Finding> findings = new ArrayList<>();
+    private final Set<String> optional = new HashSet<>(OPTIONAL);
 
     /** @param home the installation folder */
     Doctor(Path home, Path stateDir, PrintStream out) {
@@ -63,11 +71,13 @@ final class Doctor {
         checkManagers();
         checkClock(certificate);
         checkEngine();
-        for (String subject : Stream.concat(NetworkChecks.SUBJECTS.stream(), Stream.of("managers", "clock", "engine"))
+        checkJava();
+        for (String subject : Stream
+                .concat(NetworkChecks.SUBJECTS.stream(), Stream.of("managers", "clock", "engine", "java"))
                 .toList()) {
             print(subject, networks || !NetworkChecks.SUBJECTS.contains(subject) ? "ok" : "not checked");
         }
-        return findings.stream().allMatch(finding -> OPTIONAL.contains(finding.subject()));
+        return findings.stream().allMatch(finding -> optional.contains(finding.subject()));
     }
 
     private void print(String subject, String otherwise) {
@@ -78,7 +88,7 @@ final class Doctor {
             out.println(head + otherwise);
         }
         for (Finding finding : own) {
-            String text = (OPTIONAL.contains(subject) ? "optional: " : "PROBLEM: ") + finding.text();
+            String text = (optional.contains(subject) ? "optional: " : "PROBLEM: ") + finding.text();
             out.println(head + Terminal.fold(text, Terminal.USUAL_WIDTH - INDENT).replace("\n", "\n" + margin));
             out.println(margin + "-> " + finding.remedy());
         }
@@ -181,20 +191,60 @@ final class Doctor {
         }
     }
 
-    private void checkEngine() throws IOException {
+    private void checkEngine() throws IOException, InterruptedException {
         String docker = setting("io.osmia.executor.docker", "host", "unix:///var/run/docker.sock");
         String podman = "unix://" + setting("io.osmia.executor.podman", "socket", "/run/podman/podman.sock");
-        if (!listens(docker) && !listens(podman)) {
+        List<String> listening = Stream.of(docker, podman).filter(Doctor::listens).toList();
+        for (String address : listening) {
+            if (address.startsWith("unix://") && !answers(address.substring("unix://".length()))) {
+                require(new Finding("engine", "the engine at " + address + " accepts connections, and does not answer",
+                        "systemctl restart " + (address.equals(docker) ? "docker" : "podman")));
+            }
+        }
+        if (listening.isEmpty()) {
             findings.add(new Finding("engine", "neither Docker (" + docker + ") nor Podman (" + podman
                     + ") accepts a connection, so the node runs no containers",
                     "apt install docker.io && systemctl enable --now docker"));
         }
     }
 
+    private void require(Finding finding) {
+        optional.remove(finding.subject());
+        findings.add(finding);
+    }
+
+    /** The kernel also accepts the connections of a frozen engine. */
+    private static boolean answers(String socket) throws InterruptedException {
+        FutureTask<Boolean> ping = new FutureTask<>(() -> {
+            try (SocketChannel engine = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
+                engine.write(StandardCharsets.US_ASCII.encode("GET /_ping HTTP/1.0\r\n\r\n"));
+                return engine.read(ByteBuffer.allocate(1)) > 0;
+            }
+        });
+        Thread.startVirtualThread(ping);
+        try {
+            return ping.get(ENGINE_SECONDS, TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            ping.cancel(true);
+            return false;
+        }
+    }
+
+    private void checkJava() throws IOException {
+        if (RunningNode.of(stateDir).flatMap(node -> node.process().info().command()).orElse("")
+                .endsWith(" (deleted)")) {
+            findings.add(new Finding("java", "Java was updated, and the node still runs with the former one",
+                    "systemctl restart osmia"));
+        }
+    }
+
     private static boolean listens(String address) {
         try {
             if (address.startsWith("unix://")) {
-                SocketChannel.open(UnixDomainSocketAddress.of(address.substring("unix://".length()))).close();
+                try (SocketChannel engine = SocketChannel.open(StandardProtocolFamily.UNIX)) {
+                    engine.configureBlocking(false); // the queue of a frozen engine fills up
+                    engine.connect(UnixDomainSocketAddress.of(address.substring("unix://".length())));
+                }
             } else {
                 connect(String.valueOf(URI.create(address).getHost()), URI.create(address).getPort());
             }

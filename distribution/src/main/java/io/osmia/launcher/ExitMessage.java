@@ -4,6 +4,8 @@ import io.osmia.embed.NodeState;
 import io.osmia.text.Terminal;
 import io.osmia.text.VisibleText;
 import java.io.PrintStream;
+import java.util.logging.Level;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Prints the reason why the node has failed as the last line, after everything that its components log while they stop.
@@ -16,7 +18,11 @@ final class ExitMessage {
     static void say(NodeState end, PrintStream err) {
         if (!end.failure().isEmpty()) {
             Logging.end();
-            Terminal.error(err, "osmia node: " + VisibleText.line(end.failure()));
+            say(VisibleText.line(end.failure()), err);
         }
+    }
+
+    static void say(@Nullable String failure, PrintStream err) {
+        Terminal.error(err, Journal.lines(Level.SEVERE, "osmia node: " + failure));
     }
 }

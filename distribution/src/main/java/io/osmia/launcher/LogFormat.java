@@ -36,8 +36,8 @@ final class LogFormat extends SimpleFormatter {
         String text = super.format(record);
         // The exception begins on the second line.
         int first = text.indexOf('\n') + 1;
-        return (atTerminal ? brief(record) : text.substring(0, first))
-                + BEGINS_A_LINE.matcher(VisibleText.lines(text.substring(first))).replaceAll("\n\t");
+        return Journal.lines(record.getLevel(), (atTerminal ? brief(record) : text.substring(0, first))
+                + BEGINS_A_LINE.matcher(VisibleText.lines(text.substring(first))).replaceAll("\n\t"));
     }
 
     /** Date, level and logger would take the whole width of a terminal. */

@@ -77,9 +77,14 @@ class PackageIT {
             assertThat(Files.readString(cache)).as("the bundles of the new package").isNotEqualTo(before);
             assertThat(HostProcesses.live(node.stateDir())).isEqualTo(tasks);
 
-            dpkg("-r", "osmia");
+            Files.createDirectories(root.resolve("var/lib/osmia/certificates"));
+            Path flags = Files.writeString(Files.createDirectories(root.resolve("etc/default")).resolve("osmia"),
+                    "OSMIA_FLAGS=--join-token SWMTKN-1-a-b -l warn\nOSMIA_JOIN_TOKEN=SWMTKN-1-a-b\n");
+            assertThat(dpkg("-r", "osmia")).contains("tasks keep running", "published ports", "still has a join token");
             assertThat(root.resolve("usr/lib/osmia/system")).doesNotExist();
             assertThat(setting).exists();
+            assertThat(dpkg("-P", "osmia")).contains("join token was deleted");
+            assertThat(flags).hasContent("OSMIA_FLAGS= -l warn\nOSMIA_JOIN_TOKEN=\n");
             assertThat(HostProcesses.live(node.stateDir())).isEqualTo(tasks);
         }
     }
