@@ -8,9 +8,9 @@ import io.osmia.embed.Osmia;
 import io.osmia.embed.flags.CertificateFolder;
 import io.osmia.embed.flags.FlagRules;
 import io.osmia.embed.flags.UsageException;
+import io.osmia.roles.StopReason;
 import io.osmia.settings.node.NodeSetting;
 import io.osmia.shell.Pages;
-import io.osmia.text.Terminal;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -56,7 +56,7 @@ public final class Launcher {
                 FlagRules.checkJoining(line.values(), stateDir);
             }
         } catch (UsageException e) {
-            Terminal.error(err, "osmia node: " + e.getMessage());
+            ExitMessage.say(e.getMessage(), err);
             return USAGE;
         }
         if (line.help()) {
@@ -75,10 +75,10 @@ public final class Launcher {
                 return runUntilEnd(node, err);
             }
         } catch (UsageException e) {
-            Terminal.error(err, "osmia node: " + e.getMessage());
+            ExitMessage.say(e.getMessage(), err);
             return USAGE;
         } catch (NodeException e) {
-            Terminal.error(err, "osmia node: " + e.getMessage());
+            ExitMessage.say(e.getMessage(), err);
             return REFUSED;
         }
     }
@@ -105,7 +105,9 @@ public final class Launcher {
             Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().name("osmia-stop").unstarted(() -> {
                 node.stop();
                 try {
-                    main.join(STOP);
+                    if (!main.join(STOP) && StopReason.ofThisProcess() == StopReason.SHUTDOWN) {
+                        main.join(StopReason.WITHDRAWAL);
+                    }
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
                 }

@@ -48,8 +48,12 @@ record NodeCommandLine(boolean help, Map<NodeSetting, String> values) {
         all.putAll(values);
         Map<String, String> secrets = new TreeMap<>(env);
         if (joined) {
-            all.remove(NodeSetting.JOIN_TOKEN);
-            secrets.remove(NodeSetting.JOIN_TOKEN.variable());
+            try {
+                return complete(env, false); // a valid token tells whether the flags mean another cluster
+            } catch (UsageException perhapsOfTheToken) {
+                all.remove(NodeSetting.JOIN_TOKEN);
+                secrets.remove(NodeSetting.JOIN_TOKEN.variable());
+            }
         }
         SecretFlags.complete(all, secrets);
         FlagRules.checkAll(all);

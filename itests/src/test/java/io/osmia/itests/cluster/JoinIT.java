@@ -101,6 +101,21 @@ class JoinIT {
                 "other-token", other.tokens().getWorker(), "remote CA does not match fingerprint. Expected: ");
     }
 
+    @Test
+    void flagsForJoiningEndANodeThatHasFoundedItsOwnCluster() throws Exception {
+        try (Cluster own = Cluster.inJvm(Files.createDirectory(dir.resolve("early")))) {
+            Node node = own.found("early");
+            assertThat(node.terminate()).isZero();
+
+            node.flag("--join-addr", cluster.apiAddress(manager));
+            node.environment("OSMIA_JOIN_TOKEN", tokens.getManager()).inJvm(false).launch();
+
+            assertThat(node.awaitEnd(Node.SOON)).isNotZero();
+            assertThat(node.logText()).contains("has no effect", "that manager is in another one");
+            assertThat(node.stateDir().resolve("raft")).isNotEmptyDirectory();
+        }
+    }
+
     private static void assertRefused(String name, String token, String text) throws Exception {
         try (Node node = cluster.newcomer(name, token)) {
             node.launch();

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Runs the commands of {@code doc/production.md}. The machines have neither apt nor systemd: dpkg installs the package into a folder,
  * and the test starts and restarts the nodes as the unit would. Local servers take the place of the public ones.
+ * {@code MachinesIT} has the last sections, which need systemd.
  */
 @LongTest
 @ExtendWith(NodeLogs.class)
@@ -56,7 +57,8 @@ class ProductionGuideIT {
         for (String program : List.of("dpkg", "restic", "age")) {
             Wanted.command(program, program);
         }
-        String[] parts = Files.readString(Path.of("../distribution/docs/production.md")).split("## Upgrade\n", 2);
+        String[] parts =
+                Files.readString(Path.of("../distribution/docs/production.md")).split("## (Upgrade|Reboots.*)\n", 3);
         try (HttpsCluster machines = new HttpsCluster(dir)) {
             https = machines;
             cluster = machines.cluster;

@@ -19,7 +19,7 @@ public record TaskExit(OptionalInt code, String message, Instant at) {
     /** Message for a workload that was stopped because its health check failed. */
     public static final String UNHEALTHY = "unhealthy container";
 
-    /** Message for a workload that ended with its engine. Such an end fails no update. */
+    /** Message for a workload that ended with its engine. Such an end fails no update, and completes no task. */
     public static final String ENGINE_STOPPED = "its engine has stopped";
 
     /** An end with this exit code, at this moment. */

@@ -103,6 +103,14 @@ public record ExecutorClaims(
                 .toList();
     }
 
+    /** The reasons, by kind, why container engines that the node has used do not answer. */
+    public static SortedMap<String, String> lostEngines(EngineDescription engine) {
+        SortedMap<String, String> lost = off(engine);
+        lost.keySet()
+                .removeIf(kind -> !names(engine.getLabelsOrDefault(LABELS + kind + IMAGES, "")).contains(ANY_IMAGE));
+        return lost;
+    }
+
     /** Whether an executor of the node runs this very repository. The name then selects the executor, and no container image. */
     public static boolean isClaimed(EngineDescription engine, ImageReference image) {
         return of(engine).stream().anyMatch(executor -> executor.images().contains(image.repository()));

@@ -4,20 +4,41 @@ import com.google.protobuf.UnknownFieldSet;
 import io.osmia.wire.swarmkit.TaskStatus;
 
 /**
- * Marks the status of a task that ended with its machine or engine (rule 3.6.9), in a field that SwarmKit's clients skip.
+ * Marks the status of a task that ends with its machine or engine (rules 3.6.9, 6.14.11), in fields that SwarmKit's clients skip.
  */
 public final class Interruptions {
 
-    private static final int FIELD = 1001;
+    private static final int ENDED = 1001;
+    private static final int WITHDRAWN = 1002;
 
     private Interruptions() {}
 
     public static TaskStatus marked(TaskStatus status) {
+        return with(status, ENDED);
+    }
+
+    /** The status of a running task that must get no traffic. */
+    public static TaskStatus withdrawn(TaskStatus status, String why) {
+        return with(status.toBuilder().setErr(why).build(), WITHDRAWN);
+    }
+
+    public static boolean isWithdrawn(TaskStatus status) {
+        return status.getUnknownFields().hasField(WITHDRAWN);
+    }
+
+    /** The status without the mark and the reason of {@link #withdrawn}. */
+    public static TaskStatus notWithdrawn(TaskStatus status) {
+        return isWithdrawn(status)
+                ? status.toBuilder().clearErr().setUnknownFields(UnknownFieldSet.getDefaultInstance()).build()
+                : status;
+    }
+
+    private static TaskStatus with(TaskStatus status, int field) {
         return status.toBuilder().setUnknownFields(UnknownFieldSet.newBuilder()
-                .addField(FIELD, UnknownFieldSet.Field.newBuilder().addVarint(1).build()).build()).build();
+                .addField(field, UnknownFieldSet.Field.newBuilder().addVarint(1).build()).build()).build();
     }
 
     public static boolean is(TaskStatus status) {
-        return status.getUnknownFields().hasField(FIELD) || KnownTexts.hasUnseenEnd(status);
+        return status.getUnknownFields().hasField(ENDED) || KnownTexts.hasUnseenEnd(status);
     }
 }

@@ -156,6 +156,17 @@ final class Agent {
         jobs.values().forEach(SimulatedTask::machineEnds);
     }
 
+    /** The engine stops, and its workloads end with 0. */
+    void stopEngine() {
+        describe(node -> node
+                .setEngine(ENGINE.toBuilder().removePlugins(0).putAllLabels(ExecutorClaims.off(KIND, "stopped"))));
+        List.copyOf(jobs.values()).forEach(SimulatedTask::engineEnds);
+    }
+
+    void startEngine() {
+        describe(node -> node.setEngine(ENGINE));
+    }
+
     /** Kills one of the workloads. */
     void killWorkload() {
         List<SimulatedTask> alive = jobs.values().stream().filter(SimulatedTask::runs).toList();

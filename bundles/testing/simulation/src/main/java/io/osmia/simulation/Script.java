@@ -52,7 +52,7 @@ public final class Script {
      * nodes a b c                      three machines join
      * networks back ingress            two networks are made; published ports lead through 'ingress'
      * machine a has memory=8g ...      also: cpus=4, gpus=2, platform=linux/arm64, software=docker for a stock engine
-     * machine a fails|returns          agent a fails|returns, network a fails|returns
+     * machine a fails|returns          agent a fails|returns, network a fails|returns, engine a fails|returns
      * node a drain|pause|active        also: node a label colour=red, node a remove, node a disk full|free
      * service web replicas=3 ...       create; 'global' for one on each node
      * service sum completions=9 ...    a job; also: concurrent=2, 'global-job' for one on each node
@@ -117,6 +117,8 @@ public final class Script {
             case "node" -> node(name, more);
             case "machine" -> machine(cluster.agent(name), more);
             case "agent" -> fate(more, () -> cluster.agent(name).kill(), () -> cluster.agent(name).start());
+            case "engine" ->
+                fate(more, () -> cluster.agent(name).stopEngine(), () -> cluster.agent(name).startEngine());
             case "network" -> fate(
                     more, () -> cluster.agent(name).cutOff(true), () -> cluster.agent(name).cutOff(false));
             case "service" -> users.create(

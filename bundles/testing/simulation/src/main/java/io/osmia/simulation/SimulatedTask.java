@@ -4,10 +4,12 @@ import io.osmia.agent.internal.task.Step;
 import io.osmia.agent.internal.task.StepOutcome;
 import io.osmia.agent.internal.task.TaskMachine;
 import io.osmia.api.executor.Recovery;
+import io.osmia.api.executor.TaskExit;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
 import java.time.Instant;
+import java.util.OptionalInt;
 
 /**
  * A task on a simulated node. It advances by the real agent's rules, and its workload behaves as its {@link Program}
@@ -156,6 +158,14 @@ final class SimulatedTask {
         if (runs()) {
             giveUp();
             done(Step.AWAIT, Program.exit(exitCode, cluster.now()));
+        }
+    }
+
+    void engineEnds() {
+        if (runs()) {
+            giveUp();
+            done(Step.AWAIT,
+                    new StepOutcome.Exited(new TaskExit(OptionalInt.of(0), TaskExit.ENGINE_STOPPED, cluster.now())));
         }
     }
 

@@ -21,6 +21,12 @@ public interface Workloads {
      */
     boolean leave(Duration bound);
 
+    /** Accepts no more tasks, and takes all out of the traffic, before the machine shuts down (rule 6.14.11). They keep running. */
+    void withdrawAll(Duration bound) throws InterruptedException;
+
+    /** Asks the leader not to replace the tasks while the node restarts (rule 6.5.4). Returns whether it has answered in time. */
+    boolean announceRestart(Duration bound) throws InterruptedException;
+
     /** How many tasks are starting or running. */
     int running();
 }

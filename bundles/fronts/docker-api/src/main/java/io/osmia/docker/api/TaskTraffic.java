@@ -4,6 +4,7 @@ import io.osmia.client.OsmiaClient;
 import io.osmia.model.TaskRole;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.Setting;
+import io.osmia.wire.Interruptions;
 import io.osmia.wire.osmia.ListStagedUpdatesRequest;
 import io.osmia.wire.osmia.PromotionsGrpc;
 import io.osmia.wire.osmia.StagedUpdate;
@@ -51,7 +52,8 @@ record TaskTraffic(Map<String, StagedUpdate> updates, Set<String> lost) {
     Task listed(Task task) {
         StagedUpdate update = updates.getOrDefault(task.getServiceId(), StagedUpdate.getDefaultInstance());
         return TaskRole.of(update, task).getsTraffic() && !lost.contains(task.getNodeId())
-                ? task
-                : task.toBuilder().clearNetworks().build();
+                && !Interruptions.isWithdrawn(task.getStatus())
+                        ? task
+                        : task.toBuilder().clearNetworks().build();
     }
 }

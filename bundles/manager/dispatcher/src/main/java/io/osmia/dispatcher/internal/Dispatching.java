@@ -128,6 +128,7 @@ public final class Dispatching implements Reactor {
                 orphaning.arm(node.getId(), now.plus(timing.orphanAfter()));
             } else {
                 states.unknown(node.getId(), view.count(Table.NODES), now);
+                states.described(node.getId(), node.getDescription());
                 writer.pending().node(NodeWrite.of(node.getId(), NodeStatus.State.UNKNOWN, UNKNOWN_MESSAGE));
             }
         }
@@ -285,6 +286,7 @@ public final class Dispatching implements Reactor {
             evidence.beat(nodeId);
             streams.replaceSession(nodeId);
         }
+        states.described(nodeId, request.getDescription());
         evidence.opened(nodeId);
         orphaning.cancel(nodeId);
         NodeDescription description = request.hasDescription() ? request.getDescription() : null;

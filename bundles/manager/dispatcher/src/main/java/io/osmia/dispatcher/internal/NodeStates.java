@@ -1,6 +1,8 @@
 package io.osmia.dispatcher.internal;
 
 import io.grpc.Status;
+import io.osmia.model.NodeRestart;
+import io.osmia.wire.swarmkit.NodeDescription;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -37,6 +39,9 @@ final class NodeStates {
         int attempts;
         /** Whether its next registration is part of a large cluster's return to a new leader. */
         boolean inWave;
+
+        /** Whether it has asked for the time to restart, and has not got it yet. */
+        boolean restarts;
     }
 
     private final Timing timing;
@@ -124,6 +129,13 @@ final class NodeStates {
         timers.arm(nodeId, now.plus(period.multipliedBy(timing.grace())));
     }
 
+    /** Rule 6.5.4. */
+    void described(String nodeId, NodeDescription description) {
+        if (nodes.get(nodeId) instanceof Entry entry) {
+            entry.restarts = NodeRestart.isAnnounced(description);
+        }
+    }
+
     /** This process was suspended for that long and could not receive heartbeats, so every deadline is postponed. */
     void paused(Duration time) {
         timers.postpone(time);
@@ -136,6 +148,11 @@ final class NodeStates {
         }
         List<Silent> silent = new ArrayList<>();
         for (String nodeId : timers.expired(now)) {
+            if (nodes.get(nodeId) instanceof Entry waiting && waiting.restarts) {
+                waiting.restarts = false;
+                timers.arm(nodeId, now.plus(NodeRestart.TIME));
+                continue;
+            }
             Entry entry = nodes.remove(nodeId);
             boolean unknown = entry == null || entry.sessionId == null;
             silent.add(new Silent(

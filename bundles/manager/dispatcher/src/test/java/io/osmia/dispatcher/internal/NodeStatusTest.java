@@ -2,6 +2,7 @@ package io.osmia.dispatcher.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import io.grpc.Status;
+import io.osmia.model.NodeRestart;
 import io.osmia.store.Table;
 import io.osmia.wire.swarmkit.AssignmentsMessage;
 import io.osmia.wire.swarmkit.Node;
@@ -11,6 +12,7 @@ import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Nodes that stop sending heartbeats, and nodes that return (rules 6.2.2, 6.5 and 6.6). */
@@ -61,6 +63,24 @@ class NodeStatusTest extends DispatcherScene {
         assertThat(node("silent").getStatus().getMessage())
                 .isEqualTo("heartbeat failure for node in \"unknown\" state");
         assertThat(node("back").getStatus().getState()).isEqualTo(NodeStatus.State.READY);
+    }
+
+    @Test // rule 6.5.4
+    void aNodeThatAnnouncedItsRestartToTheFormerLeaderGetsTimeUntilItReturns() {
+        for (String id : List.of("slow", "back")) {
+            var node = Objects.node(id, NodeStatus.State.READY).toBuilder();
+            node.getDescriptionBuilder().getEngineBuilder().putLabels(NodeRestart.LABEL, "true");
+            Objects.create(store, node.build());
+        }
+        begin();
+        register("back");
+
+        simulation.advance(NodeRestart.TIME);
+        assertThat(node("back").getStatus().getState()).isEqualTo(NodeStatus.State.DOWN);
+        assertThat(node("slow").getStatus().getState()).isEqualTo(NodeStatus.State.UNKNOWN);
+
+        simulation.advance(PERIOD.multipliedBy(7));
+        assertThat(node("slow").getStatus().getState()).isEqualTo(NodeStatus.State.DOWN);
     }
 
     @Test // rule 6.1

@@ -231,7 +231,9 @@ public final class Overview {
         Optional<NodeSummary> node = summaries.node(id);
         boolean member = members.stream().anyMatch(one -> one.nodeId().equals(id));
         problems.derive(id,
-                node.flatMap(present -> ProblemRules.ofNode(present, member)).map(ProblemMessages::of).stream()
+                Stream.concat(node.flatMap(present -> ProblemRules.ofNode(present, member)).stream(),
+                        Optional.ofNullable(view.get(Table.NODES, id)).flatMap(ProblemRules::ofEngine).stream())
+                        .map(ProblemMessages::of)
                         .toList());
         NodeStatus.State state = node.map(NodeSummary::getState).orElse(NodeStatus.State.UNKNOWN);
         mark(readyNodes, id, state == NodeStatus.State.READY);

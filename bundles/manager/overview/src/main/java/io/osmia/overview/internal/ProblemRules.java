@@ -1,8 +1,11 @@
 package io.osmia.overview.internal;
 
 import io.osmia.api.notification.Problem;
+import io.osmia.model.ExecutorClaims;
 import io.osmia.roles.Membership;
 import io.osmia.wire.osmia.NodeSummary;
+import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.NodeSpec;
 import io.osmia.wire.swarmkit.NodeStatus;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +21,9 @@ public final class ProblemRules {
     private static final String MANAGER_UNREACHABLE = "manager-unreachable";
     /** Problem: a node sends no heartbeats. */
     private static final String NODE_DOWN = "node-down";
+    /** Problem: a node's container engine has stopped or hangs. */
+    private static final String ENGINE_DOWN = "engine-down";
+
     /** Problem: all nodes are down, drained or paused. */
     private static final String NO_ACTIVE_NODE_CODE = "no-active-node";
 
@@ -65,5 +71,18 @@ public final class ProblemRules {
                     .next("Start it again, or check its connection to the other managers.", command));
         }
         return Optional.empty();
+    }
+
+    /** A drained node may be without its engine on purpose. */
+    static Optional<Problem> ofEngine(Node node) {
+        if (node.getStatus().getState() == NodeStatus.State.DOWN
+                || node.getSpec().getAvailability() == NodeSpec.Availability.DRAIN) {
+            return Optional.empty();
+        }
+        return ExecutorClaims.lostEngines(node.getDescription().getEngine()).entrySet().stream().findFirst()
+                .map(engine -> Problem.critical(ENGINE_DOWN, "node", node.getId(), node.getDescription().getHostname(),
+                        "The " + engine.getKey() + " engine is unavailable: " + engine.getValue())
+                        .next("Start or restart it on that machine. If it is gone for good, restart the node.",
+                                "systemctl status " + engine.getKey()));
     }
 }

@@ -7,6 +7,7 @@ import io.osmia.roles.Clock;
 import io.osmia.roles.Ids;
 import io.osmia.roles.LogTimings;
 import io.osmia.roles.Remotes;
+import io.osmia.roles.StopReason;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -30,6 +31,8 @@ public final class NodeLifecycle {
 
     /** Time for stopping tasks; it leaves the store some time to close within the launcher's limit. */
     private static final Duration TASKS_BOUND = Duration.ofSeconds(6);
+
+    private static final Duration RESTART_BOUND = Duration.ofSeconds(3);
 
     /** Long, because in a process that goes on, an abandoned node keeps its ports and files. The launcher ends earlier. */
     private static final Duration STOP_BOUND = Duration.ofMinutes(1);
@@ -64,7 +67,10 @@ public final class NodeLifecycle {
 
     @Deactivate
     void stop() throws InterruptedException {
-        workloads().ifPresent(this::leaveOrStop);
+        if (workloads().orElse(null) instanceof Workloads workloads) {
+            announce(workloads, StopReason.ofThisProcess());
+            leaveOrStop(workloads);
+        }
         stopping = true;
         events.add(new NodeEvent.Stop());
         if (opening) {
@@ -77,6 +83,17 @@ public final class NodeLifecycle {
 
     private Optional<Workloads> workloads() {
         return Optional.ofNullable(context.getServiceReference(Workloads.class)).map(context::getService);
+    }
+
+    private void announce(Workloads workloads, StopReason reason) throws InterruptedException {
+        if (reason == StopReason.SHUTDOWN) {
+            LOG.info("node: the machine shuts down; taking its tasks out of the traffic");
+            workloads.withdrawAll(StopReason.WITHDRAWAL);
+        } else if (reason == StopReason.RESTART && !settings.isOn(STOP_TASKS_ON_EXIT)
+                && !workloads.announceRestart(RESTART_BOUND)) {
+            LOG.warn(
+                    "node: no leader has confirmed the time for this restart; a slow start may cost the node its tasks");
+        }
     }
 
     private void leaveOrStop(Workloads workloads) {
@@ -106,8 +123,13 @@ public final class NodeLifecycle {
             Remotes remotes = start.remotes();
             NodeCertificates certificates = start.certificates(remotes);
             opening = false;
+            Thread joinCheck = Thread.ofVirtual().name("node-join-check")
+                    .start(() -> start.joinRefusal(certificates, remotes).map(NodeEvent.Failed::new)
+                            .ifPresent(events::add));
             try (NodeLoop loop = new NodeLoop(context, settings, start, clock, events, certificates, remotes)) {
                 loop.run();
+            } finally {
+                joinCheck.interrupt();
             }
             leaving.finish();
         } catch (InterruptedException e) {

@@ -147,13 +147,42 @@ final class NodeStart {
             raft.ifPresent(identity -> check(identity, certificates));
             return certificates;
         }
-        Optional<String> token = Optional.of(settings.get(JOIN_TOKEN)).filter(given -> !given.isEmpty());
         return NodeCertificates.join(
                 folder,
-                new Join(settings.get(JOIN_ADDR), token, settings.get(AVAILABILITY)),
+                join(),
                 remotes,
                 clock,
                 keyOptions());
+    }
+
+    private Join join() {
+        Optional<String> token = Optional.of(settings.get(JOIN_TOKEN)).filter(given -> !given.isEmpty());
+        return new Join(settings.get(JOIN_ADDR), token, settings.get(AVAILABILITY));
+    }
+
+    /** Why the node must not go on with its flags for joining (rule 7.14.4). May block for a minute. */
+    Optional<String> joinRefusal(NodeCertificates certificates, Remotes remotes) {
+        String address = settings.get(JOIN_ADDR);
+        if (address.isEmpty()) {
+            return Optional.empty();
+        }
+        String text = "--join-addr " + address + " has no effect: this node is already in cluster "
+                + certificates.clusterId();
+        try {
+            if (join().leadsAwayFrom(certificates.rootPem(), new WeightedRemotes(new SplittableRandom(), () -> {}),
+                    clock)) {
+                return Optional.of(text
+                        + ", and that manager is in another one. To stay, remove the flag and the token. To move, run"
+                        + " 'osmia node leave --force', but only if the present cluster is empty or has other managers");
+            }
+            if (remotes.all().stream().map(Remote::nodeId).filter(id -> !id.isEmpty()).toList()
+                    .equals(List.of(certificates.nodeId()))) {
+                LOG.warn("node: {}, as its only manager", text);
+            }
+        } catch (CaException e) {
+            LOG.warn("node: {}, and the join token is not for that cluster's present root", text);
+        }
+        return Optional.empty();
     }
 
     private KeyOptions keyOptions() {

@@ -6,6 +6,7 @@ import io.osmia.agent.TaskNetworks;
 import io.osmia.agent.Workloads;
 import io.osmia.agent.internal.attachments.AttachmentExecutor;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
+import io.osmia.agent.internal.journal.BootRecord;
 import io.osmia.agent.internal.journal.TaskJournal;
 import io.osmia.agent.internal.session.Agent;
 import io.osmia.agent.internal.session.MachineMemory;
@@ -98,7 +99,7 @@ public final class AgentComponent implements Workloads, ExecutorExchange {
         agent = new Agent(
                 role.nodeId(),
                 remotes,
-                new TaskJournal(journal),
+                new TaskJournal(journal, BootRecord.lastReboot(journal.resolveSibling("boot"), clock.now())),
                 executors,
                 describer,
                 channels,
@@ -191,6 +192,16 @@ public final class AgentComponent implements Workloads, ExecutorExchange {
     @Override
     public boolean leave(Duration bound) {
         return agent.leave(bound);
+    }
+
+    @Override
+    public void withdrawAll(Duration bound) throws InterruptedException {
+        executors.networks().drain(agent.worker().withdrawAll(), bound);
+    }
+
+    @Override
+    public boolean announceRestart(Duration bound) throws InterruptedException {
+        return agent.announceRestart(bound);
     }
 
     @Override

@@ -18,6 +18,7 @@ import io.osmia.templates.TaskData;
 import io.osmia.templates.Template;
 import io.osmia.templates.TemplateException;
 import io.osmia.wire.HttpRoute;
+import io.osmia.wire.Interruptions;
 import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.PortNames;
 import io.osmia.wire.osmia.NetworkEndpoint;
@@ -262,6 +263,7 @@ final class NetworkFacts {
 
     private static boolean leaves(View view, Task task) {
         return task.getDesiredState().getNumber() > TaskState.COMPLETE_VALUE
+                || Interruptions.isWithdrawn(task.getStatus())
                 || isDown(view.get(Table.NODES, task.getNodeId()));
     }
 

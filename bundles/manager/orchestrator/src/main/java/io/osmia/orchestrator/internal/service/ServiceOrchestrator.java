@@ -32,6 +32,7 @@ import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
 import io.osmia.store.loop.Reconciler;
 import io.osmia.store.loop.Result;
+import io.osmia.wire.Interruptions;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
@@ -167,6 +168,7 @@ public abstract class ServiceOrchestrator implements Reconciler {
         if (change.former() instanceof Service former
                 && !NodeLossPolicy.of(former.getSpec()).equals(NodeLossPolicy.of(service.getSpec()))) {
             nodes.addAll(lost.ids());
+            ended.addAll(lost.takeWithoutEngine());
             lost.ids().forEach(node -> restarts.starts().nodeLost(after, node, now));
         }
         if (change.kind() == Change.Kind.REMOVE) {
@@ -230,6 +232,7 @@ public abstract class ServiceOrchestrator implements Reconciler {
 
     private void nodeTouched(Change.Kind kind, Node node, View after, Instant now) {
         nodes.add(node.getId());
+        ended.addAll(lost.takeWithoutEngine());
         drains.nodeTouched();
         successors.nodeTouched();
         staged.nodeTouched();
@@ -332,7 +335,8 @@ public abstract class ServiceOrchestrator implements Reconciler {
         if (!TaskStates.dead(task) && !TaskStates.onInvalidNode(view, task)) {
             return List.of();
         }
-        if (lost.ids().contains(task.getNodeId()) && !NodeLossPolicy.of(service.getSpec()).replacesAtOnce()) {
+        if ((lost.ids().contains(task.getNodeId()) || Interruptions.is(task.getStatus()))
+                && !NodeLossPolicy.of(service.getSpec()).replacesAtOnce()) {
             mark(service.getId()); // an update may have skipped the slot
         }
         return taskEnded(set.view(), set.service(), task, now);

@@ -1,5 +1,6 @@
 package io.osmia.orchestrator.internal.start;
 
+import io.osmia.model.ExecutorClaims;
 import io.osmia.model.Rejections;
 import io.osmia.orchestrator.internal.task.TaskStates;
 import io.osmia.settings.NodeLossPolicy;
@@ -8,6 +9,7 @@ import io.osmia.store.Change;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.DeadlineQueue;
+import io.osmia.wire.Interruptions;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Service;
@@ -17,11 +19,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Decides how long the tasks on DOWN nodes stay in their slots (rule 3.13). */
+/** Decides how long the tasks on DOWN nodes, and those that ended with their engine, stay in their slots (rule 3.13). */
 public final class LostNodes {
 
     /** By the id of a DOWN node, since when it is DOWN. */
@@ -30,7 +34,10 @@ public final class LostNodes {
     /** By the id of a kept task, the end of its time. */
     private final DeadlineQueue deadlines = new DeadlineQueue();
 
+    private final SortedSet<String> withoutEngine = new TreeSet<>();
+
     public void start(View view, Instant now) {
+        withoutEngine.clear();
         since.clear();
         deadlines.clear();
         view.find(Table.NODES, By.ALL).stream().filter(TaskStates::down).forEach(node -> since(node, now));
@@ -55,17 +62,17 @@ public final class LostNodes {
         return since.keySet();
     }
 
-    /** Whether the task is on a DOWN node and its slot still waits for that node. Sets the task's deadline if so. */
+    /** Whether the task has lost its node or its engine, and its slot still waits for it. Sets the task's deadline if so. */
     public boolean keeps(View view, @Nullable Task task, Instant now) {
         if (task == null
-                || !Rejections.isOnNode(task)
                 || !(view.get(Table.NODES, task.getNodeId()) instanceof Node node)
-                || !TaskStates.down(node)
+                || !(Rejections.isOnNode(task) ? TaskStates.down(node) : lacksEngine(task, node))
                 || TaskStates.drained(node)
                 || !(view.get(Table.SERVICES, task.getServiceId()) instanceof Service service)) {
             return false;
         }
-        Instant lost = since(node, now); // the start of a plan lists no nodes
+        boolean ended = !Rejections.isOnNode(task);
+        Instant lost = ended ? TaskStates.reported(task) : since(node, now); // the start of a plan lists no nodes
         NodeLossPolicy policy = NodeLossPolicy.of(service.getSpec());
         if (policy.replacesAtOnce() || Duration.between(lost, now).compareTo(policy.patience()) >= 0) {
             return false;
@@ -73,7 +80,23 @@ public final class LostNodes {
         if (!policy.equals(NodeLossPolicy.KEEP)) {
             deadlines.set(task.getId(), lost.plus(policy.patience()));
         }
+        if (ended) {
+            withoutEngine.add(task.getId());
+        }
         return true;
+    }
+
+    /** Rule 3.13.5. */
+    private static boolean lacksEngine(Task task, Node node) {
+        return TaskStates.runnable(task) && Interruptions.is(task.getStatus())
+                && !ExecutorClaims.lostEngines(node.getDescription().getEngine()).isEmpty();
+    }
+
+    /** Removes and returns the ids of the tasks that wait for their engine; {@link #keeps} adds them again. */
+    public List<String> takeWithoutEngine() {
+        List<String> ids = List.copyOf(withoutEngine);
+        withoutEngine.clear();
+        return ids;
     }
 
     /** Removes and returns the tasks whose time has ended. */

@@ -65,6 +65,25 @@ public final class JoiningNode {
         }
     }
 
+    /**
+     * Whether the token belongs to another root than this one, and the manager has that root. The token alone proves nothing,
+     * since it may be from before a rotation.
+     *
+     * @throws CaException if the token has another root, and the manager does not confirm it
+     */
+    public boolean leadsAwayFrom(RootCa own) {
+        Optional<JoinToken> token = join.token().map(JoinToken::parse).filter(given -> !matches(own, given));
+        if (token.isPresent()) {
+            remotes.observe(new Remotes.Remote("", join.address()), Remotes.SERVED);
+            try {
+                fetched(token);
+            } catch (CaCallException e) {
+                throw new CaException(explanation(e), e);
+            }
+        }
+        return token.isPresent();
+    }
+
     private void checkAddress() {
         try {
             if (HostAndPort.fromString(join.address()).hasPort()) {

@@ -331,6 +331,11 @@ public final class ExecutorRegistry {
         return of(Set.of(bundle)).stream().flatMap(executor -> executor.trouble().stream()).findFirst();
     }
 
+    /** Records that an executor of this kind has workloads here, although it may not have been available since the node's start. */
+    public void expect(String kind) {
+        proven.add(kind);
+    }
+
     /** Restricts containers to executors of that kind; empty for any kind. */
     public void containersBy(String kind) {
         containerKind = kind;

@@ -16,10 +16,15 @@ import io.osmia.wire.swarmkit.PortStatus;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -155,6 +160,18 @@ public final class NodeNetworks {
             Thread.sleep(networks != null && task.getDesiredState().getNumber() >= TaskState.SHUTDOWN_VALUE
                     ? networks.awaitWithdrawal(task.getId())
                     : StopDelay.USUAL);
+        }
+    }
+
+    /** Waits until no node sends connections to these withdrawn tasks, and then for their stop delays. */
+    public void drain(List<Task> tasks, Duration bound) throws InterruptedException {
+        if (present instanceof TaskNetworks networks) {
+            try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+                threads.invokeAll(tasks.stream().filter(NodeNetworks::needed).<Callable<Task>>map(task -> () -> {
+                    Thread.sleep(networks.awaitWithdrawal(task.getId()));
+                    return task;
+                }).toList(), bound.toNanos(), TimeUnit.NANOSECONDS);
+            }
         }
     }
 

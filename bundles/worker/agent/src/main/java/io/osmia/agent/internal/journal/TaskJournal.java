@@ -15,6 +15,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -50,6 +51,7 @@ public final class TaskJournal {
     private static final int WRITERS = 8;
 
     private final Path directory;
+    private final Instant reboot;
     /**
      * A virtual thread keeps its carrier thread while it uses a file. Thousands of tasks that start together would take all
      * carriers from the rest of the node.
@@ -60,7 +62,18 @@ public final class TaskJournal {
 
     /** Creates the directory when it does not exist. */
     public TaskJournal(Path directory) throws IOException {
+        this(directory, Instant.EPOCH);
+    }
+
+    /** @param reboot from {@link BootRecord} */
+    public TaskJournal(Path directory, Instant reboot) throws IOException {
+        this.reboot = reboot;
         this.directory = DurableFiles.createDirectories(directory);
+    }
+
+    /** Whether the machine has rebooted since that time. */
+    public boolean hasRebootedSince(Instant time) {
+        return time.isAfter(Instant.EPOCH) && time.isBefore(reboot);
     }
 
     /** Whether the id is valid for a task: ids become file names. */

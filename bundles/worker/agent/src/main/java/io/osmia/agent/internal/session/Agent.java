@@ -2,16 +2,22 @@ package io.osmia.agent.internal.session;
 
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.journal.TaskJournal;
+import io.osmia.agent.internal.task.ProcessWatch;
 import io.osmia.agent.internal.task.Worker;
+import io.osmia.model.NodeRestart;
 import io.osmia.roles.Channels;
 import io.osmia.roles.Clock;
 import io.osmia.roles.ManagerLink;
 import io.osmia.roles.Remotes;
 import io.osmia.roles.SessionNews;
+import io.osmia.roles.loops.Ticker;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
@@ -22,6 +28,8 @@ public final class Agent implements AutoCloseable {
 
     private final Worker worker;
     private final Sessions sessions;
+    private final NodeDescriber describer;
+    private final Ticker processWatch;
     private final ExecutorRegistry executors;
     private final ExecutorService telling =
             Executors.newSingleThreadExecutor(Thread.ofVirtual().name("agent-news").factory());
@@ -44,6 +52,7 @@ public final class Agent implements AutoCloseable {
             Clock clock,
             RandomGenerator random) {
         this.executors = executors;
+        this.describer = describer;
         // Tasks report their status from the start; the reports wait for the first session.
         Reporter reporter = new Reporter(this::reportsWait);
         executors.volumes().report(reporter::unpublished);
@@ -57,6 +66,8 @@ public final class Agent implements AutoCloseable {
                 channels,
                 new Sessions.Receivers(news::heard, untrusted, links),
                 random);
+        processWatch = new Ticker("agent-processes", ProcessWatch.PERIOD,
+                worker.processWatch(Path.of("/proc"), sessions::descriptionMayDiffer)::round);
     }
 
     /** Updates the node's description, which says whether tasks with networks can run here. */
@@ -126,6 +137,19 @@ public final class Agent implements AutoCloseable {
         return worker.stopAll(bound);
     }
 
+    /** Returns whether the leader has stored the request within the bound. */
+    public boolean announceRestart(Duration bound) throws InterruptedException {
+        CountDownLatch stored = new CountDownLatch(1);
+        news.add(message -> {
+            if (NodeRestart.isAnnounced(message.getNode().getDescription())) {
+                stored.countDown();
+            }
+        });
+        describer.announceRestart();
+        sessions.descriptionMayDiffer();
+        return stored.await(bound.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
     /** Ends the session, then removes every task; false when some are left after that time (rule 6.11.14). */
     public boolean leave(Duration bound) {
         sessions.close();
@@ -138,6 +162,7 @@ public final class Agent implements AutoCloseable {
     /** Ends the session and releases all workloads, which keep running. */
     @Override
     public void close() {
+        processWatch.close();
         executors.forget(sessions);
         sessions.close();
         telling.shutdown();

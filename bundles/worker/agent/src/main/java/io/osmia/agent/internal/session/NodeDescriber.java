@@ -8,6 +8,7 @@ import io.osmia.api.executor.ExecutorDescription;
 import io.osmia.model.ContainerTasks;
 import io.osmia.model.ExecutorClaims;
 import io.osmia.model.FeatureLevel;
+import io.osmia.model.NodeRestart;
 import io.osmia.model.PredefinedNetworks;
 import io.osmia.roles.Credentials;
 import io.osmia.settings.HostAccessLabels;
@@ -44,6 +45,7 @@ public final class NodeDescriber {
     private final Resources resources;
     private final Credentials credentials;
     private final ExecutorRegistry executors;
+    private volatile boolean restarts;
 
     /** @param resources the resources that tasks may use, without the processors */
     public NodeDescriber(
@@ -66,6 +68,10 @@ public final class NodeDescriber {
                 .setArchitecture(architecture(System.getProperty("os.arch", "")))
                 .setOs(system(System.getProperty("os.name", "")))
                 .build();
+    }
+
+    void announceRestart() {
+        restarts = true;
     }
 
     NodeDescription describe() {
@@ -134,6 +140,9 @@ public final class NodeDescriber {
                 .ifPresent(offer -> labels.put(ContainerTasks.ENGINE_LABEL, offer.description().kind()));
         if (plugins.isEmpty() && labels.isEmpty()) {
             labels.put(EXECUTOR_LABEL + "none", "true");
+        }
+        if (restarts) {
+            labels.put(NodeRestart.LABEL, "true");
         }
         labels.put(FeatureLevel.LABEL, Integer.toString(FeatureLevel.CURRENT));
         return engine.addAllPlugins(plugins).putAllLabels(labels).build();

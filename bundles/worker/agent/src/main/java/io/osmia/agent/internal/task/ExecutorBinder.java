@@ -6,10 +6,12 @@ import io.osmia.agent.internal.task.RunnerRequests.Request;
 import io.osmia.api.executor.Executor;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.Recovery;
+import io.osmia.api.executor.TaskExit;
 import io.osmia.api.executor.TaskHandle;
 import io.osmia.wire.swarmkit.TaskState;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -173,6 +175,7 @@ final class ExecutorBinder {
         }
         if (recovery instanceof Recovery.Unknown(String why)) {
             known.trouble("the state of its workload is not known, asking again: " + why);
+            context.executors().expect(handle.executorKind());
             asked = asking ? asked + 1 : 1;
             asking = true;
             return false;
@@ -181,7 +184,14 @@ final class ExecutorBinder {
         LOG.info("task {}: taken over in state {}, found {}", known.id(), known.status().getState(),
                 known.withoutSecrets(recovery.toString()));
         prepareAgain = recovery instanceof Recovery.Gone;
+        if (recovery instanceof Recovery.Exited(TaskExit exit) && exit.code().equals(OptionalInt.of(0))
+                && context.journal().hasRebootedSince(exit.at())) {
+            recovery = new Recovery.Exited(new TaskExit(OptionalInt.empty(), Withdrawal.REBOOTED.text, exit.at()));
+        }
         known.to(TaskMachine.recovered(known.status(), recovery, desired, known.now()));
+        if (recovery instanceof Recovery.Running || recovery instanceof Recovery.Starting) {
+            known.withdraw(Withdrawal.REBOOTED, false);
+        }
         return true;
     }
 }

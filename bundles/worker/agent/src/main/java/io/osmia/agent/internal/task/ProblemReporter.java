@@ -1,6 +1,11 @@
 package io.osmia.agent.internal.task;
 
+import io.osmia.wire.Interruptions;
+import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,6 +21,9 @@ final class ProblemReporter {
     private final Reports reports;
     private String logged = "";
     private volatile String complaint = "";
+
+    // guarded by this
+    private final Set<Withdrawal> withdrawals = EnumSet.noneOf(Withdrawal.class);
 
     /** @param id id of the task */
     ProblemReporter(String id, Reports reports) {
@@ -35,13 +43,16 @@ final class ProblemReporter {
     void complain(TaskStatus status, String text) {
         if (!text.equals(complaint)) {
             complaint = text;
-            reports.report(id, with(status));
+            report(status);
         }
         log(text);
     }
 
     /** The status with the current problem as its error, if there is one. Thread-safe. */
-    TaskStatus with(TaskStatus status) {
+    synchronized TaskStatus with(TaskStatus status) {
+        if (!withdrawals.isEmpty() && status.getState() == TaskState.RUNNING) {
+            return Interruptions.withdrawn(status, withdrawals.iterator().next().text);
+        }
         String text = complaint;
         return text.isEmpty() ? status : status.toBuilder().setErr(text).build();
     }
@@ -57,7 +68,18 @@ final class ProblemReporter {
         boolean said = !complaint.isEmpty();
         forget();
         if (said) {
-            reports.report(id, status);
+            report(status);
+        }
+    }
+
+    synchronized void report(TaskStatus status) {
+        reports.report(id, with(status));
+    }
+
+    /** Thread-safe. It reads the status under the lock, so that it never reports an older one after a newer one. */
+    synchronized void withdraw(Withdrawal reason, boolean holds, Supplier<TaskStatus> status) {
+        if (holds ? withdrawals.add(reason) : withdrawals.remove(reason)) {
+            report(status.get());
         }
     }
 }

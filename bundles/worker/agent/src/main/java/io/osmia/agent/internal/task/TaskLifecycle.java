@@ -9,6 +9,7 @@ import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExecutorTask;
 import io.osmia.api.executor.OwnNamespace;
 import io.osmia.api.executor.TaskController;
+import io.osmia.api.executor.TaskExit;
 import io.osmia.api.executor.TaskHandle;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,6 +45,7 @@ final class TaskLifecycle {
     private String problem = "";
 
     private boolean connectedAhead;
+    private volatile boolean endedWithEngine;
 
     /**
      * @param entry the task's journal entry
@@ -86,6 +89,16 @@ final class TaskLifecycle {
         return lease.uses(executor);
     }
 
+    /** Thread-safe. */
+    void withdraw(Withdrawal reason, boolean holds) {
+        known.withdraw(reason, holds);
+    }
+
+    /** Makes the next step record the end without the executor. Thread-safe. */
+    void endWithEngine() {
+        endedWithEngine = true;
+    }
+
     /** Kills the workload. Thread-safe. */
     void terminate() {
         lease.terminate();
@@ -127,6 +140,9 @@ final class TaskLifecycle {
                 lease.release();
             }
             requests.awaitChange(request.version());
+        } else if (endedWithEngine) {
+            record(Step.AWAIT,
+                    new StepOutcome.Exited(new TaskExit(OptionalInt.empty(), TaskExit.ENGINE_STOPPED, known.now())));
         } else if (stopping && known.handle().isEmpty() && !known.mayExist()) {
             known.after(Step.SHUTDOWN, new StepOutcome.Done());
         } else if (binder.complete()) {
@@ -208,11 +224,7 @@ final class TaskLifecycle {
                 }
             }
         }
-        if (TaskMachine.ended(TaskMachine.after(known.status(), step, outcome, known.now()).getState())) {
-            networks().end(known.task());
-            context.executors().volumes().release(id);
-        }
-        known.after(step, outcome);
+        record(step, outcome);
         switch (outcome) {
             case StepOutcome.Cancelled() -> pause(request);
             case StepOutcome.Failed(String err, boolean temporary) -> {
@@ -228,6 +240,14 @@ final class TaskLifecycle {
             }
             default -> problem = "";
         }
+    }
+
+    private void record(Step step, StepOutcome outcome) throws IOException, InterruptedException {
+        if (TaskMachine.ended(TaskMachine.after(known.status(), step, outcome, known.now()).getState())) {
+            networks().end(known.task());
+            context.executors().volumes().release(id);
+        }
+        known.after(step, outcome);
     }
 
     /**

@@ -103,7 +103,8 @@ public final class TaskMachine {
     }
 
     private static TaskStatus exited(TaskStatus status, TaskExit exit, Instant now) {
-        if (exit.code().isEmpty()) {
+        // Many programs end with 0 at the stop signal of their engine (rule 6.14.10).
+        if (exit.code().isEmpty() || (exit.code().getAsInt() == 0 && exit.message().equals(TaskExit.ENGINE_STOPPED))) {
             String err = exit.message().isEmpty() ? "exit status unknown" : exit.message();
             return to(status, TaskState.FAILED, status.getMessage(), err, now);
         }

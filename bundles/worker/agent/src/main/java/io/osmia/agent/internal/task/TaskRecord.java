@@ -4,6 +4,8 @@ import io.osmia.agent.internal.journal.JournalEntry;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.TaskController;
 import io.osmia.api.executor.TaskHandle;
+import io.osmia.wire.Interruptions;
+import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
@@ -55,7 +57,14 @@ final class TaskRecord {
         this.journalled = journalled;
         this.handle = entry.handle();
         TaskStatus stored = entry.status();
-        this.status = stored == null ? entry.task().getStatus() : stored;
+        this.status = stored == null ? Interruptions.notWithdrawn(entry.task().getStatus()) : stored;
+        withdraw(Withdrawal.REBOOTED, status.getState() == TaskState.RUNNING
+                && context.journal().hasRebootedSince(Times.of(status.getTimestamp())));
+    }
+
+    /** Adds or removes a reason to keep traffic from the task. Thread-safe, and needs no space on the disk. */
+    void withdraw(Withdrawal reason, boolean holds) {
+        problems.withdraw(reason, holds, this::status);
     }
 
     String id() {
@@ -155,7 +164,7 @@ final class TaskRecord {
         problems.forget();
         changed.run();
         at(complete, CrashPoint.STARTING_JOURNALLED, CrashPoint.RUNNING_JOURNALLED, CrashPoint.END_JOURNALLED);
-        context.reports().report(id, complete);
+        problems.report(complete);
         at(complete, CrashPoint.STARTING_REPORTED, CrashPoint.RUNNING_REPORTED, CrashPoint.END_REPORTED);
     }
 

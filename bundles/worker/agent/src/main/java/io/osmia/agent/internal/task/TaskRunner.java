@@ -75,6 +75,16 @@ final class TaskRunner {
         requests.change(Force.PROGRESS, Request::toStop);
     }
 
+    void withdraw(Withdrawal reason, boolean holds) {
+        life.withdraw(reason, holds);
+    }
+
+    /** The workload's processes are gone, and its engine cannot tell how they ended. */
+    void endWithEngine() {
+        life.endWithEngine();
+        requests.nudge(Force.PROGRESS);
+    }
+
     /** Kills a workload that does not stop, on a thread of its own. */
     void terminate() {
         ExecutorCall<Boolean> kill = new ExecutorCall<>("terminate of task " + id, () -> {

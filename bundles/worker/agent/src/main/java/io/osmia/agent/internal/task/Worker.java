@@ -15,6 +15,7 @@ import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -358,6 +359,20 @@ public final class Worker implements ExecutorRegistry.Listener, AutoCloseable {
     /** All tasks of this node, in the order of their ids. */
     public List<Task> tasks() {
         return runners.values().stream().map(TaskRunner::task).toList();
+    }
+
+    /** @param engineLost called when the processes of a task are gone, and its engine does not answer */
+    public ProcessWatch processWatch(Path proc, Runnable engineLost) {
+        return new ProcessWatch(proc, context, runners, engineLost);
+    }
+
+    /** Accepts no more assignments, and reports that no task may get traffic. Returns the tasks that run. */
+    public List<Task> withdrawAll() {
+        synchronized (assigning) {
+            frozen = true;
+        }
+        runners.values().forEach(runner -> runner.withdraw(Withdrawal.SHUTDOWN, true));
+        return runners.values().stream().filter(Worker::runs).map(TaskRunner::task).toList();
     }
 
     /** How many workloads are starting or running. */

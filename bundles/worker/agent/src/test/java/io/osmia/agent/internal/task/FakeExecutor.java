@@ -120,6 +120,10 @@ public class FakeExecutor implements Executor, TaskOutput {
         return made(task.id(), specDigest);
     }
 
+    String containerId(String taskId) {
+        return "fake-" + taskId;
+    }
+
     private TaskHandle made(String taskId, String specDigest) {
         return new TaskHandle(taskId, specDigest, "process", handles, new byte[] {1});
     }
@@ -270,7 +274,7 @@ public class FakeExecutor implements Executor, TaskOutput {
         @Override
         public Status status() {
             long pid = machine.pid(id);
-            return new Status("fake-" + id, pid == 0 ? OptionalLong.empty() : OptionalLong.of(pid), Instant.EPOCH);
+            return new Status(containerId(id), pid == 0 ? OptionalLong.empty() : OptionalLong.of(pid), Instant.EPOCH);
         }
 
         @Override
