@@ -49,6 +49,11 @@ public final class PostgresImage {
 
     /** @param dir for the files of the image; several engines may share it */
     public static void build(PrivateEngine engine, Path dir) throws IOException, InterruptedException {
+        new Images(engine, dir).build(NAME, files(dir), "sh", "-e", "/start");
+    }
+
+    /** The folder with the files that the image has beside busybox. */
+    public static Path files(Path dir) throws IOException, InterruptedException {
         Wanted.command("pg_ctlcluster", "postgresql");
         Path root = dir.resolve("postgres-image");
         if (!Files.exists(root)) {
@@ -56,6 +61,6 @@ public final class PostgresImage {
             Distribution.Result copied = Distribution.run(Map.of(), List.of("sh", "-ec", FILES, root.toString()));
             assertThat(copied.code()).as(copied.err()).isZero();
         }
-        new Images(engine, dir).build(NAME, root, "sh", "-e", "/start");
+        return root;
     }
 }

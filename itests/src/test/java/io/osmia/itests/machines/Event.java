@@ -1,0 +1,161 @@
+package io.osmia.itests.machines;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Things that happen to machines. An event removes its fault before it returns; the test then waits for a whole cluster. */
+enum Event {
+
+    /** From the last release. It comes first, since the other events need this build. */
+    UPGRADE(true) {
+        @Override
+        void happen(GuideCluster cluster, Machine machine) throws Exception {
+            // upgrades.md has this step for nodes of level 4, which cannot ask for time.
+            machine.sh("osmia cluster update --heartbeat-period 40s");
+            String containers = machine.sh("docker ps -q");
+            machine.sh(cluster.commands("Upgrade", 0) + "ln -sf /media/osmia.deb .\n" + cluster.commands("Upgrade", 1));
+            machine.sh("osmia cluster update --heartbeat-period 5s");
+            cluster.awaitWhole();
+            assertThat(machine.sh("docker ps -q")).isEqualTo(containers);
+            cluster.clients.assertNoRequestFailed(cluster.machines);
+        }
+    },
+
+    KILL(true) {
+        @Override
+        void happen(GuideCluster cluster, Machine machine) throws Exception {
+            machine.kill();
+            machine.awaitOff();
+            cluster.awaitServiceWithout(machine, "node-down", "is down");
+            machine.boot();
+        }
+    },
+
+    REBOOT(true) {
+        @Override
+        void happen(GuideCluster cluster, Machine machine) throws Exception {
+            machine.sh("rm -f /mnt/stopped\n" + cluster.commands("Reboots and system updates", 0));
+            machine.awaitOff();
+            machine.boot();
+            machine.sh("test -e /mnt/stopped\n" + cluster.commands("Reboots and system updates", 1));
+            cluster.awaitWhole();
+            cluster.clients.assertNoRequestFailed(cluster.beside(machine));
+        }
+    },
+
+    STOP_ENGINE(true) {
+        @Override
+        void happen(GuideCluster cluster, Machine machine) throws Exception {
+            machine.sh("systemctl stop docker.socket docker");
+            cluster.awaitServiceWithout(machine, "engine-down", "engine");
+            Site.await("the replacement of the site's tasks", () -> {
+                long tasks = 0;
+                for (Machine other : cluster.beside(machine)) {
+                    tasks += other.sh("docker ps -q -f name=shop_web -f health=healthy").lines().count();
+                }
+                assertThat(tasks).isEqualTo(3);
+            });
+            assertThat(machine.sh("journalctl -b -u osmia -p warning")).contains("engine is unavailable")
+                    .doesNotContain(" INFO ");
+            machine.sh("systemctl start docker");
+        }
+    },
+
+    FILL_DISK(true) {
+        @Override
+        void happen(GuideCluster cluster, Machine machine) throws Exception {
+            machine.sh(FILL);
+            cluster.awaitServiceWithout(machine, "disk-full", "no new tasks");
+            machine.sh("systemctl stop osmia\n" + FILL + "systemctl start osmia");
+            Site.await("a start on the full disk",
+                    () -> machine.sh("[ $(systemctl show -P NRestarts osmia) -gt 0 ] || osmia node ls"));
+            machine.sh("rm /var/filler");
+        }
+    },
+
+    /** Replaces the files as dpkg would, with those of the test's Java. The machine's certificates stay. */
+    UPDATE_JAVA(true) {
+        @Override
+        void happen(GuideCluster cluster, Machine machine) throws Exception {
+            machine.sh("""
+                    home=$(OSMIA_PRINT_JAVA=1 osmia)
+                    if cmp $home/release /media/java/release; then echo "run the test with another Java than Debian 13's"; exit 1; fi
+                    rsync -rlp --exclude security --exclude src.zip /media/java/bin /media/java/lib /media/java/release $home
+                    osmia service create --name after-java --network shop_default --constraint node.hostname==$(hostname) --wait nginx:alpine
+                    osmia service rm after-java
+                    """);
+            assertThat(machine.sh("osmia node doctor || true")).contains("systemctl restart osmia");
+            cluster.clients.assertNoRequestFailed(cluster.machines);
+        }
+    },
+
+    RESTART_ENGINE(false) {
+        @Override
+        void happen(GuideCluster cluster, Machine machine) throws Exception {
+            machine.sh("rm -f /mnt/stopped; systemctl restart docker; test -e /mnt/stopped");
+            Site.await("a task in place of the one that ended with 0", () -> machine.sh("docker ps | grep slow_stop"));
+        }
+    },
+
+    FREEZE_ENGINE(false) {
+        @Override
+        void happen(GuideCluster cluster, Machine machine) throws Exception {
+            String containers = machine.sh("docker ps -q; systemctl kill --kill-whom=main --signal=STOP docker");
+            cluster.awaitServiceWithout(machine, "engine-down", "engine");
+            Site.await("an alert", () -> assertThat(cluster.hasAlerted(machine + ".*engine")).isTrue());
+            assertThat(machine.sh("osmia node doctor || true")).containsPattern("engine +PROBLEM");
+            machine.sh("systemctl kill --kill-whom=main --signal=CONT docker");
+            cluster.awaitWhole();
+            assertThat(machine.sh("docker ps -q")).isEqualTo(containers);
+            cluster.clients.assertNoRequestFailed(cluster.machines);
+        }
+    },
+
+    /** The package's restart takes longer than a new leader waits for heartbeats. */
+    SLOW_RESTART(false) {
+        @Override
+        void happen(GuideCluster cluster, Machine machine) throws Exception {
+            String containers = machine.sh("docker ps -q");
+            machine.sh("""
+                    printf '[Service]\\nExecStartPre=sleep 40\\n' | systemctl edit --runtime --stdin osmia
+                    dpkg-reconfigure osmia
+                    systemctl revert osmia
+                    """ + cluster.commands("Upgrade", 1));
+            cluster.awaitWhole();
+            assertThat(machine.sh("docker ps -q")).isEqualTo(containers);
+            cluster.clients.assertNoRequestFailed(cluster.machines);
+        }
+    },
+
+    FAILOVER(false) {
+        @Override
+        void happen(GuideCluster cluster, Machine machine) throws Exception {
+            cluster.follow("Try a failover");
+        }
+    },
+
+    /** It comes last. */
+    ALL_OFF(false) {
+        @Override
+        void happen(GuideCluster cluster, Machine machine) throws Exception {
+            for (Machine each : cluster.machines) {
+                each.kill();
+            }
+            cluster.machines.forEach(Machine::awaitOff);
+            machine.boot();
+            for (Machine other : cluster.beside(machine)) {
+                other.boot();
+            }
+        }
+    };
+
+    private static final String FILL = "fallocate -l 4G /var/filler || cat /dev/zero >>/var/filler || true\n";
+
+    /** Whether it happens to each machine in turn, or only once. */
+    final boolean onEach;
+
+    Event(boolean onEach) {
+        this.onEach = onEach;
+    }
+
+    abstract void happen(GuideCluster cluster, Machine machine) throws Exception;
+}

@@ -1,0 +1,55 @@
+package io.osmia.itests.machines;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** A Debian system under systemd-nspawn, with a disk of its own on top of the system in {@code osmia.debian}. */
+final class Machine {
+
+    final String name;
+    final String address;
+
+    private final Site site;
+    private final Path cgroup;
+
+    Machine(Site site, int number) {
+        this.site = site;
+        this.name = "n" + number;
+        this.address = "10.0.5." + number;
+        this.cgroup = site.cgroup.resolve(name);
+    }
+
+    void boot() throws IOException, InterruptedException {
+        site.start(name + "-console.log",
+                "exec sh %s/boot %s %s '%s' /sys/fs/cgroup/%s/%2$s".formatted(Site.SCRIPTS, name, address,
+                        System.getProperty("osmia.debian"), site.cgroup.getFileName()));
+        Site.await("the boot of " + name, () -> sh("systemctl is-active multi-user.target"));
+        assertThat(sh("find /proc/sys/kernel /proc/sys/vm /proc/sys/fs /sys/kernel -maxdepth 2 -type f -writable"))
+                .as("writable settings of the host").isEmpty();
+    }
+
+    /** Runs a script that has to succeed, as the machine's root and without the test's environment. */
+    String sh(String script) throws IOException, InterruptedException {
+        String init = Site.run(List.of(), "grep -m 1 . " + cgroup.resolve("payload/init.scope/cgroup.procs"));
+        return Site.run(List.of("nsenter", "--all", "--target", init, "env", "-i", "--chdir=/root", "HOME=/root",
+                "PATH=/usr/sbin:/usr/bin"), "# on " + name + "\n" + script);
+    }
+
+    /** Kills all processes at once. Unlike at a power cut, unsynced writes survive. */
+    void kill() throws IOException {
+        Files.writeString(cgroup.resolve("cgroup.kill"), "1");
+    }
+
+    void awaitOff() {
+        Site.await("the end of " + name,
+                () -> assertThat(cgroup.resolve("cgroup.events")).content().contains("populated 0"));
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}

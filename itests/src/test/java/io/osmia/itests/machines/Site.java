@@ -1,0 +1,82 @@
+package io.osmia.itests.machines;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.itests.harness.Distribution;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ThrowingRunnable;
+
+/** Namespaces with the machines' network, their disks and their clients. Everything in them ends with this process at the latest. */
+final class Site implements AutoCloseable {
+
+    static final Path SCRIPTS = Path.of("src/test/resources/machines").toAbsolutePath();
+
+    final Path dir;
+
+    /** The parent of the machines' control groups. */
+    final Path cgroup;
+
+    private final Process keeper;
+
+    Site(Path dir) throws IOException, InterruptedException {
+        this.dir = dir;
+        String cgroups = run(List.of(), "findmnt -fn -t cgroup2 -o TARGET");
+        cgroup = Files.createDirectory(Path.of(cgroups, "osmia-machines-" + ProcessHandle.current().pid()));
+        keeper = new ProcessBuilder("unshare", "--mount", "--net", "--pid", "--kill-child", "--mount-proc",
+                "tini-static", "--",
+                "sh", "-ec", "sh \"$@\" >&2; echo up; exec cat", "sh", SCRIPTS + "/site", cgroups)
+                .directory(dir.toFile()).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        assertThat(keeper.inputReader().readLine()).isEqualTo("up");
+    }
+
+    private List<String> enter() {
+        return List.of("nsenter", "--mount", "--net", "--pid", "--wd", "--target",
+                Long.toString(keeper.children().findFirst().orElseThrow().pid()));
+    }
+
+    String sh(String script) throws IOException, InterruptedException {
+        return run(enter(), script);
+    }
+
+    /** Runs a script in the background, and appends its output to a file. */
+    Process start(String log, String script) throws IOException {
+        return new ProcessBuilder(shell(enter(), script)).redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(dir.resolve(log).toFile())).start();
+    }
+
+    /** The complete lines of a file. */
+    List<String> lines(String log) throws IOException {
+        String text = Files.readString(dir.resolve(log), StandardCharsets.ISO_8859_1);
+        return text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
+    }
+
+    /** Runs a script that has to succeed, and returns its output. */
+    static String run(List<String> prefix, String script) throws IOException, InterruptedException {
+        Distribution.Result result = Distribution.run(Map.of(), shell(prefix, script));
+        assertThat(result.code()).as("%s%n%s%s", script, result.out(), result.err()).isZero();
+        return result.out().strip();
+    }
+
+    private static List<String> shell(List<String> prefix, String script) {
+        return Stream.concat(prefix.stream(), Stream.of("sh", "-ec", script)).toList();
+    }
+
+    static void await(String what, ThrowingRunnable assertion) {
+        Awaitility.await(what).atMost(Duration.ofMinutes(5)).pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofSeconds(3))
+                .untilAsserted(assertion);
+    }
+
+    @Override
+    public void close() throws IOException {
+        keeper.getOutputStream().close();
+        await("the end of all processes", () -> run(List.of(), "find " + cgroup + " -depth -type d -delete"));
+    }
+}
