@@ -101,6 +101,14 @@
     <maven.compiler.release>25</maven.compiler.release>
     <!-- The wrapped libraries are nothing but a jar, and make it earlier: so others find them in "mvn test" too. -->
     <jar.phase>package</jar.phase>
+    <!-- The phase of the steps that a running node does not need: sources, Javadoc, archive and Debian package. -->
+    <release.phase>package</release.phase>
+    <!-- Whether a build makes the class caches: true, false, or once, for the first build only. -->
+    <osmia.train>once</osmia.train>
+    <maven.build.timestamp.format>yyyyMMddHHmmss</maven.build.timestamp.format>
+    <!-- The profile full changes both: the tag of the unit tests to leave out, and the integration tests beside those that itests lists. -->
+    <test.excluded>slow</test.excluded>
+    <test.integration>none</test.integration>
 
     <!-- OSGi -->
     <felix.framework.version>7.0.5</felix.framework.version>
@@ -171,7 +179,7 @@
     <doclint>all,-missing</doclint>
     <errorprone.version>2.50.0</errorprone.version>
     <maven.compiler.plugin.version>3.15.0</maven.compiler.plugin.version>
-    <maven.surefire.version>3.5.4</maven.surefire.version>
+    <maven.surefire.version>3.6.1</maven.surefire.version>
     <!-- Seconds, and minutes of one test: only what hangs gets there. -->
     <surefire.timeout>1200</surefire.timeout>
     <failsafe.timeout>3600</failsafe.timeout>
@@ -335,6 +343,7 @@
           <version>3.4.0</version>
           <executions>
             <execution>
+              <phase>${release.phase}</phase>
               <goals><goal>jar-no-fork</goal></goals>
             </execution>
           </executions>
@@ -353,6 +362,7 @@
           </configuration>
           <executions>
             <execution>
+              <phase>${release.phase}</phase>
               <goals><goal>jar</goal></goals>
             </execution>
           </executions>
@@ -378,6 +388,7 @@
               <configurationParameters>${test.parameters}</configurationParameters>
             </properties>
             <argLine>${test.unload} ${test.jvm}</argLine>
+            <excludedGroups>${test.excluded}</excludedGroups>
             <includes>
               <include>**/*Test.java</include>
             </includes>
@@ -401,6 +412,7 @@
               <configurationParameters>${test.parameters}</configurationParameters>
             </properties>
             <argLine>${test.jvm}</argLine>
+            <includes><include>${test.integration}</include></includes>
           </configuration>
           <executions>
             <execution>
@@ -496,6 +508,21 @@
       <plugin>
         <artifactId>maven-source-plugin</artifactId>
       </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>progress</id>
+            <phase>validate</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>${maven.multiModuleProjectDirectory}/.mvn/progress</executable>
+              <commandlineArgs>${maven.build.timestamp} ${project.artifactId}</commandlineArgs>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
   <profiles>
@@ -551,12 +578,24 @@
         </plugins>
       </build>
     </profile>
-    <!-- The static checks. On unless -Dquick is given, which is for the inner loop of one person, never for a commit. -->
+    <!-- A test that is named runs, even if it is slow. -->
     <profile>
-      <id>checks</id>
+      <id>named-tests</id>
       <activation>
-        <property><name>!quick</name></property>
+        <property><name>test</name></property>
       </activation>
+      <properties>
+        <test.excluded/>
+      </properties>
+    </profile>
+    <!-- All tests and the static checks. -->
+    <profile>
+      <id>full</id>
+      <properties>
+        <osmia.train>true</osmia.train>
+        <test.excluded/>
+        <test.integration>**/*IT.java</test.integration>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -601,6 +640,36 @@
                   </annotationProcessorPaths>
                 </configuration>
               </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Builds only distribution/target/osmia. -->
+    <profile>
+      <id>quickstart</id>
+      <properties>
+        <release.phase>none</release.phase>
+      </properties>
+      <build>
+        <defaultGoal>package</defaultGoal>
+        <plugins>
+          <plugin>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution><id>default-testResources</id><phase>none</phase></execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution><id>default-testCompile</id><phase>none</phase></execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution><id>default-test</id><phase>none</phase></execution>
             </executions>
           </plugin>
         </plugins>

@@ -15,12 +15,9 @@
   <description>The runtime: launcher, bundles, plugins and configuration; manager and worker are the same.</description>
 
   <properties>
-    <maven.build.timestamp.format>yyyyMMddHHmmss</maven.build.timestamp.format>
     <osmia.home>${project.build.directory}/osmia</osmia.home>
     <osmia.plugins>osmia-addon-retire,osmia-addon-baseline,osmia-addon-alerts,osmia-addon-vault,osmia-constraint-engine,osmia-constraint-expression,osmia-constraint-node,osmia-executor-docker,osmia-executor-podman,osmia-executor-process,osmia-metric-load,osmia-strategy-binpack,osmia-strategy-random,osmia-strategy-spread,osmia-addon-routes</osmia.plugins>
     <osmia.stage>${project.build.directory}/stage</osmia.stage>
-    <!-- Set to true to build without the class cache, which speeds up starts. -->
-    <osmia.skipAot>false</osmia.skipAot>
   </properties>
 
   <dependencies>
@@ -169,7 +166,7 @@
         <artifactId>bnd-resolver-maven-plugin</artifactId>
         <executions>
           <execution>
-            <phase>package</phase>
+            <phase>${release.phase}</phase>
             <goals><goal>resolve</goal></goals>
             <configuration>
               <bndruns><bndrun>osmia.bndrun</bndrun></bndruns>
@@ -193,20 +190,39 @@
               </target>
             </configuration>
           </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
           <execution>
             <id>assemble</id>
             <phase>package</phase>
-            <goals><goal>run</goal></goals>
+            <goals><goal>exec</goal></goals>
             <configuration>
-              <target>
-                <exec executable="sh" failonerror="true">
-                  <arg value="${project.basedir}/src/main/sh/assemble"/>
-                  <arg value="${project.basedir}"/>
-                  <arg value="${project.build.directory}"/>
-                  <arg value="${project.version}"/>
-                  <arg value="${osmia.skipAot}"/>
-                </exec>
-              </target>
+              <executable>sh</executable>
+              <arguments>
+                <argument>src/main/sh/assemble</argument>
+                <argument>${project.basedir}</argument>
+                <argument>${project.build.directory}</argument>
+                <argument>${project.version}</argument>
+                <argument>${osmia.train}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>archive</id>
+            <phase>${release.phase}</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>sh</executable>
+              <arguments>
+                <argument>src/main/sh/archive</argument>
+                <argument>${project.basedir}</argument>
+                <argument>${project.build.directory}</argument>
+                <argument>${project.version}</argument>
+              </arguments>
             </configuration>
           </execution>
         </executions>
@@ -217,7 +233,7 @@
         <artifactId>jdeb</artifactId>
         <executions>
           <execution>
-            <phase>package</phase>
+            <phase>${release.phase}</phase>
             <goals><goal>jdeb</goal></goals>
             <configuration>
               <deb>${project.build.directory}/osmia.deb</deb>

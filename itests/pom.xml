@@ -153,19 +153,28 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- This module is built last, so this is the last line of "package". -->
+        <!-- This module is built last, so these are the last lines of "package" and "verify". -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
             <id>result</id>
-            <phase>package</phase>
+            <phase>${release.phase}</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
               <executable>echo</executable>
               <arguments>
                 <argument>Built in distribution/target: osmia/bin/osmia, osmia-${project.version}.tar.gz and osmia.deb</argument>
               </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>totals</id>
+            <phase>verify</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>${maven.multiModuleProjectDirectory}/.mvn/totals</executable>
+              <commandlineArgs>${maven.build.timestamp}</commandlineArgs>
             </configuration>
           </execution>
         </executions>
@@ -185,6 +194,20 @@
           <forkCount>${test.forks}</forkCount>
           <!-- The same order on every machine, in which both processes have work until the end. -->
           <runOrder>reversealphabetical</runOrder>
+          <!-- Without the profile full: Pax Exam, and one path with real nodes through each main part. -->
+          <includes combine.children="append">
+            <include>**/framework/*IT.java</include>
+            <include>**/FirstClusterIT.java</include>
+            <include>**/JoinIT.java</include>
+            <include>**/FailoverIT.java</include>
+            <include>**/KillIT.java</include>
+            <include>**/SwapExecutorIT.java</include>
+            <include>**/SwapStrategyIT.java</include>
+            <include>**/ShellIT.java</include>
+            <include>**/WireIT.java</include>
+            <include>**/RestoreIT.java</include>
+            <include>**/ManualIT.java</include>
+          </includes>
           <systemPropertyVariables>
             <osmia.requireEngines>${osmia.requireEngines}</osmia.requireEngines>
             <slf4j.provider>org.slf4j.jul.JULServiceProvider</slf4j.provider>

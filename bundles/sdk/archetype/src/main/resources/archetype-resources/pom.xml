@@ -83,7 +83,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.5.4</version>
+        <version>3.6.1</version>
       </plugin>
       <!-- Makes the jar, with the headers in the file bnd.bnd of the module. -->
       <plugin>

@@ -13,10 +13,12 @@ import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members that need entries which are no longer in the log. */
+@Tag("slow")
 class CatchUpTest {
 
     private static final RaftLimits OFTEN =

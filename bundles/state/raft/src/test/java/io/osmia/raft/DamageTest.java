@@ -16,10 +16,12 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** With damaged or foreign files on disk the node does not start, names the file and the cause, and changes nothing. */
+@Tag("slow")
 class DamageTest {
 
     private static final RaftLimits LIMITS =

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.raft.RaftConfig.Start;
 import io.osmia.raft.TestCluster.Node;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rule 8.3.6. */
+@Tag("slow")
 class ForceNewTest {
 
     @TempDir

@@ -27,10 +27,12 @@ import javax.crypto.SecretKey;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The log key changes with the unlock key while clients write, and while a manager is away. */
+@Tag("slow")
 class LogKeyRotationMembersTest {
 
     private static final RaftLimits OFTEN =

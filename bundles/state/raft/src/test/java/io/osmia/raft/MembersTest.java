@@ -23,10 +23,12 @@ import org.apache.ratis.protocol.exceptions.ReconfigurationTimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Raft clusters of several members, over TLS. */
+@Tag("slow")
 class MembersTest {
 
     @TempDir

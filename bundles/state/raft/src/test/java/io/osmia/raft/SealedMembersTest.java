@@ -13,10 +13,12 @@ import javax.crypto.SecretKey;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Several members with a sealed log; each member has its own set of log keys. */
+@Tag("slow")
 class SealedMembersTest {
 
     private static final RaftLimits OFTEN =

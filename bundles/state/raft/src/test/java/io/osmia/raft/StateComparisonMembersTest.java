@@ -20,10 +20,12 @@ import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clusters in which the state of some members was altered on disk, in a way that they cannot detect alone. */
+@Tag("slow")
 class StateComparisonMembersTest {
 
     private static final RaftLimits OFTEN =
