@@ -29,6 +29,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -111,7 +112,7 @@ class NodeVolumesTest {
                 Set.of(Ability.STAGE, Ability.MOUNT));
         Files.writeString(folder.resolve("data/data/file"), "content");
         publish();
-        volumes.prepare(TASK);
+        prepare(TASK);
     }
 
     private static Task task(String id) {
@@ -138,6 +139,13 @@ class NodeVolumesTest {
         volumes.assign(List.of(change(AssignmentAction.REMOVE)), false);
     }
 
+    /** Asks again while the driver is at work, as the agent does: one call waits only ten seconds. */
+    private void prepare(Task task) {
+        Awaitility.await().pollInSameThread().pollDelay(Duration.ZERO).atMost(Duration.ofMinutes(1))
+                .ignoreExceptionsMatching(e -> e instanceof ExecutorException && e.toString().endsWith("still publishes it"))
+                .untilAsserted(() -> volumes.prepare(task));
+    }
+
     private void awaitFarewell() throws InterruptedException {
         assertThat(left.poll(60, TimeUnit.SECONDS)).isEqualTo("v1");
     }
@@ -146,7 +154,7 @@ class NodeVolumesTest {
     void aTaskFindsTheVolumeInAFolder() throws Exception {
         Files.writeString(folder.resolve("data/data/file"), "content");
         publish();
-        volumes.prepare(TASK);
+        prepare(TASK);
         ContainerSpec.Builder container = ContainerSpec.newBuilder();
         container.addMountsBuilder()
                 .setType(io.osmia.wire.swarmkit.Mount.Type.CLUSTER)
@@ -168,8 +176,8 @@ class NodeVolumesTest {
     @Test
     void aVolumeStaysUntilItsLastTaskHasEnded() throws Exception {
         publish();
-        volumes.prepare(TASK);
-        volumes.prepare(task("t2"));
+        prepare(TASK);
+        prepare(task("t2"));
         running.add("t0");
         takeBack();
         volumes.release("t1");
@@ -191,7 +199,7 @@ class NodeVolumesTest {
         driver.fail("NodePublishVolume", Status.UNAVAILABLE);
         driver.fail("NodeUnpublishVolume", Status.INTERNAL, Status.NOT_FOUND);
         publish();
-        volumes.prepare(TASK);
+        prepare(TASK);
         volumes.release("t1");
         takeBack();
         awaitFarewell();
@@ -201,11 +209,11 @@ class NodeVolumesTest {
     @Test
     void aRestartedAgentGoesOnWhereTheFormerStopped() throws Exception {
         publish();
-        volumes.prepare(TASK);
+        prepare(TASK);
         volumes.close();
         volumes = volumes();
         publish();
-        volumes.prepare(TASK);
+        prepare(TASK);
         volumes.close();
         volumes = volumes();
         takeBack();
@@ -216,7 +224,7 @@ class NodeVolumesTest {
     @Test
     void aCompleteListTakesTheOthersBack() throws Exception {
         publish();
-        volumes.prepare(TASK);
+        prepare(TASK);
         volumes.release("t1");
         volumes.assign(List.of(), true);
         awaitFarewell();
@@ -225,7 +233,7 @@ class NodeVolumesTest {
     @Test
     void aNodeThatLeavesGivesItsVolumesUp() throws Exception {
         publish();
-        volumes.prepare(TASK);
+        prepare(TASK);
         volumes.release("t1");
         volumes.leave();
         assertThat(left).containsExactly("v1");
@@ -242,9 +250,9 @@ class NodeVolumesTest {
     @Test
     void aLostLinkIsMadeAgainForTheNextTask() throws Exception {
         publish();
-        volumes.prepare(TASK);
+        prepare(TASK);
         Files.delete(published());
-        volumes.prepare(task("t2"));
+        prepare(task("t2"));
         assertThat(published()).isSymbolicLink();
     }
 
@@ -253,7 +261,7 @@ class NodeVolumesTest {
         mountForFirstTask();
         running.add("t1");
         FolderDriver.unmount(published());
-        volumes.prepare(task("t2"));
+        prepare(task("t2"));
         assertThat(published().resolve("file")).hasContent("content");
         assertThat(driver.calls()).doesNotContain("NodeUnstageVolume data");
     }
@@ -267,7 +275,7 @@ class NodeVolumesTest {
         assertThatThrownBy(() -> volumes.prepare(TASK))
                 .isInstanceOfSatisfying(ExecutorException.class, e -> assertThat(e.temporary()).isTrue())
                 .hasMessage("waits for volume data (v1): its mount was lost and is made again");
-        volumes.prepare(TASK);
+        prepare(TASK);
         assertThat(published().resolve("file")).hasContent("content");
     }
 
@@ -287,7 +295,7 @@ class NodeVolumesTest {
     @Test
     void aDriverHasMinutesToMountAVolume() throws Exception {
         publish();
-        volumes.prepare(TASK);
+        prepare(TASK);
         assertThat(driver.timeLimits().get("NodeStageVolume data")).isGreaterThan(Duration.ofMinutes(2));
     }
 }
