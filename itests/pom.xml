@@ -200,6 +200,7 @@
             <include>**/FirstClusterIT.java</include>
             <include>**/JoinIT.java</include>
             <include>**/FailoverIT.java</include>
+            <include>**/ClientIT.java</include>
             <include>**/KillIT.java</include>
             <include>**/SwapExecutorIT.java</include>
             <include>**/SwapStrategyIT.java</include>
