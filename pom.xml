@@ -109,6 +109,8 @@
     <!-- The profile full changes both: the tag of the unit tests to leave out, and the integration tests beside those that itests lists. -->
     <test.excluded>slow</test.excluded>
     <test.integration>none</test.integration>
+    <!-- The share of the simulation's usual seeds; the profile full plays all. -->
+    <test.seeds.percent>20</test.seeds.percent>
 
     <!-- OSGi -->
     <felix.framework.version>7.0.5</felix.framework.version>
@@ -595,6 +597,7 @@
         <osmia.train>true</osmia.train>
         <test.excluded/>
         <test.integration>**/*IT.java</test.integration>
+        <test.seeds.percent>100</test.seeds.percent>
       </properties>
       <build>
         <plugins>

@@ -51,6 +51,7 @@
           <!-- Thousands of runs are worth the better compiler. -->
           <argLine>-Xshare:auto -XX:+UseSerialGC --sun-misc-unsafe-memory-access=allow</argLine>
           <systemPropertyVariables>
+            <osmia.seeds.percent>${test.seeds.percent}</osmia.seeds.percent>
             <!-- Hundreds of simulated nodes go DOWN. -->
             <org.slf4j.simpleLogger.log.io.osmia.dispatcher.internal.Dispatching>error</org.slf4j.simpleLogger.log.io.osmia.dispatcher.internal.Dispatching>
           </systemPropertyVariables>

@@ -46,10 +46,12 @@ import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rule 7.9: every method of every service, with every kind of caller. */
+@Tag("slow")
 class AuthorizationTableTest {
 
     private static final String PEER =

@@ -17,9 +17,11 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Rule 8.8.7: streams, deadlines and cancellations that a follower forwards. */
+@Tag("slow")
 class ForwardedStreamsTest extends TwoManagers {
 
     @Test

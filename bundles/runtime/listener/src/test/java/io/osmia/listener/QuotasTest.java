@@ -24,9 +24,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Rule 7.9.7. */
+@Tag("slow")
 class QuotasTest extends TwoManagers {
 
     /** A config that is larger than a client's flow control window. */

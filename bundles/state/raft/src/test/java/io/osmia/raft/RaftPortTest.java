@@ -29,10 +29,12 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which clients the raft port accepts. */
+@Tag("slow")
 class RaftPortTest {
 
     /** The first HTTP/2 byte that a server sends: the high byte of the length of its settings frame. */

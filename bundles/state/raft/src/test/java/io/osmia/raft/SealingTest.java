@@ -12,10 +12,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** With sealing, no file holds store content in clear text, and the node can read the files at every start. */
+@Tag("slow")
 class SealingTest {
 
     private static final String MARKER = "marker-that-nobody-else-writes";

@@ -18,7 +18,8 @@ final class Seeds {
     static void check(int usualCount, LongFunction<SeededRun> runs) {
         Long one = Long.getLong("osmia.seed");
         long first = one != null ? one : Long.getLong("osmia.seeds.from", 1);
-        long count = one != null ? 1 : Long.getLong("osmia.seeds", usualCount);
+        int share = Math.ceilDiv(usualCount * Integer.getInteger("osmia.seeds.percent", 100), 100);
+        long count = one != null ? 1 : Long.getLong("osmia.seeds", share);
         Map<Long, String> broken = new ConcurrentSkipListMap<>();
         AtomicReference<BrokenRun> example = new AtomicReference<>();
         LongStream.range(0, count).map(index -> first + index).parallel().forEach(seed -> {

@@ -28,10 +28,12 @@ import jdk.security.jarsigner.JarSigner;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Jars that the JDK signed. */
+@Tag("slow")
 class SignatureCheckTest {
 
     private static final String PASSWORD = "changeit";

@@ -20,11 +20,13 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Rules 7.10.4 and 7.10.5. */
+@Tag("slow")
 class CrossSigningTest {
 
     /** Java's validation uses the system clock. */

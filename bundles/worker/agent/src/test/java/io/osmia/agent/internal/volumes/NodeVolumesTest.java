@@ -142,7 +142,8 @@ class NodeVolumesTest {
     /** Asks again while the driver is at work, as the agent does: one call waits only ten seconds. */
     private void prepare(Task task) {
         Awaitility.await().pollInSameThread().pollDelay(Duration.ZERO).atMost(Duration.ofMinutes(1))
-                .ignoreExceptionsMatching(e -> e instanceof ExecutorException && e.toString().endsWith("still publishes it"))
+                .ignoreExceptionsMatching(
+                        e -> e instanceof ExecutorException && e.toString().endsWith("still publishes it"))
                 .untilAsserted(() -> volumes.prepare(task));
     }
 
