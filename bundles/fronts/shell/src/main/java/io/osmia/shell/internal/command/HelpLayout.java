@@ -55,6 +55,9 @@ final class HelpLayout {
         if (option.userObject() instanceof Setting<?> setting) {
             return setting.topic();
         }
+        if (option.userObject() instanceof String heading) {
+            return heading;
+        }
         return option.userObject() instanceof Member member
                 && member.getDeclaringClass().getAnnotation(Heading.class) instanceof Heading heading
                         ? heading.value()

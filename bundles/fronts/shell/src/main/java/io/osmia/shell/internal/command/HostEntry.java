@@ -1,5 +1,7 @@
 package io.osmia.shell.internal.command;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Stack;
 import java.util.regex.Matcher;
@@ -27,6 +29,27 @@ public final class HostEntry implements IParameterPreprocessor {
             throw new IllegalArgumentException("malformed host '" + text + "', write it as db:10.0.0.5");
         }
         return entry.group(2) + " " + entry.group(1);
+    }
+
+    /** Removes a name from the lines; a line stays while it has another name. Returns whether any line had the name. */
+    public static boolean remove(List<String> lines, String word) {
+        List<String> meant = word.contains(":") || word.contains("=") ? fields(line(word)) : List.of(word);
+        List<String> before = List.copyOf(lines);
+        lines.clear();
+        for (String line : before) {
+            List<String> fields = new ArrayList<>(fields(line));
+            boolean addressFits = meant.size() == 1 || meant.getFirst().equals(fields.getFirst());
+            if (!addressFits || !fields.subList(1, fields.size()).remove(meant.getLast())) {
+                lines.add(line);
+            } else if (fields.size() > 1) {
+                lines.add(String.join(" ", fields));
+            }
+        }
+        return !lines.equals(before);
+    }
+
+    private static List<String> fields(String line) {
+        return List.of(line.strip().split("\\s+", -1));
     }
 
     @Override

@@ -67,7 +67,7 @@ final class ServiceCreate extends SessionCommand implements UnsupportedFlags {
     private List<String> labels = new ArrayList<>();
 
     @Mixin
-    private final ServiceFlags flags = new ServiceFlags();
+    private final ServiceFlags flags = ServiceFlags.ofCreate();
 
     @Mixin
     private final ImageFlags imageFlags = new ImageFlags();

@@ -7,7 +7,6 @@ import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.UnsupportedFlags;
 import io.osmia.shell.internal.plan.Changes;
 import io.osmia.shell.internal.plan.PlanOptions;
-import io.osmia.shell.internal.service.flags.EntryFlags;
 import io.osmia.shell.internal.service.flags.ImageFlags;
 import io.osmia.shell.internal.service.flags.ServiceFlags;
 import io.osmia.wire.swarmkit.Service;
@@ -32,10 +31,7 @@ final class ServiceUpdate extends ServiceChangeCommand implements UnsupportedFla
     private final LabelFlags labels = new LabelFlags();
 
     @Mixin
-    private final ServiceFlags flags = new ServiceFlags();
-
-    @Mixin
-    private final EntryFlags entries = new EntryFlags();
+    private final ServiceFlags flags = ServiceFlags.ofUpdate();
 
     @Mixin
     private final ImageFlags imageFlags = new ImageFlags();
@@ -67,7 +63,6 @@ final class ServiceUpdate extends ServiceChangeCommand implements UnsupportedFla
         ServiceSpec.Builder spec = found.getSpec().toBuilder();
         labels.mergeInto(spec.getAnnotationsBuilder());
         flags.mergeInto(spec, session);
-        entries.mergeInto(spec, session);
         flags.addSecretsOfVariables(spec, found.getSpec(), session);
         flags.checkLabels(spec.build(), found.getSpec(), session);
         imageFlags.mergeInto(spec, found.getSpec().getTask().getContainer().getImage(), flags.namesImage(), session);

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The flags that add kernel capabilities to the executor's defaults, or drop some. */
-@Heading("Privileges and kernel")
+@Heading(ListFlags.KERNEL)
 final class CapabilityFlags {
 
     private static final String PREFIX = "CAP_";

@@ -6,22 +6,14 @@ import io.osmia.client.text.ShellWords;
 import io.osmia.model.GoDuration;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.Heading;
-import io.osmia.shell.internal.command.NodeConnection;
-import io.osmia.shell.internal.command.Warning;
-import io.osmia.text.EnvFile;
-import io.osmia.text.FileErrors;
-import io.osmia.text.TextFile;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.ServiceSpec;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The flags for the program of a task. Values are not split at commas. */
-@Heading("Program")
+@Heading(ListFlags.PROGRAM)
 final class ContainerFlags {
 
     private static final int MOST_OOM_SCORE = 1000;
@@ -37,13 +29,6 @@ final class ContainerFlags {
 
     @Option(names = "--args", paramLabel = "WORD", description = "Arguments of the program, one each time. Repeatable.")
     private @Nullable List<String> args;
-
-    @Option(names = {"-e",
-        "--env"}, paramLabel = "KEY[=VALUE]", description = "Environment; replaces all. Without a value: the value in your environment. Repeatable.")
-    private @Nullable List<String> env;
-
-    @Option(names = "--env-file", paramLabel = "FILE", description = "Environment from a file with KEY=VALUE in each line; --env overrides it. Repeatable.")
-    private @Nullable List<Path> envFiles;
 
     @Option(names = "--hostname", paramLabel = "NAME", description = "Host name inside the container.")
     private @Nullable String hostname;
@@ -73,9 +58,6 @@ final class ContainerFlags {
     @Option(names = "--oom-score-adj", paramLabel = "N", description = "How readily the kernel kills a task when memory runs out.")
     private @Nullable String oomScoreAdj;
 
-    @Option(names = "--ulimit", paramLabel = "NAME=SOFT[:HARD]", description = "Process limit; replaces all. Repeatable.")
-    private @Nullable List<String> ulimits;
-
     /** Takes the words behind the flags as Docker does: the image, then the arguments of its entry point. */
     void take(List<String> words) {
         if (args != null && words.size() > 1) {
@@ -91,22 +73,20 @@ final class ContainerFlags {
         return image != null && !image.isEmpty();
     }
 
-    /** @param session its environment supplies the variables that are given without a value */
-    void mergeInto(ServiceSpec.Builder service, NodeConnection session) {
+    void mergeInto(ServiceSpec.Builder service) {
         if (!isGiven()) {
             return;
         }
         ContainerSpec.Builder spec = service.getTaskBuilder().getContainerBuilder();
-        mergeProgram(spec, session);
+        mergeProgram(spec);
         mergeSurroundings(spec);
         mergeRest(spec);
     }
 
     private boolean isGiven() {
         Object[] flags = {
-            image, command, entrypoint, args, env, envFiles, hostname, dir, user, stopSignal, stopGracePeriod, tty,
-            openStdin, init,
-            oomScoreAdj, ulimits
+            image, command, entrypoint, args, hostname, dir, user, stopSignal, stopGracePeriod, tty,
+            openStdin, init, oomScoreAdj
         };
         for (Object flag : flags) {
             if (flag != null) {
@@ -116,7 +96,7 @@ final class ContainerFlags {
         return false;
     }
 
-    private void mergeProgram(ContainerSpec.Builder spec, NodeConnection session) {
+    private void mergeProgram(ContainerSpec.Builder spec) {
         if (image != null) {
             spec.setImage(image);
         }
@@ -131,31 +111,6 @@ final class ContainerFlags {
         }
         if (args != null) {
             spec.clearArgs().addAllArgs(args);
-        }
-        if (env != null || envFiles != null) {
-            spec.clearEnv().addAllEnv(environment(session));
-        }
-    }
-
-    /** The variables of the files, then those of {@code --env}. With files, the last value of a variable wins. */
-    private List<String> environment(NodeConnection session) {
-        Map<String, String> own = session.surroundings().environment();
-        if (envFiles == null) {
-            return EntryText.environment(EntryFlags.given(env), own);
-        }
-        List<String> variables = List.of();
-        for (Path file : envFiles) {
-            variables = EntryFlags.variables(variables, envFile(file, session), null);
-        }
-        return EntryFlags.variables(variables, EntryText.environment(EntryFlags.given(env), own), null);
-    }
-
-    private static List<String> envFile(Path file, NodeConnection session) {
-        try {
-            return EnvFile.variables(file.toString(), TextFile.lines(file), session.surroundings().environment(),
-                    text -> Warning.print(session, text));
-        } catch (IOException e) {
-            throw Failure.usage(FileErrors.text(file, e));
         }
     }
 
@@ -189,10 +144,6 @@ final class ContainerFlags {
         }
         if (oomScoreAdj != null) {
             spec.setOomScoreAdj(Numbers.between(-MOST_OOM_SCORE, MOST_OOM_SCORE, "--oom-score-adj", oomScoreAdj));
-        }
-        if (ulimits != null) {
-            spec.clearUlimits();
-            ulimits.forEach(ulimit -> spec.addUlimits(EntryText.ulimit(ulimit)));
         }
     }
 }

@@ -3,8 +3,16 @@ package io.osmia.shell.internal.service.flags;
 import io.osmia.client.text.Numbers;
 import io.osmia.client.text.Pairs;
 import io.osmia.client.text.Pairs.Pair;
+import io.osmia.shell.internal.command.Failure;
+import io.osmia.shell.internal.command.NodeConnection;
+import io.osmia.shell.internal.command.Warning;
+import io.osmia.text.EnvFile;
+import io.osmia.text.FileErrors;
+import io.osmia.text.TextFile;
 import io.osmia.wire.swarmkit.ContainerSpec.Ulimit;
 import io.osmia.wire.swarmkit.GenericResource;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +70,34 @@ public final class EntryText {
             resources.add(resource.build());
         }
         return resources;
+    }
+
+    static List<String> envFiles(List<String> files, NodeConnection session) {
+        return files.stream().flatMap(file -> envFile(Path.of(file), session).stream()).toList();
+    }
+
+    private static List<String> envFile(Path file, NodeConnection session) {
+        try {
+            return EnvFile.variables(file.toString(), TextFile.lines(file), session.surroundings().environment(),
+                    text -> Warning.print(session, text));
+        } catch (IOException e) {
+            throw Failure.usage(FileErrors.text(file, e));
+        }
+    }
+
+    static String kind(GenericResource resource) {
+        return resource.hasNamedResourceSpec()
+                ? resource.getNamedResourceSpec().getKind()
+                : resource.getDiscreteResourceSpec().getKind();
+    }
+
+    static SpecList.Parser<Map.Entry<String, String>> pairs(String noun) {
+        return (words, _) -> List.copyOf(Pairs.parse(words, noun).entrySet());
+    }
+
+    /** Docker's {@code --sysctl-rm} takes {@code KEY=VALUE} too, and only looks at the key. */
+    static boolean removePair(List<Map.Entry<String, String>> pairs, String word, NodeConnection unused) {
+        return pairs.removeIf(pair -> pair.getKey().equals(word.split("=", 2)[0]));
     }
 
     /** An empty word stands for no entry, so that a flag can clear a list. */

@@ -7,7 +7,6 @@ import io.osmia.settings.ServiceSettings;
 import io.osmia.shell.internal.command.Heading;
 import io.osmia.wire.swarmkit.PlacementPreference;
 import io.osmia.wire.swarmkit.ServiceSpec;
-import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -19,23 +18,10 @@ public final class PlacementFlags {
     private static final String EXAMPLE = "spread=node.labels.zone";
     private static final Pattern LABEL = Pattern.compile("(?i)(node|engine)\\.labels\\..+");
 
-    @Option(names = "--constraint", paramLabel = "EXPRESSION", description = "Such as node.role==manager; replaces all. Repeatable.")
-    private @Nullable List<String> constraints;
-
-    @Option(names = "--placement-pref", paramLabel = "spread=LABEL", description = "Such as spread=node.labels.zone: as many tasks for each value of the label; replaces all. Repeatable.")
-    private @Nullable List<String> preferences;
-
     @Option(names = "--replicas-max-per-node", paramLabel = "N", description = "Most replicas on one node. 0: no limit.")
     private @Nullable String maxReplicas;
 
     void mergeInto(ServiceSpec.Builder spec) {
-        if (constraints != null) {
-            spec.getTaskBuilder().getPlacementBuilder().clearConstraints().addAllConstraints(constraints);
-        }
-        if (preferences != null) {
-            spec.getTaskBuilder().getPlacementBuilder().clearPreferences()
-                    .addAllPreferences(preferences.stream().map(PlacementFlags::preference).toList());
-        }
         if (maxReplicas != null) {
             spec.getTaskBuilder()
                     .getPlacementBuilder()

@@ -6,12 +6,11 @@ import io.osmia.shell.internal.command.Heading;
 import io.osmia.wire.swarmkit.ResourceRequirements;
 import io.osmia.wire.swarmkit.Resources;
 import io.osmia.wire.swarmkit.ServiceSpec;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The flags for resource limits and reservations. */
-@Heading("Resources")
+@Heading(ListFlags.RESOURCES)
 final class ResourceFlags {
 
     @Option(names = {"--memory-limit",
@@ -30,10 +29,6 @@ final class ResourceFlags {
         "--reserve-cpu"}, paramLabel = "CORES", description = "Cores to reserve for each task.")
     private @Nullable String cpuReservation;
 
-    @Option(names = {"--generic-resources",
-        "--generic-resource"}, paramLabel = "KIND=N,...", description = "Generic resources to reserve, such as gpu=1. Repeatable.")
-    private @Nullable List<String> generic;
-
     @Option(names = "--limit-pids", paramLabel = "N", description = "Processes that a task may have. 0: no limit.")
     private @Nullable String pidsLimit;
 
@@ -50,9 +45,6 @@ final class ResourceFlags {
         if (cpuReservation != null) {
             reservations(spec).setNanoCpus(Amount.nanoCpus(cpuReservation));
         }
-        if (generic != null) {
-            reservations(spec).clearGeneric().addAllGeneric(EntryText.genericResources(generic));
-        }
         if (pidsLimit != null) {
             spec.getTaskBuilder().getContainerBuilder()
                     .setPidsLimit(Numbers.between(0, Long.MAX_VALUE, "--limit-pids", pidsLimit));
@@ -67,7 +59,7 @@ final class ResourceFlags {
         return requirements(spec).getLimitsBuilder();
     }
 
-    private static Resources.Builder reservations(ServiceSpec.Builder spec) {
+    static Resources.Builder reservations(ServiceSpec.Builder spec) {
         return requirements(spec).getReservationsBuilder();
     }
 }

@@ -40,19 +40,16 @@ public final class ServiceFlags {
     private final HealthFlags health = new HealthFlags();
 
     @Mixin
-    private final MountFlags mounts = new MountFlags();
+    private final ListFlags lists;
 
     @Mixin
-    private final FileFlags files = new FileFlags();
+    private final SecretVariableFlags variables = new SecretVariableFlags();
 
     @Mixin
     private final LogDriverFlags log = new LogDriverFlags();
 
     @Mixin
     private final EndpointFlags endpoint = new EndpointFlags();
-
-    @Mixin
-    private final DnsFlags dns = new DnsFlags();
 
     @Mixin
     private final ResourceFlags resources = new ResourceFlags();
@@ -74,6 +71,19 @@ public final class ServiceFlags {
 
     @Mixin
     private final SettingFlags settings = new SettingFlags(ServiceSettings.TABLE);
+
+    private ServiceFlags(ListFlags lists) {
+        this.lists = lists;
+    }
+
+    public static ServiceFlags ofCreate() {
+        return new ServiceFlags(new ListFlags(false));
+    }
+
+    /** Also has the flags that add and remove single entries of lists. */
+    public static ServiceFlags ofUpdate() {
+        return new ServiceFlags(new ListFlags(true));
+    }
 
     /** @param words the image and its arguments */
     public void take(List<String> words) {
@@ -105,25 +115,25 @@ public final class ServiceFlags {
             mergeReplicas(spec);
             mergeMaxConcurrent(spec);
             requireNoUpdatesOfJobs(spec);
-            container.mergeInto(spec, session);
+            container.mergeInto(spec);
             kernel.mergeInto(spec);
             capabilities.mergeInto(spec);
             health.mergeInto(spec);
-            mounts.mergeInto(spec);
             resources.mergeInto(spec);
-            devices.mergeInto(spec);
             placement.mergeInto(spec);
             restart.mergeInto(spec);
             update.mergeInto(spec);
             rollback.mergeInto(spec);
+            lists.replace(spec, session);
+            devices.mergeInto(spec);
             settings.mergeInto(spec);
             log.mergeInto(
                     spec.getTask().getLogDriver(),
                     driver -> spec.getTaskBuilder().setLogDriver(driver),
                     () -> spec.getTaskBuilder().clearLogDriver());
-            files.mergeInto(spec, session.client());
-            endpoint.mergeInto(spec, session.client());
-            dns.mergeInto(spec);
+            variables.mergeInto(spec, session.client());
+            endpoint.mergeInto(spec);
+            lists.edit(spec, session);
         } catch (IllegalArgumentException e) {
             throw Failure.usage(String.valueOf(e.getMessage()));
         }
@@ -132,7 +142,7 @@ public final class ServiceFlags {
     /** Gives the finished spec the secrets that its new variables name. */
     public void addSecretsOfVariables(ServiceSpec.Builder spec, ServiceSpec stored, NodeConnection session) {
         try {
-            FileFlags.addSecretsOfVariables(spec, stored, session.client());
+            SecretVariableFlags.addSecretsOfVariables(spec, stored, session.client());
         } catch (IllegalArgumentException e) {
             throw Failure.usage(String.valueOf(e.getMessage()));
         }
