@@ -1,6 +1,6 @@
-// The gRPC API of the cluster, over one WebSocket. Messages are the JSON form of the protobuf messages.
+// The gRPC API of the cluster, over one WebSocket. Messages are the JSON form of the protobuf messages;
+// protocol-types.js derives their types, the namespace Wire.
 
-/** @typedef {Record<string, any>} Message */
 /** @typedef {{ name: string, role: 'viewer' | 'deployer' | 'operator', teams?: string[] }} User */
 /**
  * @typedef {object} Connection
@@ -8,7 +8,7 @@
  * @property {User | null} user known from the first `open` on
  * @property {string} reason text for people, if refused
  */
-/** @typedef {{ onMessage: (message: any) => void, onEnd: (error: ApiError | null) => void }} Receiver */
+/** @template T @typedef {{ onMessage: (message: T) => void, onEnd: (error: ApiError | null) => void }} Receiver */
 
 const SESSION_ENDED = 4401;
 const RETRY_MILLIS = 1000;
@@ -30,7 +30,7 @@ export class ApiError extends Error {
 let current = { state: 'connecting', user: null, reason: '' };
 /** @type {Set<(connection: Connection) => void>} */
 const observers = new Set();
-/** @type {Map<number, Receiver>} */
+/** @type {Map<number, Receiver<any>>} */
 const calls = new Map();
 /** @type {WebSocket | null} */
 let socket = null;
@@ -52,7 +52,7 @@ function announce(change) {
   for (const observer of [...observers]) observer(current);
 }
 
-/** @param {Message} frame */
+/** @param {object} frame */
 function transmit(frame) {
   if (current.state === 'open') socket?.send(JSON.stringify(frame));
   else if (current.state === 'connecting') queued.push(JSON.stringify(frame));
@@ -67,7 +67,7 @@ function finish(id, error) {
 
 const disconnected = () => new ApiError('UNAVAILABLE', 'the connection to the manager is lost');
 
-/** @param {Message} frame */
+/** @param {{id: number, user?: User, code?: string, description: string, reason: string, message: unknown}} frame */
 function receive(frame) {
   if (frame.user) {
     for (const text of queued) socket?.send(text);
@@ -104,7 +104,7 @@ function connect() {
   socket = own;
 }
 
-/** A step of a login. Keeps the key of a new session. @param {string} path @param {string} body @returns {Promise<Message>} */
+/** A step of a login. Keeps the key of a new session. @param {string} path @param {string} body */
 export async function post(path, body) {
   const response = await fetch(path, { method: 'POST', body });
   const answer = await response.json();
@@ -131,8 +131,9 @@ export const signOut = () => transmit({ signOut: true });
 
 /**
  * Opens a call of any kind. `onEnd` is called once, unless the call is cancelled.
- * @param {string} method such as `Control/GetService`
- * @param {Receiver} receiver
+ * @template {Wire.Method} M
+ * @param {M} method such as `Control/GetService`
+ * @param {Receiver<Wire.Answer<M>>} receiver
  */
 export function open(method, receiver) {
   const id = ++lastId;
@@ -140,7 +141,7 @@ export function open(method, receiver) {
   if (current.state === 'lost' || current.state === 'refused') queueMicrotask(() => finish(id, disconnected()));
   transmit({ id, method });
   return {
-    /** @param {Message} message */
+    /** @param {Wire.Request<M>} message */
     send: (message) => transmit({ id, message }),
     /** Tells the manager that no further message follows. */
     end: () => transmit({ id, end: true }),
@@ -152,11 +153,11 @@ export function open(method, receiver) {
 
 /**
  * All answers to one request. Rejects with an {@link ApiError}.
- * @param {string} method @param {Message} request @returns {Promise<any[]>}
+ * @template {Wire.Method} M @param {M} method @param {Wire.Request<M>} request @returns {Promise<Wire.Answer<M>[]>}
  */
 export function collect(method, request) {
   return new Promise((resolve, reject) => {
-    /** @type {unknown[]} */
+    /** @type {Wire.Answer<M>[]} */
     const answers = [];
     const opened = open(method, {
       onMessage: (message) => answers.push(message),
@@ -167,8 +168,8 @@ export function collect(method, request) {
   });
 }
 
-/** A call with one request and one answer. @param {string} method @param {Message} request */
-export const call = async (method, request = {}) => (await collect(method, request))[0];
+/** A call with one request and one answer. @template {Wire.Method} M @param {M} method @param {Wire.Request<M>} request */
+export const call = async (method, request) => (await collect(method, request))[0];
 
 /** Runs the command of a plugin, and returns its outputs. @param {string} name @param {Record<string, string[]>} parameters */
 export async function runCommand(name, parameters) {
@@ -184,9 +185,10 @@ export async function runCommand(name, parameters) {
 
 /**
  * A stream of answers that is opened again after a lost connection or a change of the leader.
- * @param {string} method
- * @param {Message | (() => Message)} request a function is asked for each attempt
- * @param {(message: any, first: boolean) => void} onMessage `first` marks the first message of each attempt
+ * @template {Wire.Method} M
+ * @param {M} method
+ * @param {Wire.Request<M> | (() => Wire.Request<M>)} request a function is asked for each attempt
+ * @param {(message: Wire.Answer<M>, first: boolean) => void} onMessage `first` marks the first message of each attempt
  * @param {(error: ApiError | null) => void} onEnd the stream has ended for good
  * @returns {() => void} cancels the stream
  */

@@ -8,8 +8,8 @@ import { Plan } from './plan.js';
 
 /**
  * @typedef {object} Change
- * @property {import('../api.js').Message} [planned] a PlanChange
- * @property {import('./plan.js').PlanResponse} [plan] in place of `planned`
+ * @property {Wire.Sent<Wire.PlanChange>} [planned]
+ * @property {Wire.GetPlanResponse} [plan] in place of `planned`
  * @property {() => Promise<unknown>} apply rejects with {@link Outdated} if the object is no longer the planned one
  * @property {string[]} [warnings]
  * @property {string[]} [notes]
@@ -124,7 +124,7 @@ export function PlanDialog({ label, subject, explanation, field, prepare, danger
 
 /**
  * @param {{value: string} | null} asked @param {Props['prepare']} prepare @param {number} delay
- * @returns {{change?: Change, plan?: import('./plan.js').PlanResponse, error?: Error}} empty until the plan for `asked` has arrived
+ * @returns {{change?: Change, plan?: Wire.GetPlanResponse, error?: Error}} empty until the plan for `asked` has arrived
  */
 function usePlan(asked, prepare, delay) {
   const [answer, setAnswer] = useState({ asked: /** @type {unknown} */ (undefined), result: {} });

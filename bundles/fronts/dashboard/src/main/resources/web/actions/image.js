@@ -1,21 +1,20 @@
 // Changes the image of a spec as `osmia service update --image` does.
 import { call } from '../api.js';
 
-/** @typedef {import('../api.js').Message} Message */
-
 /** The host in the reference of an image. @param {string} image */
 export const registry = (image) =>
   /^(localhost|[^/]*[.:A-Z][^/]*)\//.exec(image)?.[1] ?? (/^osmia\/host(:|$)/.test(image) ? '' : 'docker.io');
 
 /**
  * Sets the image with the digest and the platforms that its registry names now.
- * @param {Message} task a TaskSpec @param {string} image
+ * @param {Wire.TaskSpec} task @param {string} image
  * @returns {Promise<string>} a warning, or empty
  */
 export async function setImage(task, image) {
   const { container } = task;
+  if (!container) throw new Error('The task is no container.');
   // The password of one registry must not be sent to another.
-  if (registry(image) !== registry(container.image)) container.pullOptions = undefined;
+  if (registry(image) !== registry(container.image)) Object.assign(container, { pullOptions: undefined });
   // The platforms were resolved with the former digest.
   if (task.placement && container.image.includes('@') && container.image !== image) task.placement.platforms = [];
   const { digest, platforms, problem } = await call('Registries/ResolveImage', {

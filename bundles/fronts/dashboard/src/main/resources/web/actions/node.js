@@ -1,17 +1,21 @@
 import { html } from '../lib/preact.js';
 import { nodeName } from '../ui/overview.js';
 import { Action } from './action.js';
-import { update } from './update.js';
+import { updateNode } from './update.js';
 
-/** @param {{node: import('../ui/overview.js').NodeSummary}} props */
+/** @param {{node: Wire.NodeSummary}} props */
 export function NodeActions({ node }) {
-  const set = (/** @type {string} */ availability) => () =>
-    update('Node', node.id, (spec) => Object.assign(spec, { availability }));
+  const set = (/** @type {Wire.NodeSpec['availability']} */ availability) => () =>
+    updateNode(node.id, (spec) => {
+      spec.availability = availability;
+    });
   const manager = node.role === 'MANAGER';
-  const setRole = (/** @type {string} */ desiredRole) => () =>
-    update('Node', node.id, (spec) => Object.assign(spec, { desiredRole }));
+  const setRole = (/** @type {Wire.NodeSpec['desiredRole']} */ desiredRole) => () =>
+    updateNode(node.id, (spec) => {
+      spec.desiredRole = desiredRole;
+    });
   const setLabel = (/** @type {string} */ pair) =>
-    update('Node', node.id, (spec) => {
+    updateNode(node.id, (spec) => {
       const [key = '', ...value] = pair.split('=');
       if (!key.trim()) throw new Error('Write the label as key=value.');
       spec.annotations = {
@@ -20,7 +24,7 @@ export function NodeActions({ node }) {
       };
     });
   const removeLabel = (/** @type {string} */ key) =>
-    update('Node', node.id, (spec) => delete spec.annotations?.labels[key]);
+    updateNode(node.id, (spec) => delete spec.annotations?.labels[key]);
   const keys = Object.keys(node.labels).sort();
   return html`
     <${Action} forOperators label="Set a label" subject=${nodeName(node)} prepare=${setLabel}

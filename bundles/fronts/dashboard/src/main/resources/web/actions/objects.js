@@ -66,11 +66,10 @@ export function CreateNetwork() {
     <//>`;
 }
 
-/** @param {{kind: import('../ui/objects.js').Kind, object: import('../api.js').Message}} props */
+/** @param {{kind: import('../ui/objects.js').Kind, object: import('../ui/objects.js').Stored}} props */
 export function RemoveObject({ kind, object }) {
-  const submit = () =>
-    call(`Control/Remove${kind.title.slice(0, -1)}`, { [`${kind.name}Id`]: object.id }).then(() => go(`${kind.name}s`));
+  const submit = () => kind.remove?.(object.id).then(() => go(`${kind.name}s`));
   return html`
-    <${FormAction} label="Remove" subject=${object.spec.annotations.name} submit=${submit} offered=${!object.spec.ingress} danger
+    <${FormAction} label="Remove" subject=${object.spec.annotations.name} submit=${submit} offered=${!('ingress' in object.spec && object.spec.ingress)} danger
       explanation="This cannot be undone. It is refused while a service uses the ${kind.name}." />`;
 }

@@ -5,21 +5,11 @@ import { count, counted, number, words } from '../ui/format.js';
 import { Notice } from '../ui/state.js';
 import { Text } from '../ui/text.js';
 
-/**
- * @typedef {{wave: number, action: string, slot: string, fromNode: string, toNode: string}} PlanStep
- * @typedef {{count: string, reason: string, details: string[]}} PendingTasks
- * @typedef {{name: string, converges: boolean, created: string, replaced: string, stopped: string, waves: number,
- *   runningBefore: string, fewestRunning: string, runningAfter: string, steps: PlanStep[], pending: PendingTasks[],
- *   awaitsPromotion: boolean, withoutData: string[]}} ServicePlan
- * @typedef {{action: string, kind: string, name: string, fields: import('../ui/changes.js').FieldChange[]}} ObjectChange
- * @typedef {{outcome: string, changes: ObjectChange[], services: ServicePlan[]}} PlanResponse
- */
-
 const MOST_SERVICES = 20;
 const MOST_WAVES = 8;
 const MOST_STEPS = 6;
 
-/** @param {{plan: PlanResponse}} props */
+/** @param {{plan: Wire.GetPlanResponse}} props */
 export function Plan({ plan }) {
   const services = plan.services.toSorted((a, b) => Number(a.converges) - Number(b.converges));
   return html`
@@ -29,7 +19,7 @@ export function Plan({ plan }) {
     ${services.length > MOST_SERVICES && html`<p class="muted">and ${counted(services.length - MOST_SERVICES, 'more service')}</p>`}`;
 }
 
-/** The fields of a new object are folded. @param {{change: ObjectChange}} props */
+/** The fields of a new object are folded. @param {{change: Wire.ObjectChange}} props */
 function Changed({ change: { action, kind, name, fields } }) {
   const title = html`${words(action)} ${kind} <strong><${Text} value=${name} /></strong>`;
   if (!fields.length) return html`<p>${title}</p>`;
@@ -44,7 +34,7 @@ function Outcome({ outcome }) {
   return html`<${Notice} tone="warn"><strong>A service would be short of tasks.</strong><//>`;
 }
 
-/** @param {{service: ServicePlan}} props */
+/** @param {{service: Wire.ServicePlan}} props */
 function Tasks({ service }) {
   const effects = Object.entries({ created: service.created, replaced: service.replaced, stopped: service.stopped })
     .filter(([, tasks]) => number(tasks))
@@ -68,14 +58,14 @@ function Tasks({ service }) {
     </div>`;
 }
 
-/** @param {{pending: PendingTasks}} props */
+/** @param {{pending: Wire.PendingTasks}} props */
 const Waiting = ({ pending }) => html`
   <div class="warn">
     <strong class="toned">${counted(pending.count, 'task')} would wait:</strong> <${Text} value=${pending.reason} />
     <ul class="muted">${pending.details.map((detail) => html`<li><${Text} value=${detail} limit=${1000} /></li>`)}</ul>
   </div>`;
 
-/** @param {{wave: number, steps: PlanStep[]}} props */
+/** @param {{wave: number, steps: Wire.PlanStep[]}} props */
 const Wave = ({ wave, steps }) => html`
   <li>
     <span class="muted">Wave ${wave}</span>
@@ -85,7 +75,7 @@ const Wave = ({ wave, steps }) => html`
     </ul>
   </li>`;
 
-/** @param {{step: PlanStep}} props */
+/** @param {{step: Wire.PlanStep}} props */
 function Step({ step: { action, slot, fromNode, toNode } }) {
   const moves = fromNode && toNode && fromNode !== toNode;
   const node = action === 'STOP' ? fromNode : toNode;

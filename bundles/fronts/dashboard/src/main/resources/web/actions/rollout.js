@@ -7,22 +7,21 @@ import { Meter } from '../ui/meter.js';
 import { Notice, State } from '../ui/state.js';
 import { Text } from '../ui/text.js';
 
-/** @typedef {import('../api.js').Message} Message */
 /** @typedef {import('../ui/plugin-lists.js').NodePlugins} NodePlugins */
 /**
  * @typedef {object} Change
  * @property {NodePlugins[]} nodes that need the change
- * @property {(dryRun: boolean) => Message} request the fields of a PluginRollout that name the change
+ * @property {(dryRun: boolean) => Wire.Sent<Wire.PluginRollout>} request the fields of a PluginRollout that name the change
  * @property {Uint8Array} [jar]
  *
- * @typedef {{dryRun: boolean, results: Message[], ended: boolean, error?: string}} Run results: RollOutProgress messages
+ * @typedef {{dryRun: boolean, results: Wire.RollOutProgress[], ended: boolean, error?: string}} Run
  *
  * @typedef {object} Props
  * @property {string} label of the button
  * @property {string} explanation
  * @property {NodePlugins[]} nodes
  * @property {boolean} [update] for the upload of a jar: whether it replaces a plugin
- * @property {Message} [rollback] instead of an upload: the Plugin to roll back
+ * @property {Wire.Plugin} [rollback] instead of an upload: the Plugin to roll back
  * @property {boolean} [offered] false hides the button, but leaves an open dialog
  * @property {() => void} onChanged
  */
@@ -76,7 +75,7 @@ function rollOut({ nodes, request, jar = new Uint8Array() }, dryRun, onRun) {
 /** @param {Props & {onClose: () => void}} props */
 function Dialog({ label, explanation, nodes, update = false, rollback, onChanged, onClose }) {
   const dialog = useRef(/** @type {HTMLDialogElement | null} */ (null));
-  const call = useRef(/** @type {ReturnType<typeof open> | null} */ (null));
+  const call = useRef(/** @type {ReturnType<typeof rollOut> | null} */ (null));
   const reached = nodes.filter((node) => !node.away);
   const [change, setChange] = useState(
     /** @type {Change | null} */ (
@@ -147,13 +146,13 @@ function Progress({ nodes, run: { dryRun, results, ended } }) {
         ({ nodeId, change, refusal }) => html`
           <li key=${nodeId}>
             <${State} tone=${refusal ? 'bad' : dryRun ? 'idle' : 'good'}><${Text} value=${names.get(nodeId)} /><//>
-            <${Text} value=${refusal ? `refused: ${refusal.reason}` : describe(change)} limit=${1000} />
+            <${Text} value=${refusal ? `refused: ${refusal.reason}` : change && describe(change)} limit=${1000} />
           </li>`,
       )}
     </ul>`;
 }
 
-/** @param {Message} change a PluginChange */
+/** @param {Wire.PluginChange} change */
 function describe({ kind, name, formerVersion, version, workloads, dryRun }) {
   const handed = workloads ? `; ${counted(workloads, 'running task')} ${dryRun ? 'would be ' : ''}handed over` : '';
   return `${kind} ${name}: ${formerVersion || 'not installed'} → ${version || 'removed'}${handed}`;

@@ -8,33 +8,34 @@ import { Action } from './action.js';
 import { FormAction } from './form.js';
 import { registry, setImage } from './image.js';
 import { RebalanceAction } from './rebalance.js';
-import { update } from './update.js';
-
-/** @typedef {import('../api.js').Message} Message */
-/** @typedef {import('../ui/overview.js').ServiceSummary} ServiceSummary */
+import { updateService } from './update.js';
 
 // As on the command line, a guard against a mistyped number.
 const MOST_REPLICAS = 100_000;
 
-/** @param {{service: ServiceSummary, stored: Message}} props stored: the Service of the control API */
+/** @param {{service: Wire.ServiceSummary, stored: Wire.Service}} props */
 export function ServiceActions({ service, stored }) {
   const { id, name } = service;
   const { annotations, replicated, task } = stored.spec;
   const scale = (/** @type {string} */ value) =>
-    update('Service', id, (spec) => Object.assign(spec.replicated, { replicas: Number(value) }));
+    updateService(id, (spec) => {
+      if (spec.replicated) spec.replicated.replicas = `${Number(value)}`;
+    });
   const restart = () =>
-    update('Service', id, (spec) => Object.assign(spec.task, { forceUpdate: `${BigInt(spec.task.forceUpdate) + 1n}` }));
-  const rollBack = () => update('Service', id, () => {}, { rollback: 'PREVIOUS' });
+    updateService(id, (spec) => {
+      spec.task.forceUpdate = /** @type {Wire.Int64} */ (`${BigInt(spec.task.forceUpdate) + 1n}`);
+    });
+  const rollBack = () => updateService(id, () => {}, 'PREVIOUS');
   // Unlike Promotions/PromoteService, an update with this label can be planned, and promotes only the planned spec.
-  const promote = () =>
-    update('Service', id, (spec) => Object.assign(spec.annotations.labels, { 'osmia.promote': 'now' }));
+  const promote = () => updateService(id, (spec) => Object.assign(spec.annotations.labels, { 'osmia.promote': 'now' }));
   async function changeImage(/** @type {string} */ value) {
     let warning = '';
-    const change = await update('Service', id, async (spec) => {
+    const change = await updateService(id, async (spec) => {
       warning = await setImage(spec.task, value.trim());
     });
     return { ...change, warnings: [warning] };
   }
+  /** @returns {Promise<import('./action.js').Change>} */
   const remove = async () => ({
     planned: { removeService: { serviceId: id } },
     apply: () => call('Control/RemoveService', { serviceId: id }).then(() => go('services')),
@@ -66,15 +67,15 @@ export function ServiceActions({ service, stored }) {
     <${Action} label="Remove" subject=${name} prepare=${remove} danger explanation="Stops the tasks and removes the service. Volumes stay." />`;
 }
 
-/** As `osmia service rollback --to`. @param {{service: ServiceSummary, number: string, spec: Message}} props */
+/** As `osmia service rollback --to`. @param {{service: Wire.ServiceSummary, number: string, spec: Wire.ServiceSpec}} props */
 export function RestoreAction({ service, number, spec: former }) {
   const restore = () =>
-    update('Service', service.id, (spec) => {
+    updateService(service.id, (spec) => {
       const {
         replicated,
         task: { container },
       } = spec;
-      for (const field of Object.keys(spec)) delete spec[field];
+      for (const field of Object.keys(spec)) Reflect.deleteProperty(spec, field);
       Object.assign(spec, structuredClone(former), replicated && { replicated });
       // The history holds no credentials.
       if (container && spec.task.container && registry(container.image) === registry(spec.task.container.image)) {

@@ -5,10 +5,8 @@ import { go } from '../ui/route.js';
 import { awaitsPromotion } from '../ui/service-state.js';
 import { Action, Outdated } from './action.js';
 
-/** @typedef {import('../api.js').Message} Message */
-
 /**
- * @param {Message} request a PageStackRequest @param {Message} answer to that request
+ * @param {Wire.Sent<Wire.PageStackRequest>} request @param {Wire.PageStackResponse} answer to that request
  * @param {() => void} [done] called after the change
  * @returns {import('./action.js').Change}
  */
@@ -22,13 +20,13 @@ export function stackChange(request, answer, done) {
   return { plan, apply, warnings, notes: mounts };
 }
 
-/** @param {Message} request @param {() => void} [done] */
+/** @param {Wire.Sent<Wire.PageStackRequest>} request @param {() => void} [done] */
 const preparation = (request, done) => async () => stackChange(request, await call('Page/Stack', request), done);
 
 export const DeployButton = () =>
   useDeployer() && html`<button class="primary" onClick=${() => go('deploy')}>Deploy a stack</button>`;
 
-/** @param {{stack: string, services: import('../ui/overview.js').ServiceSummary[]}} props */
+/** @param {{stack: string, services: Wire.ServiceSummary[]}} props */
 export const StackActions = ({ stack, services }) => html`
   <${Action} label="Promote" subject=${stack} offered=${services.some(awaitsPromotion)} primary
     prepare=${preparation({ stack, action: 'PROMOTE' })} explanation="Promotes all canary and blue-green updates of the stack." />

@@ -3,8 +3,6 @@ import { html, useState } from '../lib/preact.js';
 import { number } from '../ui/format.js';
 import { entries, Field, FormAction, texts } from './form.js';
 
-/** @typedef {import('../api.js').Message} Message */
-
 const CORE = 1e9;
 const GIB = 2 ** 30;
 
@@ -15,7 +13,7 @@ export const rangeText = ({ first, last }) => (first === last ? `${first}` : `${
 function range(text) {
   const [, first, last = first] = /^(\d+)(?:-(\d+))?$/.exec(text) ?? [];
   if (!first) throw new Error(`Write the ports '${text}' as 8080 or 8000-8099.`);
-  return { first, last };
+  return { first: Number(first), last: Number(last) };
 }
 
 /** @param {FormData} form */
@@ -44,7 +42,7 @@ export const CreateTeam = () => html`
     <${TeamFields} status=${{ version: '0' }} />
   <//>`;
 
-/** @param {{status: Message}} props a TeamStatus */
+/** @param {{status: Wire.TeamStatus}} props */
 export const TeamActions = ({ status }) => html`
   <${FormAction} forOperators label="Change" subject=${status.team.name} submit=${save} explanation="A change applies at once, and stops no task.">
     <${TeamFields} status=${status} />
@@ -52,10 +50,10 @@ export const TeamActions = ({ status }) => html`
   <${FormAction} forOperators danger label="Remove" subject=${status.team.name} submit=${() => call('Teams/RemoveTeam', { name: status.team.name })}
     explanation="Revoke its certificates too: they would be valid for a new team of this name." />`;
 
-/** Keeps the version that it has shown first, so that a change by somebody else is not overwritten. @param {{status: Message}} props */
+/** Keeps the version that it has shown first, so that a change by somebody else is not overwritten. @param {{status: Wire.TeamStatus}} props */
 function TeamFields({ status }) {
   const [{ team, version }] = useState(status);
-  const limit = (/** @type {string} */ field, unit = 1) => ({
+  const limit = (/** @type {keyof Wire.TeamResources} */ field, unit = 1) => ({
     type: 'number',
     min: 0,
     step: unit === 1 ? 1 : 'any',

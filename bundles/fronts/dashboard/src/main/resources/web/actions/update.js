@@ -1,43 +1,61 @@
-import { call } from '../api.js';
+import { ApiError, call } from '../api.js';
 import { Outdated } from './action.js';
-
-/** @typedef {import('../api.js').Message} Message */
 
 const ATTEMPTS = 8;
 const PAUSE_MILLIS = 100;
 
+/** @typedef {import('./action.js').Change} Change */
+
+/**
+ * @param {string} serviceId @param {(spec: Wire.ServiceSpec) => unknown} edit
+ * @param {Wire.UpdateServiceRequest['rollback']} [rollback] @returns {Promise<Change>}
+ */
+export async function updateService(serviceId, edit, rollback) {
+  const { spec, version, apply } = await update(
+    async () => (await call('Control/GetService', { serviceId })).service,
+    edit,
+    (spec, serviceVersion) => call('Control/UpdateService', { serviceId, serviceVersion, spec, rollback }),
+  );
+  return { planned: { updateService: { serviceId, serviceVersion: version, spec, rollback } }, apply };
+}
+
+/** @param {string} nodeId @param {(spec: Wire.NodeSpec) => unknown} edit @returns {Promise<Change>} */
+export async function updateNode(nodeId, edit) {
+  const { spec, version, apply } = await update(
+    async () => (await call('Control/GetNode', { nodeId })).node,
+    edit,
+    (spec, nodeVersion) => call('Control/UpdateNode', { nodeId, nodeVersion, spec }),
+  );
+  return { planned: { updateNode: { nodeId, nodeVersion: version, spec } }, apply };
+}
+
 /**
  * An update of a service or a node. The version of an object also changes with its status, so the update is made with the newest
  * version, provided that the spec is still the one that the plan started from.
- * @param {'Service' | 'Node'} kind @param {string} id
- * @param {(spec: Message) => unknown} edit changes a copy of the spec; may be asynchronous
- * @param {Message} fields further fields of the request
- * @returns {Promise<import('./action.js').Change>}
+ * @template Spec
+ * @param {() => Promise<{spec: Spec, meta: Wire.Meta}>} read
+ * @param {(spec: Spec) => unknown} edit changes a copy of the spec; may be asynchronous
+ * @param {(spec: Spec, version: Wire.Version) => Promise<unknown>} write
  */
-export async function update(kind, id, edit, fields = {}) {
-  const name = kind.toLowerCase();
-  const read = async () => (await call(`Control/Get${kind}`, { [`${name}Id`]: id }))[name];
+async function update(read, edit, write) {
   const before = await read();
   const spec = structuredClone(before.spec);
   await edit(spec);
-  async function request() {
+  async function version() {
     const now = await read();
     if (JSON.stringify(now.spec) !== JSON.stringify(before.spec)) throw new Outdated('The spec has changed meanwhile.');
-    return { [`${name}Id`]: id, [`${name}Version`]: now.meta.version, spec, ...fields };
+    return now.meta.version;
   }
   // The status may change between the read and the update, and a follower may be behind the leader.
   async function apply() {
     for (let attempt = 1; ; attempt++) {
       try {
-        return await call(`Control/Update${kind}`, await request());
+        return await write(spec, await version());
       } catch (error) {
-        if (attempt === ATTEMPTS || !String(error).includes('update out of sequence')) throw error;
+        if (attempt === ATTEMPTS || !(error instanceof ApiError && error.reason === 'STALE_VERSION')) throw error;
         await new Promise((resolve) => setTimeout(resolve, attempt * PAUSE_MILLIS));
       }
     }
   }
-  return {
-    planned: { [`update${kind}`]: await request() },
-    apply,
-  };
+  return { spec, version: await version(), apply };
 }

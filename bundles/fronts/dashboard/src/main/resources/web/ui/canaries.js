@@ -7,7 +7,6 @@ const PERIOD_MILLIS = 3000;
  * @returns {Map<string, {word: string, newFrom: number}>} the word for the new tasks, and their lowest spec version
  */
 export function useCanaries() {
-  /** @type {{serviceId: string, phase: string, newFrom: string}[]} */
   const updates = useCall('Promotions/ListStagedUpdates', {}, undefined, PERIOD_MILLIS).data?.updates ?? [];
   return new Map(
     updates

@@ -2,11 +2,9 @@ import { html } from '../lib/preact.js';
 import { count } from './format.js';
 import { Text } from './text.js';
 
-/** @typedef {{path?: string, before?: string, after?: string}} FieldChange */
-
 const MOST = 50;
 
-/** @param {{fields: FieldChange[]}} props */
+/** @param {{fields: Wire.FieldChange[]}} props */
 export const Changes = ({ fields }) => html`
   <ul class="changes mono">
     ${fields.slice(0, MOST).map(
@@ -23,7 +21,7 @@ export const Changes = ({ fields }) => html`
 /**
  * The differences of two messages in their JSON form.
  * @param {unknown} before @param {unknown} after
- * @returns {FieldChange[]}
+ * @returns {Wire.FieldChange[]}
  */
 export function differences(before, after, path = '') {
   if (JSON.stringify(before) === JSON.stringify(after)) return [];

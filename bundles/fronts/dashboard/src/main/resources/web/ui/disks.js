@@ -4,21 +4,18 @@ import { useCall } from './live.js';
 import { ReservedMeter } from './meter.js';
 import { Text } from './text.js';
 
-/** @typedef {{path: string, freeBytes: string, totalBytes: string}} Disk */
-
 const PERIOD_MILLIS = 30_000;
 
-/** @param {Disk} disk */
+/** @param {Wire.DiskSpace} disk */
 const used = (disk) => number(disk.totalBytes) - number(disk.freeBytes);
 
-/** @param {Disk} disk */
+/** @param {Wire.DiskSpace} disk */
 export const diskSpace = (disk) => html`
   <div>${bytes(disk.freeBytes)} free <span class="muted">of ${bytes(disk.totalBytes)} at <${Text} value=${disk.path} /></span></div>
   <${ReservedMeter} reserved=${used(disk)} capacity=${disk.totalBytes} />`;
 
-/** Asks the node. @param {{node: import('./overview.js').NodeSummary}} props */
+/** Asks the node. @param {{node: Wire.NodeSummary}} props */
 export function FullestDisk({ node }) {
-  /** @type {Disk[]} */
   const disks = useCall('Machines/GetSpace', { nodeId: node.id }, node.state, PERIOD_MILLIS).data?.disks ?? [];
   const [disk] = disks.toSorted((a, b) => used(b) / number(b.totalBytes) - used(a) / number(a.totalBytes));
   return (

@@ -7,13 +7,12 @@ import { TaskState } from './state.js';
 import { Table } from './table.js';
 import { Text } from './text.js';
 
-/** @typedef {import('./overview.js').ClusterEvent} ClusterEvent */
-/** @typedef {{id: string, event: ClusterEvent}} Row */
+/** @typedef {{id: string, event: Wire.ClusterEvent}} Row */
 
 const KEPT = 2000;
 let lastRow = 0;
 
-/** @param {ClusterEvent} event */
+/** @param {Wire.ClusterEvent} event */
 function change({ kind, action, state, detail }) {
   if (kind !== 'task' && action === 'update' && detail) return detail;
   const what = kind === 'task' && action !== 'remove' ? html`<${TaskState} state=${state} />` : `${action}d`;
@@ -43,7 +42,7 @@ export function EventTable({ id = '' }) {
   const { data, error } = useStream(
     'Overviews/WatchEvents',
     { id },
-    (/** @type {Row[] | undefined} */ old, /** @type {{events: ClusterEvent[]}} */ message) =>
+    (/** @type {Row[] | undefined} */ old, /** @type {{events: Wire.ClusterEvent[]}} */ message) =>
       [...message.events.map((event) => ({ id: `${++lastRow}`, event })).reverse(), ...(old ?? [])].slice(0, KEPT),
   );
   const found = useFound(data ?? [], ({ event }) => [event.name, event.kind, event.detail, `${event.action}d`]);

@@ -39,7 +39,7 @@ function focusSearch(event) {
 export const Brand = () =>
   html`<a class="brand" href=${href()}><img src="logo.svg" alt="" width="22" height="22" />Osmia</a>`;
 
-/** @param {{section: string, summary?: import('./overview.js').ClusterSummary, children: unknown}} props */
+/** @param {{section: string, summary?: Wire.ClusterSummary, children: unknown}} props */
 export function Frame({ section, summary, children }) {
   const { state, user } = useConnection();
   useEffect(() => {
@@ -91,7 +91,7 @@ export function Frame({ section, summary, children }) {
     </div>`;
 }
 
-/** @param {{summary: import('./overview.js').ClusterSummary}} props */
+/** @param {{summary: Wire.ClusterSummary}} props */
 const ProblemCount = ({ summary }) =>
   summary.concernsTotal > 0 &&
   html`

@@ -16,7 +16,7 @@ export function hue(serviceId) {
   return `hue-${hues.get(serviceId)}`;
 }
 
-/** A link to the page of an object. @param {string} kind such as "node" @param {string} id @param {string} name */
+/** A link to the page of an object. @param {string} kind such as "node" @param {string} id @param {string} [name] */
 export const link = (kind, id, name) =>
   html`<a href=${href(`${kind}s`, id)}><${Text} value=${name || id} limit=${120} /></a>`;
 

@@ -3,7 +3,6 @@ import { call, connection, onConnection, watch } from '../api.js';
 import { useEffect, useMemo, useState } from '../lib/preact.js';
 import { byName } from './format.js';
 
-/** @typedef {import('../api.js').Message} Message */
 /** @template T @typedef {{data?: T, error?: import('../api.js').ApiError}} Live */
 
 const RETRY_MILLIS = 1000;
@@ -28,12 +27,13 @@ export const useDeployer = () => ['deployer', 'operator'].includes(useConnection
 /**
  * The last message of a stream, or what `reduce` makes of all messages. After a change of the request, the old data stays until
  * the new data arrives.
- * @template [T=any]
- * @param {string} method @param {Message} request
- * @param {(data: T | undefined, message: any) => T} reduce gets no data with the first message of each attempt
+ * @template {Wire.Method} M
+ * @template [T=Wire.Answer<M>]
+ * @param {M} method @param {Wire.Request<M>} request
+ * @param {(data: T | undefined, message: Wire.Answer<M>) => T} reduce gets no data with the first message of each attempt
  * @returns {Live<T>}
  */
-export function useStream(method, request, reduce = (_, message) => message) {
+export function useStream(method, request, reduce = (_, message) => /** @type {T} */ (message)) {
   const [live, setLive] = useState(/** @type {Live<T>} */ ({}));
   useEffect(
     () =>
@@ -48,35 +48,35 @@ export function useStream(method, request, reduce = (_, message) => message) {
   return live;
 }
 
-/**
- * @template {{id: string}} T
- * @param {string} method @param {Message} request @param {(item: T) => string} name
- * @returns {Live<T[]>}
- */
-function useSummaries(method, request, name) {
-  const live = useStream(method, request, (/** @type {Map<string, T> | undefined} */ old, message) => {
-    const items = new Map(old);
-    for (const item of message.changed) items.set(item.id, item);
-    for (const id of message.removed) items.delete(id);
-    return items;
-  });
+/** @template {{id: string}} T @param {Map<string, T> | undefined} old @param {{changed: T[], removed: string[]}} message */
+function merged(old, message) {
+  const items = new Map(old);
+  for (const item of message.changed) items.set(item.id, item);
+  for (const id of message.removed) items.delete(id);
+  return items;
+}
+
+/** @template T @param {Live<Map<string, T>>} live @param {(item: T) => string} name @returns {Live<T[]>} */
+function useSorted(live, name) {
   return useMemo(
     () => ({ ...live, data: live.data && [...live.data.values()].sort((a, b) => byName(name(a), name(b))) }),
     [live],
   );
 }
 
-/** By name. @param {Message} request @returns {Live<import('./overview.js').NodeSummary[]>} */
-export const useNodes = (request = {}) => useSummaries('Overviews/WatchNodes', request, (node) => node.hostname);
+/** By name. @param {Wire.Request<'Overviews/WatchNodes'>} request @returns {Live<Wire.NodeSummary[]>} */
+export const useNodes = (request = {}) =>
+  useSorted(useStream('Overviews/WatchNodes', request, merged), (node) => node.hostname);
 
-/** By name. @param {Message} request @returns {Live<import('./overview.js').ServiceSummary[]>} */
+/** By name. @param {Wire.Request<'Overviews/WatchServices'>} request @returns {Live<Wire.ServiceSummary[]>} */
 export const useServices = (request = {}) =>
-  useSummaries('Overviews/WatchServices', request, (service) => service.name);
+  useSorted(useStream('Overviews/WatchServices', request, merged), (service) => service.name);
 
 /**
  * The answer to a call, which is made again when `trigger` changes, and every `period` milliseconds while the page is visible.
- * @param {string} method @param {Message} request @param {unknown} [trigger] @param {number} [period]
- * @returns {Live<any>}
+ * @template {Wire.Method} M
+ * @param {M} method @param {Wire.Request<M>} request @param {unknown} [trigger] @param {number} [period]
+ * @returns {Live<Wire.Answer<M>>}
  */
 export const useCall = (method, request, trigger, period) =>
   useAnswer(() => call(method, request), [method, JSON.stringify(request), trigger], period);
@@ -94,12 +94,12 @@ export const announceChange = () => ownChanges.dispatchEvent(new Event('change')
  */
 export function useAnswer(request, inputs, period) {
   const [changes, setChanges] = useState(0);
-  const [live, setLive] = useState(/** @type {Live<any>} */ ({}));
+  const [live, setLive] = useState(/** @type {Live<T>} */ ({}));
   useEffect(() => {
     let timer = 0;
     let wanted = true;
     async function ask() {
-      /** @type {Live<any>} */
+      /** @type {Live<T>} */
       const answer = await request().then(
         (data) => ({ data }),
         (error) => ({ error }),
@@ -130,7 +130,7 @@ export function useChanges(kind) {
   const [changes, setChanges] = useState(0);
   useEffect(
     () =>
-      watch('Overviews/WatchEvents', {}, (/** @type {{events: {kind: string}[]}} */ { events }, first) => {
+      watch('Overviews/WatchEvents', {}, ({ events }, first) => {
         if (first || events.some((event) => event.kind === kind)) setChanges((old) => old + 1);
       }),
     [kind],

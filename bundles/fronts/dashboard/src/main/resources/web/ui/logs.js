@@ -120,7 +120,7 @@ function useLines(selector, tasks) {
 }
 
 /**
- * @param {{context: {taskId: string, serviceId: string}, timestamp?: string, stream: string, data: string}} message
+ * @param {Wire.LogMessage} message
  * @returns {Line}
  */
 const toLine = ({ context, timestamp, stream, data }) => ({

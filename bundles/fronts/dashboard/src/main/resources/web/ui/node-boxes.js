@@ -10,9 +10,7 @@ import { NodeState } from './state.js';
 import { Text } from './text.js';
 import { useWindow } from './window.js';
 
-/** @typedef {import('./overview.js').NodeSummary} NodeSummary */
-/** @typedef {import('./overview.js').ServiceTasks} ServiceTasks */
-/** @typedef {{name: string, nodes: NodeSummary[]}} Group */
+/** @typedef {{name: string, nodes: Wire.NodeSummary[]}} Group */
 
 // In pixels, as in views.css; each includes the gap.
 const BOX_WIDTH = 244;
@@ -56,7 +54,7 @@ export function NodeBoxes({ groups, marked }) {
 
 /** @param {Group[]} groups @param {number} columns */
 function layOut(groups, columns) {
-  /** @type {{top: number, group: Group, nodes?: NodeSummary[]}[]} */
+  /** @type {{top: number, group: Group, nodes?: Wire.NodeSummary[]}[]} */
   const rows = [];
   let top = 0;
   for (const group of groups) {
@@ -81,7 +79,7 @@ function Heading({ group: { name, nodes } }) {
     </h3>`;
 }
 
-/** @param {{nodes: NodeSummary[], marked: string, named?: boolean}} props */
+/** @param {{nodes: Wire.NodeSummary[], marked: string, named?: boolean}} props */
 function Row({ nodes, marked, named }) {
   const detailed = useNodes({ nodeIds: nodes.map((node) => node.id) }).data;
   return html`
@@ -94,7 +92,7 @@ function Row({ nodes, marked, named }) {
     </ul>`;
 }
 
-/** @param {{node: NodeSummary, services?: ServiceTasks[], marked: string, named?: boolean}} props */
+/** @param {{node: Wire.NodeSummary, services?: Wire.ServiceTasks[], marked: string, named?: boolean}} props */
 function Box({ node, services, marked, named }) {
   return useMemo(
     () => html`

@@ -6,9 +6,6 @@ import { active } from './overview.js';
 import { href } from './route.js';
 import { Text, visible } from './text.js';
 
-/** @typedef {import('./overview.js').ServiceTasks} ServiceTasks */
-/** @typedef {import('./overview.js').TaskCounts} TaskCounts */
-
 const NAMED_SERVICES = 14;
 const CELLS_OF_SERVICE = 8;
 const CELLS_OF_NODE = 102;
@@ -23,13 +20,13 @@ export const Shapes = () => html`
     ${STATES.toReversed().map((state) => html`<li><span class="cell ${state}" />${state}</li>`)}
   </ul>`;
 
-/** @param {{tasks: TaskCounts, services?: ServiceTasks[], marked: string, named?: boolean}} props */
+/** @param {{tasks: Wire.TaskCounts, services?: Wire.ServiceTasks[], marked: string, named?: boolean}} props */
 export function NodeTasks({ tasks, services, marked, named }) {
   const total = active(tasks);
   if (!total || !services) return html`<p class="muted">${total ? counted(total, 'task') : 'No tasks'}</p>`;
   const present = services.filter((service) => active(service.tasks));
-  const faint = (/** @type {ServiceTasks} */ service) => (marked && service.serviceId !== marked ? 'faint' : '');
-  const look = (/** @type {ServiceTasks} */ service) => `${hue(service.serviceId)} ${faint(service)}`;
+  const faint = (/** @type {Wire.ServiceTasks} */ service) => (marked && service.serviceId !== marked ? 'faint' : '');
+  const look = (/** @type {Wire.ServiceTasks} */ service) => `${hue(service.serviceId)} ${faint(service)}`;
   if (named && present.length <= NAMED_SERVICES) {
     return html`<ul class="named">${present.map((service) => html`<${Named} service=${service} look=${look(service)} />`)}</ul>`;
   }
@@ -45,7 +42,7 @@ export function NodeTasks({ tasks, services, marked, named }) {
   return html`<div class="cells" role="img" aria-label=${states(tasks)}>${linked}</div>`;
 }
 
-/** @param {{service: ServiceTasks, look: string}} props */
+/** @param {{service: Wire.ServiceTasks, look: string}} props */
 const Named = ({ service, look }) => html`
   <li>
     <a href=${href('services', service.serviceId)} title=${describe(service)} aria-label=${describe(service)}>
@@ -55,9 +52,9 @@ const Named = ({ service, look }) => html`
   </li>`;
 
 /**
- * @param {ServiceTasks[]} services
+ * @param {Wire.ServiceTasks[]} services
  * @param {number} most
- * @param {(service: ServiceTasks, state: string) => unknown} cell
+ * @param {(service: Wire.ServiceTasks, state: string) => unknown} cell
  */
 function cells(services, most, cell) {
   const total = services.reduce((sum, service) => sum + active(service.tasks), 0);
@@ -71,11 +68,11 @@ function cells(services, most, cell) {
   return [drawn, total > most && html`<small>+${count(total - room)}</small>`];
 }
 
-/** @param {TaskCounts} tasks */
+/** @param {Wire.TaskCounts} tasks */
 const states = (tasks) =>
   STATES.filter((state) => tasks[state])
     .map((state) => `${count(tasks[state])} ${state}`)
     .join(', ');
 
-/** @param {ServiceTasks} service */
+/** @param {Wire.ServiceTasks} service */
 const describe = (service) => `${visible(service.serviceName, 80)}: ${states(service.tasks)}`;

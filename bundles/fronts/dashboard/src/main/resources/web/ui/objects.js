@@ -3,42 +3,41 @@ import { RemoveObject } from '../actions/objects.js';
 import { html, useMemo } from '../lib/preact.js';
 import { byName, count } from './format.js';
 import { link, listed } from './links.js';
-import { useCall, useChanges, useServices } from './live.js';
+import { useAnswer, useChanges, useServices } from './live.js';
 import { Empty, Facts, Gone, Page, Pending, Search, Section, useFound } from './page.js';
 import { href } from './route.js';
 import { ServiceTable } from './service-table.js';
 import { Table } from './table.js';
 import { labelTags, Time } from './text.js';
 
-/** @typedef {import('../api.js').Message} Message */
-/** @typedef {import('./overview.js').ServiceSummary} ServiceSummary */
+/** @typedef {Wire.Network | Wire.Secret | Wire.Config | Wire.Volume} Stored */
 /**
+ * @template [T=Stored]
  * @typedef {object} Kind
- * @property {string} title such as "Networks"; the call that lists them is named after it
+ * @property {string} title such as "Networks"
  * @property {string} name such as "network"
  * @property {string} purpose a sentence for the empty list
  * @property {string} create a command that creates one
- * @property {unknown} [createAction] a button that creates one; its page can then remove it
+ * @property {unknown} [createAction] a button that creates one
+ * @property {(id: string) => Promise<unknown>} [remove]
  * @property {(name: string) => string} attach the flags of `service update` that add one to a service
- * @property {(service: ServiceSummary) => string[]} references
- * @property {(object: Message) => string[]} [keys] the references that mean this object; by default its id
- * @property {import('./table.js').Column<Message>[]} columns they are also the first facts of its page
- * @property {{method: string, objects: (answer: Message) => Message[]}} [summaries] a smaller answer for the list
- * @property {(props: {object: Message}) => unknown} [Details]
+ * @property {(service: Wire.ServiceSummary) => string[]} references
+ * @property {(object: T) => string[]} [keys] the references that mean this object; by default its id
+ * @property {import('./table.js').Column<T>[]} columns they are also the first facts of its page
+ * @property {(filters?: {idPrefixes: string[]}) => Promise<T[]>} list
+ * @property {(props: {object: T}) => unknown} [Details]
  */
 
 const NAMED_USERS = 3;
 
-/** @param {Message} object @returns {string} */
+/** @param {Stored} object @returns {string} */
 const nameOf = (object) => object.spec.annotations.name;
 
 /** @param {{kind: Kind, id?: string}} props */
 export function Objects({ kind, id }) {
-  const summaries = id ? undefined : kind.summaries;
-  const { data, error } = useCall(
-    summaries?.method ?? `Control/List${kind.title}`,
-    id ? { filters: { idPrefixes: [id] } } : {},
-    useChanges(kind.name),
+  const { data, error } = useAnswer(
+    () => kind.list(id ? { idPrefixes: [id] } : undefined),
+    [kind, id, useChanges(kind.name)],
   );
   const services = useServices().data;
   const users = useMemo(
@@ -50,10 +49,8 @@ export function Objects({ kind, id }) {
     [services],
   );
   if (!data || !services) return html`<${Pending} error=${error} />`;
-  /** @type {Message[]} */
-  const all = summaries ? summaries.objects(data) : data[`${kind.name}s`];
-  const objects = all.toSorted((a, b) => byName(nameOf(a), nameOf(b)));
-  const usersOf = (/** @type {Message} */ object) => [
+  const objects = data.toSorted((a, b) => byName(nameOf(a), nameOf(b)));
+  const usersOf = (/** @type {Stored} */ object) => [
     ...new Set((kind.keys?.(object) ?? [object.id]).flatMap((key) => users.get(key) ?? []).map((use) => use.service)),
   ];
   if (!id) return html`<${List} kind=${kind} objects=${objects} usersOf=${usersOf} />`;
@@ -63,13 +60,13 @@ export function Objects({ kind, id }) {
     : html`<${Gone} kind=${kind.name} id=${id} />`;
 }
 
-/** @param {{kind: Kind, objects: Message[], usersOf: (object: Message) => ServiceSummary[]}} props */
+/** @param {{kind: Kind, objects: Stored[], usersOf: (object: Stored) => Wire.ServiceSummary[]}} props */
 function List({ kind, objects, usersOf }) {
-  const found = useFound(objects, (object) => [nameOf(object), object.spec.group]);
+  const found = useFound(objects, (object) => [nameOf(object), 'group' in object.spec ? object.spec.group : '']);
   if (!objects.length) {
     return html`<${Page} title=${kind.title} actions=${kind.createAction}><${Empty} title="No ${kind.name}s yet" command=${kind.create}>${kind.purpose}<//><//>`;
   }
-  /** @type {import('./table.js').Column<Message>[]} */
+  /** @type {import('./table.js').Column<Stored>[]} */
   const columns = [
     { name: 'Name', cell: (object) => link(kind.name, object.id, nameOf(object)) },
     ...kind.columns,
@@ -87,17 +84,17 @@ function List({ kind, objects, usersOf }) {
     <//>`;
 }
 
-/** @param {ServiceSummary[]} users */
+/** @param {Wire.ServiceSummary[]} users */
 function usedBy(users) {
   const named = listed(users.slice(0, NAMED_USERS).map((service) => link('service', service.id, service.name)));
   if (!named) return html`<span class="muted">no service</span>`;
   return html`${named}${users.length > NAMED_USERS && ` and ${count(users.length - NAMED_USERS)} more`}`;
 }
 
-/** @param {{kind: Kind, object: Message, users: ServiceSummary[]}} props */
+/** @param {{kind: Kind, object: Stored, users: Wire.ServiceSummary[]}} props */
 const One = ({ kind, object, users }) => html`
   <${Page} title=${nameOf(object)} crumbs=${[[kind.title, href(`${kind.name}s`)]]}
-    actions=${kind.createAction && html`<${RemoveObject} kind=${kind} object=${object} />`}>
+    actions=${kind.remove && html`<${RemoveObject} kind=${kind} object=${object} />`}>
     <${Facts} facts=${{
       ...Object.fromEntries(kind.columns.map((column) => [column.name, column.cell(object)])),
       Labels: labelTags(object.spec.annotations.labels),

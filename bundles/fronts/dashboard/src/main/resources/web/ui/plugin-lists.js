@@ -4,29 +4,28 @@ import { useEffect, useState } from '../lib/preact.js';
 import { useNodes } from './live.js';
 
 /**
- * @typedef {{name: string, kind: string, version: string, state: string, message: string, symbolicName: string, digest: string,
- *   formerVersion: string, executor: string}} Plugin
- * @typedef {{id: string, hostname: string, plugins: Plugin[], away: string}} NodePlugins away: why the node gave no list
+ * @typedef {{id: string, hostname: string, plugins: Wire.Plugin[], away: string}} NodePlugins away: why the node gave no list
  */
 
 const AT_ONCE = 8;
 const SHORTEST_PAUSE_MILLIS = 3000;
 const PAUSE_MILLIS_PER_NODE = 60;
 
-/** A shipped jar that an installed one overlays is shown only as the version of a rollback. @param {Plugin[]} plugins */
+/** A shipped jar that an installed one overlays is shown only as the version of a rollback. @param {Wire.Plugin[]} plugins */
 function withoutOverlaid(plugins) {
   const overlaid = plugins.filter((plugin) => plugin.state === 'overlaid');
-  const shipped = (/** @type {Plugin} */ plugin) =>
+  const shipped = (/** @type {Wire.Plugin} */ plugin) =>
     overlaid.find((other) => other.symbolicName === plugin.symbolicName)?.version ?? '';
   return plugins
     .filter((plugin) => !overlaid.includes(plugin))
     .map((plugin) => ({ ...plugin, formerVersion: plugin.formerVersion || shipped(plugin) }));
 }
 
-/** @param {import('./overview.js').NodeSummary} node @returns {Promise<NodePlugins>} */
+/** @param {Wire.NodeSummary} node @returns {Promise<NodePlugins>} */
 async function ask({ id, hostname, state }) {
   if (state !== 'READY') return { id, hostname, plugins: [], away: 'The node is not ready.' };
   const report = await call('NodePlugins/Order', { nodeId: id, list: {} }).catch((error) => ({
+    list: undefined,
     refusal: { reason: error.message },
   }));
   return { id, hostname, plugins: withoutOverlaid(report.list?.plugins ?? []), away: report.refusal?.reason ?? '' };

@@ -7,9 +7,7 @@ import { useDeployer } from './live.js';
 import { href } from './route.js';
 import { Command, Text, Time } from './text.js';
 
-/** @typedef {import('./overview.js').Problem} Problem */
-
-/** What needs attention, with the reason and the next step. @param {{problems: Problem[], total?: number, folded?: number}} props */
+/** What needs attention, with the reason and the next step. @param {{problems: Wire.Concern[], total?: number, folded?: number}} props */
 export function ProblemList({ problems, total = problems.length, folded = 4 }) {
   const [all, setAll] = useState(false);
   if (!problems.length) return null;
@@ -29,7 +27,7 @@ export function ProblemList({ problems, total = problems.length, folded = 4 }) {
     </ul>`;
 }
 
-/** @param {{problem: Problem}} props */
+/** @param {{problem: Wire.Concern}} props */
 function Item({ problem }) {
   const tone = problem.acknowledgement || problem.ended ? 'idle' : problem.severity === 'CRITICAL' ? 'bad' : 'warn';
   const name =
@@ -52,7 +50,7 @@ function Item({ problem }) {
     </li>`;
 }
 
-/** @param {{problem: Problem}} props */
+/** @param {{problem: Wire.Concern}} props */
 function Acknowledgement({ problem: { key, acknowledgement } }) {
   const [error, setError] = useState('');
   const allowed = useDeployer();

@@ -4,8 +4,6 @@ import { Meter } from './meter.js';
 import { isJob } from './overview.js';
 import { State } from './state.js';
 
-/** @typedef {import('./overview.js').ServiceSummary} ServiceSummary */
-
 /** The tones of the manager's words; all others are warnings. @type {Record<string, import('./state.js').Tone | undefined>} */
 const TONES = {
   running: 'good',
@@ -22,30 +20,30 @@ const TONES = {
   lost: 'bad',
 };
 
-/** @param {ServiceSummary} service */
+/** @param {Wire.ServiceSummary} service */
 const urgency = (service) => ['idle', 'good', 'busy', 'warn', 'bad'].indexOf(TONES[service.state] ?? 'warn');
 
-/** The service whose state stands for all of them. @param {ServiceSummary[]} services */
+/** The service whose state stands for all of them. @param {Wire.ServiceSummary[]} services */
 export const mostUrgent = (services) =>
   services.toSorted((a, b) => urgency(b) - urgency(a) || Number(isJob(a)) - Number(isJob(b)))[0];
 
-/** @param {ServiceSummary} service */
+/** @param {Wire.ServiceSummary} service */
 export const isUpdating = (service) =>
   ['UPDATING', 'ROLLBACK_STARTED', 'PAUSED', 'ROLLBACK_PAUSED'].includes(service.updateStatus?.state ?? '');
 
-/** @param {ServiceSummary} service */
+/** @param {Wire.ServiceSummary} service */
 export const awaitsPromotion = (service) => service.updateCode === 'PROMOTABLE';
-/** @param {ServiceSummary} service */
+/** @param {Wire.ServiceSummary} service */
 export const isUnpromoted = (service) => service.updateCode === 'STAGING' || awaitsPromotion(service);
-/** @param {ServiceSummary} service */
+/** @param {Wire.ServiceSummary} service */
 export const isRebalancing = (service) => service.updateCode === 'REBALANCING';
 
-/** @param {{service: ServiceSummary}} props */
+/** @param {{service: Wire.ServiceSummary}} props */
 export function ServiceState({ service }) {
   return html`<${State} tone=${TONES[service.state] ?? 'warn'}>${service.state}<//>`;
 }
 
-/** @param {{service: ServiceSummary}} props */
+/** @param {{service: Wire.ServiceSummary}} props */
 export function ServiceProgress({ service }) {
   const { tasks, desired } = service;
   const done = isJob(service) ? tasks.completed : tasks.running;

@@ -7,9 +7,7 @@ import { href } from './route.js';
 import { ServiceProgress, ServiceState } from './service-state.js';
 import { Table } from './table.js';
 
-/** @typedef {import('./overview.js').ServiceSummary} ServiceSummary */
-
-/** @type {import('./table.js').Column<ServiceSummary>[]} */
+/** @type {import('./table.js').Column<Wire.ServiceSummary>[]} */
 const COLUMNS = [
   { name: 'Service', cell: (service) => link('service', service.id, service.name) },
   {
@@ -35,7 +33,7 @@ const COLUMNS = [
   { name: 'Ports', from: 'wide', width: '11%', cell: (service) => service.ports.map(portText).join(', ') },
 ];
 
-/** @param {{services: ServiceSummary[], inStack?: boolean}} props */
+/** @param {{services: Wire.ServiceSummary[], inStack?: boolean}} props */
 export function ServiceTable({ services, inStack }) {
   const stacks = !inStack && services.some((service) => service.stack);
   return html`<${Table} label="Services" rows=${services} columns=${COLUMNS.filter((column) => stacks || column.name !== 'Stack')} />`;

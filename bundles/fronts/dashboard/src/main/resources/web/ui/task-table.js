@@ -9,17 +9,15 @@ import { State, TaskState } from './state.js';
 import { Table } from './table.js';
 import { Text, Time } from './text.js';
 
-/** @typedef {import('./overview.js').TaskSummary} TaskSummary */
-
 const MOST_ROWS = 500;
 const FIRST_ROWS = 100;
 /** The order of a WatchTasksRequest for each column. @type {Record<string, string>} */
 const ORDERS = { Task: 'SLOT', State: 'STATE', Since: 'SINCE', Node: 'HOSTNAME', Image: 'IMAGE', Message: 'MESSAGE' };
 
-/** @param {TaskSummary} task */
+/** @param {Wire.TaskSummary} task */
 const stopping = (task) => task.state === 'RUNNING' && ['SHUTDOWN', 'REMOVE'].includes(task.desiredState);
 
-/** @type {import('./table.js').Column<TaskSummary>[]} */
+/** @type {import('./table.js').Column<Wire.TaskSummary>[]} */
 const COLUMNS = [
   {
     name: 'State',
@@ -67,7 +65,7 @@ export function TaskTable({ owner, title, command }) {
   });
   const showEnded = (/** @type {boolean} */ on) => setHistory(on ? 'yes' : '');
   const canaries = useCanaries();
-  function name(/** @type {TaskSummary} */ task) {
+  function name(/** @type {Wire.TaskSummary} */ task) {
     const mark = !task.outdated && canaries.get(task.serviceId)?.word;
     return [link('task', task.id, task.name), mark && html` <span class="badge busy">${mark}</span>`];
   }
@@ -81,7 +79,8 @@ export function TaskTable({ owner, title, command }) {
       ${!data && html`<${Pending} error=${error} />`}
       ${data?.total === 0 && html`<${Empty} title="No tasks" command=${command} />`}
       ${
-        data?.total > 0 &&
+        data &&
+        data.total > 0 &&
         html`
           <${Table} label=${title} columns=${columns} rows=${data.tasks} offset=${data.offset} total=${data.total} onRange=${setRange}
             onOrder=${(/** @type {{name: string}} */ { name }, /** @type {boolean} */ descending) => setOrder({ order: ORDERS[name], descending })} />`

@@ -6,7 +6,6 @@ import { useCall } from './live.js';
 import { Empty, Section } from './page.js';
 import { Text } from './text.js';
 
-/** @typedef {{nanoCpus?: string, memoryBytes?: string, problem: string}} TaskUsage */
 /** @typedef {{serviceIds?: string[], nodeIds?: string[]}} Selector */
 
 const PERIOD_MILLIS = 3000;
@@ -29,7 +28,7 @@ export const Usage = ({ selector, running, command }) => html`
 /** @param {{selector: Selector}} props */
 function Charts({ selector }) {
   const { data, error } = useCall('Statistics/ListUsage', selector, undefined, PERIOD_MILLIS);
-  /** @type {TaskUsage[]} */
+  /** @type {Wire.TaskUsage[]} */
   const tasks = data?.tasks ?? [];
   const samples = useSamples(selector, data?.tasks);
   const unmeasured = tasks.filter((task) => task.problem);
@@ -45,9 +44,8 @@ function Charts({ selector }) {
     </div>`;
 }
 
-/** @param {Selector} selector @param {TaskUsage[] | undefined} latest each new list adds a sample */
+/** @param {Selector} selector @param {Wire.TaskUsage[] | undefined} latest each new list adds a sample */
 function useSamples(selector, latest) {
-  /** @type {{ageMillis: number, nanoCpus: string, memoryBytes: string}[] | undefined} */
   const history = useCall('Statistics/ListUsage', { ...selector, history: true }).data?.history;
   const past = useMemo(() => history?.map((sum) => sample(Date.now() - sum.ageMillis, [sum])) ?? [], [history]);
   const [own, setOwn] = useState(/** @type {typeof past} */ ([]));

@@ -8,14 +8,12 @@ import { Empty, Pending, Section } from '../ui/page.js';
 import { Failures, State } from '../ui/state.js';
 import { Table } from '../ui/table.js';
 
-/** @typedef {import('../api.js').Message} Message */
-
 const PERIOD_MILLIS = 5000;
 
-/** @param {Message} status */
+/** @param {Wire.AlertStatus} status */
 const waitMillis = ({ alert }) => 1000 * Number.parseFloat(alert.wait ?? '0');
 
-/** @type {import('../ui/table.js').Column<Message>[]} */
+/** @type {import('../ui/table.js').Column<Wire.AlertStatus & {id: string}>[]} */
 const COLUMNS = [
   { name: 'Alert', cell: ({ id }) => id },
   {
@@ -57,8 +55,8 @@ function add(form) {
 
 /** The plugin of the command names the presets. */
 function PresetField() {
-  const named = (/** @type {Message[] | undefined} */ list, /** @type {string} */ name) =>
-    list?.find((each) => each.name === name);
+  /** @template {{name: string}} T @param {T[] | undefined} list @param {string} name */
+  const named = (list, name) => list?.find((each) => each.name === name);
   const syntax = named(named(useCall('Commands/ListCommands', {}).data?.commands, 'alert')?.subcommands, 'add');
   const presets = new Set(['json', ...(named(syntax?.parameters, '--preset')?.choices ?? [])]);
   return html`<label class="field">Form of a webhook<select name="preset">${[...presets].map((preset) => html`<option>${preset}</option>`)}</select></label>`;
@@ -67,8 +65,7 @@ function PresetField() {
 export function Alerts() {
   const { data, error } = useCall('Alerts/ListAlerts', {}, undefined, PERIOD_MILLIS);
   if (!data) return html`<${Pending} error=${error} />`;
-  /** @type {Message[]} */
-  const rows = data.alerts.map((/** @type {Message} */ status) => ({ ...status, id: status.alert.name }));
+  const rows = data.alerts.map((status) => ({ ...status, id: status.alert.name }));
   const tools = html`
     <${FormAction} forOperators label="Add an alert" explanation="Sends the beginning and the end of each problem." submit=${add}>
       <${Field} label="Name" name="name" required />

@@ -10,8 +10,7 @@ import { Failures, State } from '../ui/state.js';
 import { Table } from '../ui/table.js';
 import { Time } from '../ui/text.js';
 
-/** @typedef {import('../api.js').Message} Message */
-/** @typedef {import('../ui/table.js').Column<Message>[]} Columns */
+/** @template T @typedef {import('../ui/table.js').Column<T>[]} Columns */
 
 const PERIOD_MILLIS = 5000;
 
@@ -28,11 +27,11 @@ export function Backups() {
 const lastBackup = (time, trouble) =>
   html`<${State} tone=${trouble ? 'bad' : time ? 'good' : 'idle'}>${time ? html`<${Time} value=${time} />` : 'none yet'}<//>`;
 
-/** @param {Message} manager a ManagerBackups @returns {string} */
+/** @param {Wire.ManagerBackups} manager @returns {string} */
 const troubleOf = (manager) =>
   manager.unreachable || manager.writeError || manager.copyError || (manager.stale ? 'the backup is overdue' : '');
 
-/** @type {Columns} */
+/** @type {Columns<Wire.ManagerBackups & {hostname?: string}>} */
 const MANAGERS = [
   { name: 'Manager', cell: (row) => link('node', row.nodeId, row.hostname) },
   { name: 'Last backup', cell: (row) => lastBackup(row.backups.at(-1)?.time, troubleOf(row)) },
@@ -45,18 +44,17 @@ const MANAGERS = [
     width: '7rem',
     number: true,
     key: (row) => number(row.backups.at(-1)?.bytes),
-    cell: (row) => row.backups.length > 0 && bytes(row.backups.at(-1).bytes),
+    cell: (row) => row.backups.length > 0 && bytes(row.backups.at(-1)?.bytes),
   },
 ];
 
 async function write() {
-  const trouble = (await call('ClusterBackups/WriteBackups')).managers.map(troubleOf).find(Boolean);
+  const trouble = (await call('ClusterBackups/WriteBackups', {})).managers.map(troubleOf).find(Boolean);
   if (trouble) throw new Error(trouble);
 }
 
 async function verify() {
-  /** @type {Message[]} */
-  const managers = (await call('ClusterBackups/VerifyBackups')).managers;
+  const managers = (await call('ClusterBackups/VerifyBackups', {})).managers;
   const files = managers.flatMap((manager) => manager.backups);
   const checked = files.filter((file) => !file.unchecked);
   const errors = [
@@ -71,8 +69,7 @@ async function verify() {
 function OfState({ hostnames }) {
   const { data, error } = useCall('ClusterBackups/ListBackups', {}, undefined, PERIOD_MILLIS);
   if (!data) return html`<${Pending} error=${error} />`;
-  /** @type {Message[]} */
-  const rows = data.managers.map((/** @type {Message} */ row) => ({ ...row, hostname: hostnames.get(row.nodeId) }));
+  const rows = data.managers.map((row) => ({ ...row, hostname: hostnames.get(row.nodeId) }));
   const tools = html`
     <${FormAction} forOperators label="Verify" explanation="Decrypts each backup and compares its checksum." submit=${verify} />
     <${FormAction} forOperators label="Back up now" explanation="Each manager saves the state of the cluster." submit=${write} />`;
@@ -83,7 +80,7 @@ function OfState({ hostnames }) {
     <//>`;
 }
 
-/** @type {Columns} */
+/** @type {Columns<Wire.SlotVolumes & {id: string, hostname?: string}>} */
 const SLOTS = [
   { name: 'Slot', cell: (row) => link('service', row.serviceId, row.id) },
   {
@@ -118,8 +115,7 @@ function OfVolumes({ hostnames }) {
   const { data, error } = useCall('LocalVolumes/ListSlotVolumes', {}, undefined, PERIOD_MILLIS);
   const names = new Map(useServices().data?.map((service) => [service.id, service.name]));
   if (!data) return html`<${Pending} error=${error} />`;
-  /** @type {Message[]} */
-  const rows = data.slots.map((/** @type {Message} */ row) => ({
+  const rows = data.slots.map((row) => ({
     ...row,
     id: `${names.get(row.serviceId) ?? row.serviceId}.${row.slot}`,
     hostname: hostnames.get(row.nodeId),

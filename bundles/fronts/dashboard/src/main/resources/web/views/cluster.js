@@ -14,13 +14,10 @@ import { NoServices } from '../ui/service-table.js';
 import { State } from '../ui/state.js';
 import { visible } from '../ui/text.js';
 
-/** @typedef {import('../ui/overview.js').NodeSummary} NodeSummary */
-/** @typedef {import('../ui/overview.js').ClusterSummary} ClusterSummary */
-
 const NODE_LABEL = 'node.labels.';
 const ENGINE_LABEL = 'engine.labels.';
 
-/** @param {{summary: ClusterSummary}} props */
+/** @param {{summary: Wire.ClusterSummary}} props */
 export function Cluster({ summary }) {
   const { data: nodes, error } = useNodes();
   const [key, setKey] = useParameter('group');
@@ -68,7 +65,7 @@ function Keys({ title, prefix, labels }) {
 }
 
 /**
- * @param {NodeSummary[]} nodes
+ * @param {Wire.NodeSummary[]} nodes
  * @param {string} key as in a constraint
  * @returns {import('../ui/node-boxes.js').Group[]}
  */
@@ -87,10 +84,10 @@ function grouped(nodes, key) {
     .sort((a, b) => Number(a.name === without) - Number(b.name === without) || byName(a.name, b.name));
 }
 
-/** @param {{summary: ClusterSummary, nodes: NodeSummary[]}} props */
+/** @param {{summary: Wire.ClusterSummary, nodes: Wire.NodeSummary[]}} props */
 function Figures({ summary, nodes }) {
   const usable = nodes.filter((node) => node.state === 'READY' && node.availability !== 'DRAIN');
-  const sum = (/** @type {keyof NodeSummary} */ field) =>
+  const sum = (/** @type {keyof Wire.NodeSummary} */ field) =>
     usable.reduce((total, node) => total + Number(node[field]), 0);
   const { waiting, starting, failed, running } = summary.tasks;
   const others = Object.entries({ waiting, starting, failed })

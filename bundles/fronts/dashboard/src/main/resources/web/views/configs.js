@@ -1,37 +1,37 @@
 import { CreateWithData } from '../actions/objects.js';
-import { toBytes } from '../api.js';
+import { call, toBytes } from '../api.js';
 import { html } from '../lib/preact.js';
 import { bytes } from '../ui/format.js';
 import { Objects } from '../ui/objects.js';
 import { Section } from '../ui/page.js';
 import { visible } from '../ui/text.js';
 
-/** @typedef {import('../api.js').Message} Message */
-
 const SHOWN_CHARACTERS = 20_000;
 
 /** @param {string} data in base64 */
 const text = (data) => new TextDecoder().decode(toBytes(data)).replaceAll('\r\n', '\n');
 
-/** @type {import('../ui/objects.js').Kind} */
+/** @type {import('../ui/objects.js').Kind<Wire.Config & Partial<Pick<Wire.ConfigSummary, 'size'>>>} */
 const CONFIGS = {
   title: 'Configs',
   name: 'config',
   purpose: 'A config is a file that the cluster gives to the tasks of a service.',
   create: 'osmia config create web.conf ./web.conf',
   createAction: html`<${CreateWithData} kind="Config" />`,
+  // The list of all configs leaves out their data.
+  list: async (filters) =>
+    filters
+      ? (await call('Control/ListConfigs', { filters })).configs
+      : (await call('Overviews/ListConfigSummaries', {})).configs.map(({ config, size }) => ({ ...config, size })),
+  remove: (configId) => call('Control/RemoveConfig', { configId }),
   attach: (name) => `--config-add ${name}`,
   references: (service) => service.configIds,
-  summaries: {
-    method: 'Overviews/ListConfigSummaries',
-    objects: (answer) => answer.configs.map((/** @type {Message} */ { config, size }) => ({ ...config, size })),
-  },
   columns: [
     {
       name: 'Size',
       width: '6rem',
       number: true,
-      key: (config) => config.size,
+      key: (config) => config.size ?? 0,
       cell: (config) => bytes(config.size ?? atob(config.spec.data).length),
     },
     { name: 'Template', from: 'medium', width: '7rem', cell: (config) => config.spec.templating?.name },

@@ -9,21 +9,19 @@ import { Empty, Page, Pending, Search, Section, useFound } from '../ui/page.js';
 import { State } from '../ui/state.js';
 import { Table } from '../ui/table.js';
 
-/** @typedef {import('../api.js').Message} Message */
-
 // The states are only in the leader's memory, and make no event.
 const PERIOD_MILLIS = 3000;
 
 /** @type {Record<string, import('../ui/state.js').Tone>} */
 const TONES = { running: 'good', restarting: 'warn', unhealthy: 'bad', unreachable: 'bad', dead: 'bad' };
 
-/** @param {Message} container */
+/** @param {Wire.Container} container */
 function state({ engine, problem }) {
   const word = engine.state === 'running' && engine.health === 'unhealthy' ? engine.health : engine.state;
   return html`<span title=${problem}><${State} tone=${TONES[word] ?? 'idle'}>${word}${word === 'exited' && ` (${engine.exitCode})`}<//></span>`;
 }
 
-/** @param {Message[]} ports */
+/** @param {Wire.ContainerPort[]} ports */
 const published = (ports) =>
   [
     ...new Set(
@@ -31,7 +29,7 @@ const published = (ports) =>
     ),
   ].join(', ');
 
-/** @type {import('../ui/table.js').Column<Message>[]} */
+/** @type {import('../ui/table.js').Column<Wire.Container>[]} */
 const COLUMNS = [
   { name: 'Container', cell: ({ engine }) => engine.name },
   { name: 'State', width: '8.5rem', cell: state },

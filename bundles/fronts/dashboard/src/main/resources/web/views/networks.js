@@ -1,8 +1,9 @@
 import { CreateNetwork } from '../actions/objects.js';
+import { call } from '../api.js';
 import { html } from '../lib/preact.js';
 import { Objects } from '../ui/objects.js';
 
-/** @param {import('../api.js').Message} network */
+/** @param {Wire.Network} network */
 function traits({ spec }) {
   const { ingress, internal, attachable } = spec;
   const encrypted = 'encrypted' in (spec.driverConfig?.options ?? {});
@@ -12,13 +13,15 @@ function traits({ spec }) {
     .join(', ');
 }
 
-/** @type {import('../ui/objects.js').Kind} */
+/** @type {import('../ui/objects.js').Kind<Wire.Network>} */
 const NETWORKS = {
   title: 'Networks',
   name: 'network',
   purpose: 'Services on one network find each other by name.',
   create: 'osmia network create backend',
   createAction: html`<${CreateNetwork} />`,
+  list: async (filters) => (await call('Control/ListNetworks', { filters })).networks,
+  remove: (networkId) => call('Control/RemoveNetwork', { networkId }),
   attach: (name) => (name === 'ingress' ? '--publish-add 8080:80' : `--network-add ${name}`),
   references: (service) =>
     service.routes.length || service.ports.some((port) => port.publishMode === 'INGRESS')
@@ -35,8 +38,7 @@ const NETWORKS = {
     {
       name: 'Subnet',
       width: '8.5rem',
-      cell: (network) =>
-        network.ipam?.configs.map((/** @type {{subnet: string}} */ config) => config.subnet).join(', '),
+      cell: (network) => network.ipam?.configs.map((config) => config.subnet).join(', '),
     },
     { name: 'Options', from: 'medium', cell: traits },
   ],

@@ -15,11 +15,9 @@ import { labelTags, Time, tags } from '../ui/text.js';
 import { Usage } from '../ui/usage.js';
 import { NodeContainers } from './containers.js';
 
-/** @typedef {import('../ui/overview.js').NodeSummary} NodeSummary */
-
 const EVIDENCE_MILLIS = 5000;
 
-/** @param {{id: string, tab?: string, summary: import('../ui/overview.js').ClusterSummary}} props */
+/** @param {{id: string, tab?: string, summary: Wire.ClusterSummary}} props */
 export function Node({ id, tab, summary }) {
   const { data, error } = useNodes({ nodeIds: [id] });
   const node = data?.[0];
@@ -35,17 +33,16 @@ export function Node({ id, tab, summary }) {
     <//>`;
 }
 
-/** @param {{tab?: string, node: NodeSummary}} props */
+/** @param {{tab?: string, node: Wire.NodeSummary}} props */
 function Tab({ tab, node }) {
   if (tab === 'events') return html`<${EventTable} id=${node.id} />`;
   return tab === 'engine' ? html`<${Engine} node=${node} />` : html`<${Overview} node=${node} />`;
 }
 
-/** @param {{node: NodeSummary}} props */
+/** @param {{node: Wire.NodeSummary}} props */
 function Engine({ node }) {
   const description = useCall('Control/GetNode', { nodeId: node.id }, JSON.stringify(node.engineLabels)).data?.node
     .description;
-  /** @type {{type: string, name: string}[] | undefined} */
   const plugins = description?.engine?.plugins;
   return html`
     <${Facts} facts=${{
@@ -56,7 +53,7 @@ function Engine({ node }) {
     }} />`;
 }
 
-/** @param {{node: NodeSummary}} props */
+/** @param {{node: Wire.NodeSummary}} props */
 function Overview({ node }) {
   const evidence = useCall('Nodes/ListEvidence', { nodeIds: [node.id] }, node.state, EVIDENCE_MILLIS).data?.nodes[0];
   const space = useCall('Machines/GetSpace', { nodeId: node.id }, node.state, EVIDENCE_MILLIS).data;

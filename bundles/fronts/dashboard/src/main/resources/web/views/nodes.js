@@ -10,7 +10,7 @@ import { Empty, Page, Pending, Search, useFound } from '../ui/page.js';
 import { NodeState } from '../ui/state.js';
 import { Table } from '../ui/table.js';
 
-/** @type {import('../ui/table.js').Column<import('../ui/overview.js').NodeSummary>[]} */
+/** @type {import('../ui/table.js').Column<Wire.NodeSummary>[]} */
 const COLUMNS = [
   { name: 'Node', cell: (node) => link('node', node.id, nodeName(node)) },
   {
@@ -59,7 +59,7 @@ const DISK = {
   cell: (node) => html`<${FullestDisk} node=${node} />`,
 };
 
-/** @param {{summary: import('../ui/overview.js').ClusterSummary}} props */
+/** @param {{summary: Wire.ClusterSummary}} props */
 export function Nodes({ summary }) {
   const { data: nodes, error } = useNodes();
   const found = useFound(nodes ?? [], nodeTexts);

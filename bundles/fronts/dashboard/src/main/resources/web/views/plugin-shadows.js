@@ -6,11 +6,11 @@ import { useCall } from '../ui/live.js';
 import { Empty, Pending, Section } from '../ui/page.js';
 import { Table } from '../ui/table.js';
 
-/** @typedef {import('../ui/table.js').Column<import('../api.js').Message>[]} Columns */
+/** @template T @typedef {import('../ui/table.js').Column<T>[]} Columns */
 
 const PERIOD_MILLIS = 3000;
 
-/** @type {Columns} */
+/** @type {Columns<Wire.ShadowTotal>} */
 const TOTALS = [
   { name: 'Service', cell: (row) => link('service', row.serviceId, row.serviceName) },
   { name: 'Active', cell: (row) => row.strategy },
@@ -33,7 +33,7 @@ export function ShadowDecisions({ nodes, strategy }) {
   const differences = data.differences.filter(selected).reverse();
   const names = new Map(nodes.map((node) => [node.id, node.hostname]));
   const node = (/** @type {string} */ id) => (id ? link('node', id, names.get(id) ?? '') : 'no node');
-  /** @type {Columns} */
+  /** @type {Columns<Wire.ShadowDifference>} */
   const columns = [
     { name: 'Service', cell: (row) => link('service', row.serviceId, row.serviceName) },
     { name: 'Tasks', number: true, width: '4.5rem', cell: (row) => count(row.tasks) },

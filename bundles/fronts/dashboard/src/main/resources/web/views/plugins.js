@@ -10,7 +10,6 @@ import { Table } from '../ui/table.js';
 import { Text } from '../ui/text.js';
 import { ShadowDecisions } from './plugin-shadows.js';
 
-/** @typedef {import('../ui/plugin-lists.js').Plugin} Plugin */
 /** @typedef {import('../ui/plugin-lists.js').NodePlugins} NodePlugins */
 /** @typedef {{nodes: NodePlugins[], onChanged: () => void}} Lists */
 
@@ -25,14 +24,14 @@ export function Plugins({ id }) {
   return html`<${id ? One : All} name=${id} nodes=${data} onChanged=${() => setChanges((old) => old + 1)} />`;
 }
 
-/** An active plugin has a message if it does not work. @param {Plugin} plugin */
+/** An active plugin has a message if it does not work. @param {Wire.Plugin} plugin */
 function condition({ state, message, executor }) {
   if (state !== 'active') return { tone: 'bad', word: state };
   if (!message) return { tone: 'good', word: 'active' };
   return executor ? { tone: 'idle', word: 'unavailable' } : { tone: 'warn', word: 'set aside' };
 }
 
-/** @type {import('../ui/table.js').Column<{id: string, copies: Plugin[]}>[]} */
+/** @type {import('../ui/table.js').Column<{id: string, copies: Wire.Plugin[]}>[]} */
 const COLUMNS = [
   { name: 'Plugin', cell: ({ id }) => link('plugin', id, id) },
   { name: 'Kind', width: '30%', from: 'medium', cell: ({ copies }) => copies[0].kind.replaceAll(',', ', ') },
@@ -79,7 +78,7 @@ function All({ nodes, onChanged }) {
     <//>`;
 }
 
-/** @type {import('../ui/table.js').Column<{node: NodePlugins, plugin?: Plugin}>[]} */
+/** @type {import('../ui/table.js').Column<{node: NodePlugins, plugin?: Wire.Plugin}>[]} */
 const NODE_COLUMNS = [
   { name: 'Node', cell: ({ node }) => link('node', node.id, node.hostname) },
   { name: 'Version', cell: ({ plugin }) => plugin?.version },

@@ -7,11 +7,10 @@ import { Alerts } from './alerts.js';
 // The summary announces changes of only the first problems.
 const PERIOD_MILLIS = 10_000;
 
-/** @param {{summary: import('../ui/overview.js').ClusterSummary}} props */
+/** @param {{summary: Wire.ClusterSummary}} props */
 export function Problems({ summary }) {
   const { data, error } = useCall('Problems/ListProblems', {}, JSON.stringify(summary.concerns), PERIOD_MILLIS);
   const past = useCall('Problems/ListProblems', { ended: true }, '', PERIOD_MILLIS).data;
-  /** @type {import('../ui/overview.js').Problem[]} */
   const all = [...(data?.problems ?? []), ...(past?.problems ?? [])];
   const found = useFound(all, (problem) => [problem.name, problem.code, problem.reason]);
   const wholeCluster = useWholeCluster();

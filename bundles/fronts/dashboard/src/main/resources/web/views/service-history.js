@@ -6,13 +6,11 @@ import { useCall } from '../ui/live.js';
 import { Pending } from '../ui/page.js';
 import { Text, Time } from '../ui/text.js';
 
-/** @typedef {{number: string, time?: string, author: string, spec?: import('../api.js').Message}} Revision */
-
-/** @param {{service: import('../ui/overview.js').ServiceSummary}} props */
+/** @param {{service: Wire.ServiceSummary}} props */
 export function History({ service }) {
   const { data, error } = useCall('Revisions/ListRevisions', { serviceId: service.id }, service.version);
   if (!data) return html`<${Pending} error=${error} />`;
-  /** @type {Revision[]} */
+  /** @type {Wire.ServiceRevision[]} */
   const revisions = data.revisions.toReversed();
   return html`
     <ol class="stack" aria-label="Revisions">
@@ -33,7 +31,7 @@ export function History({ service }) {
     </ol>`;
 }
 
-/** @param {{revision: Revision, former?: Revision}} props */
+/** @param {{revision: Wire.ServiceRevision, former?: Wire.ServiceRevision}} props */
 function Difference({ revision, former }) {
   if (!former)
     return html`<p class="muted">${revision.number === '1' ? 'The service was created.' : 'Earlier revisions are not kept.'}</p>`;

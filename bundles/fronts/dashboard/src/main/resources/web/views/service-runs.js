@@ -7,18 +7,13 @@ import { State } from '../ui/state.js';
 import { Table } from '../ui/table.js';
 import { Time } from '../ui/text.js';
 
-/**
- * @typedef {{result: string, due: string, requested: boolean, iteration: string, started?: string, ended?: string}}
- *   JobRun
- */
-
 // A skipped run changes neither the service nor a task.
 const PERIOD_MILLIS = 5000;
 
 /** @type {Record<string, import('../ui/state.js').Tone>} */
 const TONES = { RUNNING: 'busy', SUCCEEDED: 'good', FAILED: 'bad', TIMED_OUT: 'bad', MISSED: 'warn' };
 
-/** @type {import('../ui/table.js').Column<JobRun>[]} */
+/** @type {import('../ui/table.js').Column<Wire.JobRun>[]} */
 const COLUMNS = [
   { name: 'Run', width: '3.5rem', cell: (run) => run.started && run.iteration },
   { name: 'Result', cell: (run) => html`<${State} tone=${TONES[run.result] ?? 'idle'}>${words(run.result)}<//>` },
@@ -32,7 +27,7 @@ const COLUMNS = [
   },
 ];
 
-/** @param {{service: import('../ui/overview.js').ServiceSummary}} props */
+/** @param {{service: Wire.ServiceSummary}} props */
 export function Runs({ service }) {
   const { data, error } = useCall(
     'Jobs/ListJobRuns',

@@ -4,53 +4,51 @@ import { number, words } from '../ui/format.js';
 import { Facts, Section } from '../ui/page.js';
 import { labelTags, tags, visible } from '../ui/text.js';
 
-/** @typedef {import('../api.js').Message} Message */
-
 const SHOWN_CHARACTERS = 500_000;
 
-/** @param {{spec: Message}} props */
+/** @param {{spec: Wire.ServiceSpec}} props */
 export function Spec({ spec }) {
-  const { container = {}, placement = {}, restart = {} } = spec.task;
-  const health = container.healthcheck ?? {};
+  const { container, placement, restart } = spec.task;
+  const health = container?.healthcheck;
   return html`
     <div class="columns">
       <${Part} title="Program" otherwise="The task is no container." facts=${{
-        Image: container.image,
-        Command: tags(container.command),
-        Arguments: tags(container.args),
-        User: container.user,
-        Folder: container.dir,
-        Labels: labelTags(container.labels),
+        Image: container?.image,
+        Command: tags(container?.command),
+        Arguments: tags(container?.args),
+        User: container?.user,
+        Folder: container?.dir,
+        Labels: labelTags(container?.labels),
       }} />
-      <${Part} title="Environment" otherwise="That of the image." facts=${{ Variables: tags(container.env) }} />
+      <${Part} title="Environment" otherwise="That of the image." facts=${{ Variables: tags(container?.env) }} />
     </div>
     <div class="columns">
       <${Part} title="Health check" otherwise="That of the image, if it has one." facts=${{
-        Test: tags(health.test),
-        Interval: given(health.interval),
-        Timeout: given(health.timeout),
-        Retries: health.retries,
-        'Start period': given(health.startPeriod),
+        Test: tags(health?.test),
+        Interval: given(health?.interval),
+        Timeout: given(health?.timeout),
+        Retries: health?.retries,
+        'Start period': given(health?.startPeriod),
       }} />
       <${Part} title="Mounts" otherwise="None." facts=${{
-        Folders: tags(container.mounts?.map(mountText)),
-        Secrets: tags(container.secrets?.map(fileText)),
-        Configs: tags(container.configs?.map(fileText)),
+        Folders: tags(container?.mounts?.map(mountText)),
+        Secrets: tags(container?.secrets?.map(fileText)),
+        Configs: tags(container?.configs?.map(fileText)),
       }} />
     </div>
     <div class="columns">
       <${Part} title="Placement" otherwise="On any node." facts=${{
-        Constraints: tags(placement.constraints),
-        'Spread over': tags(placement.preferences?.map((/** @type {Message} */ each) => each.spread?.spreadDescriptor)),
-        'Most on a node': number(placement.maxReplicas),
-        Platforms: tags(placement.platforms?.map((/** @type {Message} */ each) => `${each.os}/${each.architecture}`)),
+        Constraints: tags(placement?.constraints),
+        'Spread over': tags(placement?.preferences?.map((each) => each.spread?.spreadDescriptor ?? '')),
+        'Most on a node': number(placement?.maxReplicas),
+        Platforms: tags(placement?.platforms?.map((each) => `${each.os}/${each.architecture}`)),
       }} />
       <${Part} title="Restart and stop" otherwise="The defaults." facts=${{
-        Condition: restart.condition && words(restart.condition),
-        Delay: restart.delay,
-        Attempts: number(restart.maxAttempts),
-        'Stop signal': container.stopSignal,
-        'Grace period': container.stopGracePeriod,
+        Condition: restart?.condition && words(restart?.condition),
+        Delay: restart?.delay,
+        Attempts: number(restart?.maxAttempts),
+        'Stop signal': container?.stopSignal,
+        'Grace period': container?.stopGracePeriod,
       }} />
     </div>
     <details>
@@ -65,14 +63,14 @@ const Part = ({ title, facts, otherwise }) => html`
     ${Object.values(facts).some(Boolean) ? html`<${Facts} facts=${facts} />` : html`<p class="card muted">${otherwise}</p>`}
   <//>`;
 
-/** In a health check, zero stands for the default. @param {string} duration */
+/** In a health check, zero stands for the default. @param {string | undefined} duration */
 const given = (duration) => duration !== '0s' && duration;
 
-/** @param {Message} mount */
+/** @param {Wire.Mount} mount */
 const mountText = ({ type, source, target, readonly }) =>
   `${words(type)} ${source} at ${target}${readonly ? ', read-only' : ''}`;
 
-/** @param {Message} reference */
+/** @param {Partial<Wire.SecretReference & Wire.ConfigReference>} reference */
 const fileText = ({ secretName, configName, file }) => `${secretName ?? configName}${file ? ` as ${file.name}` : ''}`;
 
 /** @param {string} key @param {unknown} value */

@@ -8,14 +8,12 @@ import { isRebalancing, isUnpromoted, isUpdating } from '../ui/service-state.js'
 import { Notice } from '../ui/state.js';
 import { Text, Time } from '../ui/text.js';
 
-/** @typedef {import('../ui/overview.js').ServiceSummary} ServiceSummary */
-/** @typedef {{parallelism: string, order: string, failureAction: string, delay?: string}} UpdateConfig */
 /** @typedef {{shape: string, tone: string, text: string, size: number}} Part */
 /** @typedef {{name: string, cells: Part[], current?: boolean}} Wave */
 
 const MOST_CELLS = 120;
 
-/** @param {UpdateConfig} config */
+/** @param {Wire.UpdateConfig} config */
 export const updateSettings = (config) =>
   [
     number(config.parallelism) ? `${count(config.parallelism)} at a time` : 'all at once',
@@ -26,7 +24,7 @@ export const updateSettings = (config) =>
     .filter(Boolean)
     .join(', ');
 
-/** @param {{service: ServiceSummary, spec: import('../api.js').Message}} props */
+/** @param {{service: Wire.ServiceSummary, spec: Wire.ServiceSpec}} props */
 export function Update({ service, spec }) {
   const { updateStatus: status, desired, tasks, outdated } = service;
   const blueGreen = spec.annotations.labels['osmia.update.order'] === 'blue-green';

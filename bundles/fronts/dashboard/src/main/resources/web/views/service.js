@@ -18,12 +18,9 @@ import { Runs } from './service-runs.js';
 import { Spec } from './service-spec.js';
 import { Update, updateSettings } from './service-update.js';
 
-/** @typedef {import('../ui/overview.js').ServiceSummary} ServiceSummary */
-/** @typedef {import('../api.js').Message} Message */
-
 const AUTOSCALING_MILLIS = 5000;
 
-/** @param {{id: string, tab?: string, summary: import('../ui/overview.js').ClusterSummary}} props */
+/** @param {{id: string, tab?: string, summary: Wire.ClusterSummary}} props */
 export function Service({ id, tab, summary }) {
   const { data, error } = useServices({ serviceId: id });
   const service = data?.[0];
@@ -44,7 +41,7 @@ export function Service({ id, tab, summary }) {
 }
 
 /**
- * @param {{tab?: string, service: ServiceSummary, stored?: Message}} props stored: the Service of the control API;
+ * @param {{tab?: string, service: Wire.ServiceSummary, stored?: Wire.Service}} props stored: the Service of the control API;
  *   absent without a leader
  */
 function Tab({ tab, service, stored }) {
@@ -68,7 +65,7 @@ function Tab({ tab, service, stored }) {
       command=${service.mode === 'replicated' && !service.desired && `osmia service scale ${service.name}=1`} />`;
 }
 
-/** @param {{service: ServiceSummary, stored?: Message}} props */
+/** @param {{service: Wire.ServiceSummary, stored?: Wire.Service}} props */
 function Details({ service, stored }) {
   const task = stored?.spec.task;
   const command = commandLine(task?.container);
@@ -93,7 +90,7 @@ function Details({ service, stored }) {
     }} />`;
 }
 
-/** @param {{service: ServiceSummary}} props */
+/** @param {{service: Wire.ServiceSummary}} props */
 function Autoscaling({ service }) {
   const { data } = useCall(
     'Autoscaling/GetAutoscaling',

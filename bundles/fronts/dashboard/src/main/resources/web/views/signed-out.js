@@ -20,7 +20,9 @@ export function SignedOut({ reason }) {
 
 /** @param {{name: string, host: string}} props */
 function SignIn({ name, host }) {
-  const [{ code, error }, setState] = useState(/** @type {{code?: import('../api.js').Message, error?: Error}} */ ({}));
+  const [{ code, error }, setState] = useState(
+    /** @type {{code?: {userCode: string, page: string}, error?: Error}} */ ({}),
+  );
   async function signIn() {
     const code = await post('/api/issuer/code', JSON.stringify({ name }));
     setState({ code });

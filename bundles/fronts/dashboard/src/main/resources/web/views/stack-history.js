@@ -5,10 +5,7 @@ import { Empty, Pending } from '../ui/page.js';
 import { href } from '../ui/route.js';
 import { Text, Time } from '../ui/text.js';
 
-/** @typedef {import('../ui/overview.js').ServiceSummary} ServiceSummary */
-/** @typedef {{service: string, before?: unknown, after?: unknown}} ServiceChange */
-
-/** @param {{stack: string, services: ServiceSummary[]}} props */
+/** @param {{stack: string, services: Wire.ServiceSummary[]}} props */
 export function StackHistory({ stack, services }) {
   const { data, error } = useCall(
     'Revisions/ListStackRevisions',
@@ -16,7 +13,6 @@ export function StackHistory({ stack, services }) {
     services.map((each) => each.version).join(),
   );
   if (!data) return html`<${Pending} error=${error} />`;
-  /** @type {{number: string, time?: string, author: string, failed: boolean, changes: ServiceChange[]}[]} */
   const revisions = data.revisions.toReversed();
   if (!revisions.length)
     return html`<${Empty} title="No revisions yet">The history begins with the next deployment.<//>`;
@@ -37,7 +33,7 @@ export function StackHistory({ stack, services }) {
     </ol>`;
 }
 
-/** @param {{change: ServiceChange, services: ServiceSummary[]}} props */
+/** @param {{change: Wire.StackServiceChange, services: Wire.ServiceSummary[]}} props */
 function Change({ change: { service, before, after }, services }) {
   const id = services.find((each) => each.name === service)?.id;
   const name = html`<${Text} value=${service} />`;

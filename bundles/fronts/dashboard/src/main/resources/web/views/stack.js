@@ -14,7 +14,7 @@ import { Usage } from '../ui/usage.js';
 import { StackFile } from './stack-file.js';
 import { StackHistory } from './stack-history.js';
 
-/** @param {{id: string, tab?: string, summary: import('../ui/overview.js').ClusterSummary}} props */
+/** @param {{id: string, tab?: string, summary: Wire.ClusterSummary}} props */
 export function Stack({ id, tab, summary }) {
   const { data: services, error } = useServices({ stack: id });
   if (!services) return html`<${Pending} error=${error} />`;
@@ -34,7 +34,7 @@ export function Stack({ id, tab, summary }) {
     <//>`;
 }
 
-/** @param {{tab?: string, stack: string, services: import('../ui/overview.js').ServiceSummary[]}} props */
+/** @param {{tab?: string, stack: string, services: Wire.ServiceSummary[]}} props */
 function Tab({ tab, stack, services }) {
   if (tab === 'file') return html`<${StackFile} stack=${stack} />`;
   if (tab === 'history') return html`<${StackHistory} stack=${stack} services=${services} />`;

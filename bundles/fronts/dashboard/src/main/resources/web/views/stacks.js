@@ -10,9 +10,7 @@ import { routeLink } from '../ui/service-uses.js';
 import { Table } from '../ui/table.js';
 import { OwnTeams } from './teams.js';
 
-/** @typedef {import('../ui/overview.js').ServiceSummary} ServiceSummary */
-
-/** @type {import('../ui/table.js').Column<{id: string, services: ServiceSummary[]}>[]} */
+/** @type {import('../ui/table.js').Column<{id: string, services: Wire.ServiceSummary[]}>[]} */
 const COLUMNS = [
   { name: 'Stack', cell: ({ id }) => link('stack', id, id) },
   {
@@ -36,7 +34,7 @@ const COLUMNS = [
   },
 ];
 
-/** A canary must not hide the missing task of another service. @param {ServiceSummary[]} services */
+/** A canary must not hide the missing task of another service. @param {Wire.ServiceSummary[]} services */
 const running = (services) =>
   `${count(services.reduce((sum, each) => sum + Math.min(each.desired, each.tasks.running), 0))} of ${count(services.reduce((sum, each) => sum + each.desired, 0))}`;
 

@@ -10,8 +10,6 @@ import { Table } from '../ui/table.js';
 import { Text, Time, tags } from '../ui/text.js';
 import { Terminal } from './task-terminal.js';
 
-/** @typedef {import('../api.js').Message} Message */
-/** @typedef {import('../ui/overview.js').ClusterEvent} ClusterEvent */
 /** @typedef {{state: string, time: string, detail: string, lasted?: number}} Step */
 
 // The reasons change with other tasks and with nodes, which no event of this task announces.
@@ -22,7 +20,7 @@ export function Task({ id, tab }) {
   const events = useStream(
     'Overviews/WatchEvents',
     { id },
-    (/** @type {ClusterEvent[] | undefined} */ old, message) => [...(old ?? []), ...message.events],
+    (/** @type {Wire.ClusterEvent[] | undefined} */ old, message) => [...(old ?? []), ...message.events],
   ).data;
   const { data, error } = useCall('Control/GetTask', { taskId: id }, events?.length);
   const deployer = useDeployer();
@@ -42,7 +40,7 @@ export function Task({ id, tab }) {
     <//>`;
 }
 
-/** @param {{tab?: string, task: Message, events: ClusterEvent[]}} props */
+/** @param {{tab?: string, task: Wire.Task, events: Wire.ClusterEvent[]}} props */
 function Tab({ tab, task, events }) {
   if (tab === 'logs') return html`<${Logs} selector=${{ taskIds: [task.id] }} tasks=${task.nodeId ? 1 : 0} />`;
   if (tab === 'terminal') return html`<${Terminal} taskId=${task.id} running=${task.status.state === 'RUNNING'} />`;
@@ -54,7 +52,7 @@ function Tab({ tab, task, events }) {
     ${task.status.state === 'PENDING' && task.desiredState !== 'SHUTDOWN' && html`<${Objections} taskId=${task.id} />`}`;
 }
 
-/** @param {{task: Message}} props */
+/** @param {{task: Wire.Task}} props */
 function Details({ task }) {
   const node = useNodes({ nodeIds: [task.nodeId] }).data?.[0];
   const { container, generic } = task.spec;
@@ -67,7 +65,7 @@ function Details({ task }) {
       'Desired state': words(task.desiredState),
       Image: container?.image ?? generic?.kind,
       Command: command && html`<code><${Text} value=${command} /></code>`,
-      Addresses: tags(task.networks.flatMap((/** @type {Message} */ attachment) => attachment.addresses)),
+      Addresses: tags(task.networks.flatMap((attachment) => attachment.addresses)),
       'Process id': task.status.state === 'RUNNING' && pid && `${pid}`,
       'Exit code': exitCode && `${exitCode}`,
       Created: html`<${Time} value=${task.meta.createdAt} />`,
@@ -100,7 +98,7 @@ const STEP_COLUMNS = [
 
 /**
  * The task records only its creation and its present state. The states between them are known while the manager has their events.
- * @param {Message} task @param {ClusterEvent[]} events @returns {Step[]}
+ * @param {Wire.Task} task @param {Wire.ClusterEvent[]} events @returns {Step[]}
  */
 function steps({ meta, status }, events) {
   const known = [
@@ -129,7 +127,7 @@ const OBJECTION_COLUMNS = [
 /** @param {{taskId: string}} props */
 function Objections({ taskId }) {
   const { data, error } = useCall('Placements/ListObjections', { taskId }, undefined, OBJECTIONS_MILLIS);
-  const reasons = new Map(data?.nodes.map((/** @type {Message} */ node) => [node.nodeId, node.reasons.join('; ')]));
+  const reasons = new Map(data?.nodes.map((node) => [node.nodeId, node.reasons.join('; ')]));
   const rows = (useNodes().data ?? [])
     .filter((node) => reasons.has(node.id))
     .map((node) => ({ id: node.id, name: node.hostname, reason: reasons.get(node.id) || 'no objection' }));

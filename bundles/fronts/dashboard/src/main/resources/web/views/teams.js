@@ -7,8 +7,6 @@ import { ReservedMeter } from '../ui/meter.js';
 import { Empty, Facts, Page, Pending, Section } from '../ui/page.js';
 import { Text, tags } from '../ui/text.js';
 
-/** @typedef {import('../api.js').Message} Message */
-
 const PERIOD_MILLIS = 5000;
 
 export function Teams() {
@@ -18,7 +16,7 @@ export function Teams() {
     <${Page} title="Teams" actions=${html`<${CreateTeam} />`}>
       ${
         data.teams.length
-          ? html`<div class="columns">${data.teams.map((/** @type {Message} */ status) => html`<${Team} key=${status.team.name} status=${status} />`)}</div>`
+          ? html`<div class="columns">${data.teams.map((status) => html`<${Team} key=${status.team.name} status=${status} />`)}</div>`
           : html`<${Empty} title="No teams yet">A team owns stacks, within a quota. Its deployers do not see the other stacks.<//>`
       }
     <//>`;
@@ -26,18 +24,17 @@ export function Teams() {
 
 /** Shows the member of a team what its stacks may use. @param {{trigger: unknown}} props */
 export function OwnTeams({ trigger }) {
-  /** @type {Message[]} */
   const teams = useCall('Teams/ListTeams', {}, trigger).data?.teams ?? [];
   return teams.map((status) => html`<${Team} key=${status.team.name} status=${status} own />`);
 }
 
-/** @param {{status: Message, own?: boolean}} props */
+/** @param {{status: Wire.TeamStatus, own?: boolean}} props */
 function Team({ status, own }) {
-  const { team, used = {}, stacks } = status;
-  const quota = (/** @type {string} */ field, /** @type {(amount: string) => string} */ format) =>
+  const { team, used, stacks } = status;
+  const quota = (/** @type {keyof Wire.TeamResources} */ field, /** @type {(amount: string) => string} */ format) =>
     number(team.quota?.[field])
-      ? html`${format(used[field])} <span class="muted">of ${format(team.quota[field])}</span><${ReservedMeter} reserved=${used[field]} capacity=${team.quota[field]} />`
-      : html`${format(used[field])}<span class="muted">, no limit</span>`;
+      ? html`${format(used?.[field])} <span class="muted">of ${format(team.quota[field])}</span><${ReservedMeter} reserved=${used?.[field]} capacity=${team.quota[field]} />`
+      : html`${format(used?.[field])}<span class="muted">, no limit</span>`;
   return html`
     <${Section} title=${html`${own && 'Your team '}<${Text} value=${team.name} />`} tools=${html`<${TeamActions} status=${status} />`}>
       <${Facts} facts=${{

@@ -1,3 +1,4 @@
+import { call } from '../api.js';
 import { html } from '../lib/preact.js';
 import { bytes, number, words } from '../ui/format.js';
 import { link } from '../ui/links.js';
@@ -8,12 +9,10 @@ import { Notice, State } from '../ui/state.js';
 import { Table } from '../ui/table.js';
 import { Text } from '../ui/text.js';
 
-/** @typedef {import('../api.js').Message} Message */
-
 // Only the leader knows the errors of drivers, and they make no event.
 const TROUBLE_MILLIS = 5000;
 
-/** @param {Message} volume */
+/** @param {Wire.Volume} volume */
 function state(volume) {
   if (volume.pendingDelete) return html`<${State} tone="busy">removing<//>`;
   if (!volume.volumeInfo) return html`<${State} tone="warn">not created<//>`;
@@ -22,7 +21,7 @@ function state(volume) {
   return html`<${State} tone="good">${volume.publishStatus.length ? 'in use' : 'created'}<//>`;
 }
 
-/** @param {{object: Message}} props */
+/** @param {{object: Wire.Volume}} props */
 function Details({ object: volume }) {
   const trouble = useCall(
     'Volumes/ListVolumeTroubles',
@@ -35,10 +34,10 @@ function Details({ object: volume }) {
     ${volume.publishStatus.length > 0 && html`<${Section} title="Nodes"><${Publications} rows=${volume.publishStatus} /><//>`}`;
 }
 
-/** @param {{rows: Message[]}} props */
+/** @param {{rows: Wire.VolumePublishStatus[]}} props */
 function Publications({ rows }) {
   const nodes = useNodes().data;
-  /** @type {import('../ui/table.js').Column<Message>[]} */
+  /** @type {import('../ui/table.js').Column<Wire.VolumePublishStatus>[]} */
   const columns = [
     {
       name: 'Node',
@@ -53,13 +52,14 @@ function Publications({ rows }) {
   return html`<${Table} label="Nodes" columns=${columns} rows=${rows} />`;
 }
 
-/** @type {import('../ui/objects.js').Kind} */
+/** @type {import('../ui/objects.js').Kind<Wire.Volume>} */
 const VOLUMES = {
   title: 'Volumes',
   name: 'volume',
   purpose:
     'A cluster volume follows its task from node to node. It needs a CSI driver. The page Backups lists the local volumes of tasks.',
   create: 'osmia volume create --driver DRIVER data',
+  list: async (filters) => (await call('Control/ListVolumes', { filters })).volumes,
   attach: (name) => `--mount-add type=cluster,source=${name},target=/data`,
   references: (service) => service.volumes,
   keys: ({ spec }) => [spec.annotations.name, `group:${spec.group}`],
