@@ -2,7 +2,6 @@ package io.osmia.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Duration;
-import io.osmia.wire.NonNullable;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
 import io.osmia.wire.swarmkit.Driver;
@@ -229,19 +228,13 @@ class ServiceFlagsTest {
     }
 
     @Test
-    void aSpecEqualsTheAnswerOfTheManagerSoThatScalingMakesNoRevision() {
-        ServiceSpec spec = created("--update-parallelism", "2", "--rollback-parallelism", "2");
-        assertThat(NonNullable.fill(spec)).isEqualTo(spec);
-    }
-
-    @Test
     void updatesAndRollbacksHaveTheSameFlags() {
         ServiceSpec spec = created("--update-order", "start-first", "--update-on-failure", "rollback",
                 "--update-monitor", "1m", "--update-max-failure-ratio", "0.5", "--rollback-parallelism", "3",
                 "--rollback-delay", "4s", "--rollback-order", "start-first", "--rollback-on-failure", "continue",
                 "--rollback-monitor", "7s", "--rollback-max-failure-ratio", "1");
         UpdateConfig.Builder update = UpdateConfig.newBuilder()
-                .setParallelism(1).setDelay(Duration.getDefaultInstance())
+                .setParallelism(1)
                 .setOrder(UpdateConfig.UpdateOrder.START_FIRST)
                 .setFailureAction(UpdateConfig.FailureAction.ROLLBACK)
                 .setMaxFailureRatio(0.5f);

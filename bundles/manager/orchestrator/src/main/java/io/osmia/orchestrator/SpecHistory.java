@@ -8,6 +8,7 @@ import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
+import io.osmia.wire.NonNullable;
 import io.osmia.wire.osmia.ServiceRevision;
 import io.osmia.wire.osmia.ServiceRevisions;
 import io.osmia.wire.swarmkit.Service;
@@ -37,12 +38,16 @@ public final class SpecHistory {
         put(tx, created.getId(), List.of(revision(tx, 1, created.getSpec(), author)));
     }
 
-    /** Records that the spec replaces that of the service, unless they differ only in replicas or credentials. */
+    /** Records that the spec replaces that of the service, unless they differ only in replicas, credentials or empty parts. */
     public static void add(Tx tx, Service former, ServiceSpec spec, String author) {
         if (comparable(former.getSpec()).equals(comparable(spec))) {
             return;
         }
         List<ServiceRevision> revisions = index(tx, former);
+        // An older manager's checksum may fit only the former spelling of the spec.
+        if (filled(former.getSpec()).equals(filled(spec)) && hasChecksum(spec, revisions.getLast().getChecksum())) {
+            return;
+        }
         long last = revisions.getLast().getNumber();
         if (former.getSpec().getSerializedSize() <= MOST_BYTES) {
             FORMER_SPECS.put(tx, key(former.getId(), last), withoutCredentials(former.getSpec()));
@@ -68,11 +73,10 @@ public final class SpecHistory {
 
     /** The kept spec with this checksum. */
     static Optional<ServiceSpec> find(View view, Service service, int checksum) {
-        List<ServiceRevision> index = index(view, service);
-        return index.getLast().getChecksum() == checksum ? Optional.of(withoutCredentials(service.getSpec()))
-                : index.stream().filter(revision -> revision.getChecksum() == checksum)
+        return hasChecksum(service.getSpec(), checksum) ? Optional.of(withoutCredentials(service.getSpec()))
+                : index(view, service).stream()
                         .map(revision -> FORMER_SPECS.get(view, key(service.getId(), revision.getNumber())))
-                        .filter(ServiceSpec::hasTask).findFirst();
+                        .filter(spec -> spec.hasTask() && hasChecksum(spec, checksum)).findFirst();
     }
 
     public static void remove(Tx tx, String serviceId) {
@@ -92,10 +96,9 @@ public final class SpecHistory {
     /** The stored revisions, and one more if the current spec was written without a record. */
     private static List<ServiceRevision> index(View view, Service service) {
         List<ServiceRevision> index = new ArrayList<>(REVISIONS.get(view, service.getId()).getRevisionsList());
-        int checksum = checksum(service.getSpec());
-        if (index.isEmpty() || index.getLast().getChecksum() != checksum) {
+        if (index.isEmpty() || !hasChecksum(service.getSpec(), index.getLast().getChecksum())) {
             long number = index.isEmpty() ? 1 : index.getLast().getNumber() + 1;
-            index.add(ServiceRevision.newBuilder().setNumber(number).setChecksum(checksum).build());
+            index.add(ServiceRevision.newBuilder().setNumber(number).setChecksum(checksum(service.getSpec())).build());
         }
         return index;
     }
@@ -129,9 +132,22 @@ public final class SpecHistory {
         return rest.build();
     }
 
-    /** The same on all managers: the entries of maps are written in sorted order. */
+    /** Answers have empty parts that the stored spec may lack (rule 1.1.8), and clients send them back. */
+    private static ServiceSpec filled(ServiceSpec spec) {
+        return NonNullable.fill(comparable(spec));
+    }
+
     static int checksum(ServiceSpec spec) {
-        ServiceSpec comparable = comparable(spec);
+        return crc(filled(spec));
+    }
+
+    /** Managers below feature level 5 compute checksums without the empty parts. */
+    static boolean hasChecksum(ServiceSpec spec, int checksum) {
+        return checksum(spec) == checksum || crc(comparable(spec)) == checksum;
+    }
+
+    /** The same on all managers: the entries of maps are written in sorted order. */
+    private static int crc(ServiceSpec comparable) {
         byte[] bytes = new byte[comparable.getSerializedSize()];
         CodedOutputStream out = CodedOutputStream.newInstance(bytes);
         out.useDeterministicSerialization();

@@ -117,7 +117,7 @@ public record StackHistory(String author, String deployment) {
     private static boolean hasFailed(View view, String stack, List<StackRevision> revisions) {
         List<StackServiceChange> changes = new ArrayList<>(revisions.getLast().getChangesList());
         boolean rolledBack = changes.stream().anyMatch(change -> service(view, stack, change.getService())
-                .filter(service -> SpecHistory.checksum(service.getSpec()) != change.getAfter()).isPresent());
+                .filter(service -> !SpecHistory.hasChecksum(service.getSpec(), change.getAfter())).isPresent());
         revisions.reversed().stream().skip(1).takeWhile(StackRevision::getFailed)
                 .forEach(failed -> changes.addAll(failed.getChangesList()));
         return rolledBack || changes.stream().map(StackServiceChange::getService).distinct()

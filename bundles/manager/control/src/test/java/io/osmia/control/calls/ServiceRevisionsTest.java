@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.control.internal.TestCluster;
 import io.osmia.store.By;
 import io.osmia.store.Table;
+import io.osmia.wire.NonNullable;
 import io.osmia.wire.osmia.ListRevisionsRequest;
 import io.osmia.wire.osmia.ServiceRevision;
 import io.osmia.wire.swarmkit.CreateServiceRequest;
@@ -50,6 +51,17 @@ class ServiceRevisionsTest {
 
         assertThat(revisions(update(service, more))).singleElement().matches(ServiceRevision::hasTime);
         assertThat(resources()).isEqualTo(before);
+    }
+
+    @Test
+    void theEmptyPartsOfAnAnswerMakeNoRevisionWhenTheyAreSentBack() {
+        ServiceSpec.Builder spec = image(1);
+        spec.getUpdateBuilder().setParallelism(2);
+        ServiceSpec answered = NonNullable.fill(spec.build());
+        assertThat(answered).isNotEqualTo(spec.build());
+
+        assertThat(revisions(update(create(spec), answered.toBuilder()))).singleElement()
+                .matches(ServiceRevision::hasTime);
     }
 
     @Test

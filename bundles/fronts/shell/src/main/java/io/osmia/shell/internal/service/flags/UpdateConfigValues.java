@@ -1,6 +1,5 @@
 package io.osmia.shell.internal.service.flags;
 
-import com.google.protobuf.Duration;
 import io.osmia.client.text.Amount;
 import io.osmia.client.text.Numbers;
 import io.osmia.model.GoDuration;
@@ -41,8 +40,7 @@ record UpdateConfigValues(
      */
     void mergeInto(UpdateConfig.Builder config, boolean given) {
         if (!given) {
-            // Managers answer with a delay (rule 1.1.8). Without one here, the next scaling would count as a new revision.
-            config.setParallelism(1).setDelay(Duration.getDefaultInstance());
+            config.setParallelism(1);
         }
         if (parallelism != null) {
             config.setParallelism(Numbers.count(flags + "-parallelism", parallelism));
