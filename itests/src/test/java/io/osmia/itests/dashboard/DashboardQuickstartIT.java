@@ -124,7 +124,7 @@ class DashboardQuickstartIT {
             secrets: [password]
         secrets:
           password: {environment: PASSWORD}
-        """).click("Show the plan").await("Line 5", "would be rejected", "{secret: NAME}", "1 task created")
+        """).click("Show the plan").await("short of tasks", "get no secrets or configs as files", "{secret: NAME}")
                 .picture("deploy-secret-file");
         assertThat(browser.text()).doesNotContain("would converge");
 

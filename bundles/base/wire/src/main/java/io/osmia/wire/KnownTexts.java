@@ -2,7 +2,6 @@ package io.osmia.wire;
 
 import io.osmia.wire.osmia.UpdateCode;
 import io.osmia.wire.swarmkit.Node;
-import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskStatus;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -11,12 +10,9 @@ import java.util.stream.Stream;
 
 /**
  * Recognizes refusals and states that come without a code: those of SwarmKit, of released builds, of plugins and of gRPC itself.
- * No other class searches their texts.
+ * No other class searches their texts. A new refusal gets its code where it is made, and no line here.
  */
 public final class KnownTexts {
-
-    /** The start of the error of a task for which the scheduler has found no node. */
-    public static final String NO_SUITABLE_NODE = "no suitable node";
 
     /** @param form its group, if any, is the object */
     private record Text(RefusalCode code, Pattern form) {
@@ -58,7 +54,7 @@ public final class KnownTexts {
 
     private KnownTexts() {}
 
-    public static RefusalReason refusal(String description) {
+    static RefusalReason refusal(String description) {
         for (Text text : Text.ALL) {
             Matcher found = text.form.matcher(description);
             if (found.matches()) {
@@ -82,16 +78,6 @@ public final class KnownTexts {
     /** Whether an error in a log stream is that of the process executor when lines since a time are requested. */
     public static boolean lacksTimes(String error) {
         return error.contains("its output has no times");
-    }
-
-    public static boolean foundNoNode(Task task) {
-        return task.getNodeId().isEmpty() && task.getStatus().getErr().startsWith(NO_SUITABLE_NODE);
-    }
-
-    /** Whether a pending task has a node but for a cluster volume that exists. The scheduler asks for volumes last. */
-    public static boolean waitsForClusterVolume(TaskStatus status) {
-        return status.getErr().contains("cannot fulfill requested CSI volume mounts")
-                && !status.getErr().contains("there is no volume");
     }
 
     /** Agents of all versions report these errors when nothing has recorded the exit of a workload. */

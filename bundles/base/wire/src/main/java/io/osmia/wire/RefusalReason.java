@@ -2,6 +2,7 @@ package io.osmia.wire;
 
 import io.grpc.Metadata;
 import io.grpc.Status;
+import io.osmia.wire.osmia.TrialResponse;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -41,9 +42,7 @@ public record RefusalReason(RefusalCode code, String object) {
 
     public static RefusalReason of(Status status, @Nullable Metadata trailers) {
         if (trailers != null && trailers.get(CODE) instanceof String name) {
-            // A later release may have more codes.
-            return Stream.of(RefusalCode.values()).filter(code -> code.name().equals(name)).findFirst()
-                    .map(code -> code.about(Objects.requireNonNullElse(trailers.get(OBJECT), ""))).orElse(OTHER);
+            return named(name, Objects.requireNonNullElse(trailers.get(OBJECT), ""));
         }
         return of(status);
     }
@@ -53,6 +52,18 @@ public record RefusalReason(RefusalCode code, String object) {
             return given.reason;
         }
         return status.getDescription() == null ? OTHER : KnownTexts.refusal(status.getDescription());
+    }
+
+    /** The reason for the refusal in a trial; older leaders send only its text. */
+    public static RefusalReason of(TrialResponse response) {
+        return response.getRefusalCode().isEmpty() ? KnownTexts.refusal(response.getRefusal())
+                : named(response.getRefusalCode(), "");
+    }
+
+    /** A later release may have more codes. */
+    private static RefusalReason named(String name, String object) {
+        return Stream.of(RefusalCode.values()).filter(code -> code.name().equals(name)).findFirst()
+                .map(code -> code.about(object)).orElse(OTHER);
     }
 
     /** Leaves the trailers of a forwarded answer as the leader wrote them. */

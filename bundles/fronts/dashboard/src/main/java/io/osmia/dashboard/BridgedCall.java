@@ -134,7 +134,8 @@ final class BridgedCall extends ClientCall.Listener<ByteString> implements PageC
         requestMemory.close();
         answerMemory.close();
         try {
-            socket.send(endFrame(id, closeInput(CountedAnswers.withRefusal(status))));
+            socket.send(endFrame(id,
+                    closeInput(RefusalReason.of(status, trailers).on(CountedAnswers.withRefusal(status)))));
         } catch (IOException pageHasLeft) {
             // Nobody waits for the status.
         }

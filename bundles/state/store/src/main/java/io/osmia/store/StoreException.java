@@ -71,11 +71,12 @@ public class StoreException extends RuntimeException implements Ticker.Temporary
     /** The code for clients. */
     public RefusalCode code() {
         return switch (reason) {
-            case NAME_CONFLICT -> RefusalCode.NAME_TAKEN;
+            case NAME_CONFLICT, EXISTS -> RefusalCode.NAME_TAKEN;
             case OUT_OF_SEQUENCE -> RefusalCode.STALE_VERSION;
             case LOST_LEADERSHIP -> RefusalCode.LEADER_CHANGED;
             case OUTCOME_UNKNOWN -> RefusalCode.OUTCOME_UNKNOWN;
             case STOPPED -> RefusalCode.STORE_STOPPED;
+            case TOO_LARGE -> RefusalCode.MANAGERS_FAILED;
             default -> RefusalCode.OTHER;
         };
     }

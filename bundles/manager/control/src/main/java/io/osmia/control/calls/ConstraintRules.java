@@ -3,6 +3,7 @@ package io.osmia.control.calls;
 import io.osmia.api.scheduling.ConstraintExpression;
 import io.osmia.control.Refusal;
 import io.osmia.scheduler.PlacementRules;
+import io.osmia.wire.RefusalCode;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.HashSet;
 import java.util.List;
@@ -20,7 +21,8 @@ public final class ConstraintRules {
             ConstraintExpression.parse(expression);
             return Optional.empty();
         } catch (IllegalArgumentException malformed) {
-            return Optional.of(refusal(expression, String.valueOf(malformed.getMessage())));
+            return Optional.of(refusal(expression, String.valueOf(malformed.getMessage())).because(
+                    expression.matches("(?s).*[=!]=.*[<>].*") ? RefusalCode.COMPARISON_SIGN : RefusalCode.OTHER, ""));
         }
     }
 

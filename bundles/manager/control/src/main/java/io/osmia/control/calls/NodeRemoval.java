@@ -7,6 +7,7 @@ import io.osmia.roles.Membership;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
+import io.osmia.wire.RefusalCode;
 import io.osmia.wire.swarmkit.BlacklistedCertificate;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Node;
@@ -40,7 +41,8 @@ final class NodeRemoval {
                     + " cluster. It must be demoted to worker before removal"));
         }
         if (!force && node.getStatus().getState() == NodeStatus.State.READY) {
-            return Optional.of(Refusal.precondition("node " + id + " is not down and can't be removed"));
+            return Optional.of(Refusal.precondition("node " + id + " is not down and can't be removed")
+                    .because(RefusalCode.NODE_NOT_DOWN, id));
         }
         return Optional.empty();
     }

@@ -17,6 +17,7 @@ import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Reactor;
 import io.osmia.transport.Caller;
+import io.osmia.wire.RefusalCode;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.ListEvidenceResponse;
 import io.osmia.wire.swarmkit.AssignmentsMessage;
@@ -182,7 +183,7 @@ public final class Dispatching implements Reactor {
             orphaning.cancel(nodeId);
             evidence.forget(nodeId);
             addresses.disconnected(nodeId);
-            streams.end(nodeId, Status.NOT_FOUND.withDescription("node not registered"));
+            streams.end(nodeId, NodeStates.NOT_REGISTERED);
         } else {
             streams.session(nodeId);
         }
@@ -223,7 +224,7 @@ public final class Dispatching implements Reactor {
         addresses.disconnected(silent.nodeId());
         writer.pending().node(NodeWrite.of(silent.nodeId(), NodeStatus.State.DOWN, silent.message()));
         orphaning.arm(silent.nodeId(), now.plus(timing.orphanAfter()));
-        streams.end(silent.nodeId(), Status.NOT_FOUND.withDescription("node not registered"));
+        streams.end(silent.nodeId(), NodeStates.NOT_REGISTERED);
     }
 
     private void orphanTasks(String nodeId) {
@@ -270,7 +271,8 @@ public final class Dispatching implements Reactor {
                 // The agent of a founding or restored manager can arrive before its node is stored, and would conclude
                 // that it was removed.
                 boolean manager = messages.address(nodeId).isPresent();
-                refusal = Optional.of(manager ? STOPPED : Status.UNKNOWN.withDescription("node not found"));
+                refusal = Optional.of(manager ? STOPPED
+                        : RefusalCode.NODE_UNKNOWN.on(Status.UNKNOWN.withDescription("node not found")));
             }
             if (refusal.isPresent()) {
                 note(nodeId, refusal.get());
@@ -341,7 +343,8 @@ public final class Dispatching implements Reactor {
             Task task = current.get(Table.TASKS, update.getTaskId());
             if (refusal.isEmpty() && task != null && !task.getNodeId().equals(caller.nodeId())) {
                 refusal = Optional.of(
-                        Status.PERMISSION_DENIED.withDescription("cannot update a task not assigned this node"));
+                        RefusalCode.FOREIGN_TASK.on(Status.PERMISSION_DENIED
+                                .withDescription("cannot update a task not assigned this node")));
             }
         }
         if (refusal.isPresent()) {

@@ -2,6 +2,7 @@ package io.osmia.dispatcher.internal;
 
 import io.grpc.Status;
 import io.osmia.model.NodeRestart;
+import io.osmia.wire.RefusalCode;
 import io.osmia.wire.swarmkit.NodeDescription;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,7 +22,8 @@ final class NodeStates {
     /** A node that has missed too many heartbeats, with the message for its DOWN status. */
     record Silent(String nodeId, String message) {}
 
-    private static final Status NOT_REGISTERED = Status.NOT_FOUND.withDescription("node not registered");
+    static final Status NOT_REGISTERED =
+            RefusalCode.NO_SESSION.on(Status.NOT_FOUND.withDescription("node not registered"));
     private static final Status INVALID = Status.INVALID_ARGUMENT.withDescription("session invalid");
 
     /** From this number of nodes on, their return to a new leader can delay heartbeats. */

@@ -30,8 +30,11 @@ public record TrialCalls(StoreAccess fork, PlacementRules placement, SecretDrive
         TrialResponse.Builder response = TrialResponse.newBuilder();
         try {
             response.setId(apply(request, new Admission(policies, false, response::addFindings)));
-        } catch (RefusedException | StoreException refused) {
-            response.setRefusal(String.valueOf(refused.getMessage()));
+        } catch (RefusedException refused) {
+            response.setRefusal(String.valueOf(refused.getMessage()))
+                    .setRefusalCode(refused.refusal().reason().code().name());
+        } catch (StoreException refused) {
+            response.setRefusal(String.valueOf(refused.getMessage())).setRefusalCode(refused.code().name());
         }
         return response.build();
     }

@@ -1,6 +1,7 @@
 package io.osmia.scheduler.internal;
 
 import com.google.protobuf.Timestamp;
+import io.osmia.model.VolumeWait;
 import io.osmia.scheduler.internal.filter.VolumeFilter;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.store.SlotHomes;
@@ -101,7 +102,8 @@ sealed interface Decision {
     record Refuse(Task task) implements Decision {
         @Override
         public boolean written(Task stored) {
-            return stored.getStatus().getErr().equals(task.getStatus().getErr());
+            return stored.getStatus().getErr().equals(task.getStatus().getErr())
+                    && VolumeWait.is(stored.getStatus()) == VolumeWait.is(task.getStatus());
         }
 
         @Override

@@ -26,7 +26,6 @@ import io.osmia.store.By;
 import io.osmia.store.SlotHomes;
 import io.osmia.store.Table;
 import io.osmia.store.View;
-import io.osmia.wire.KnownTexts;
 import io.osmia.wire.swarmkit.Task;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -41,6 +40,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +48,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Placer {
 
-    private static final String NO_NODE = KnownTexts.NO_SUITABLE_NODE;
+    private static final String NO_NODE = "no suitable node";
     /** The strategy number of {@link #PLAIN} in rankings; installed strategies use their service id. */
     private static final long BUILT_IN = -1;
 
@@ -370,7 +370,8 @@ final class Placer {
         if (group.orphaned()) {
             dropped = left;
         } else if (!left.isEmpty()) {
-            decisions.addAll(refuse(left, refusals.explain(tentative, pipeline)));
+            decisions.addAll(refuse(left, refusals.explain(tentative, pipeline),
+                    pipeline.waitsForVolumeUsers(tentative.nodes())));
         }
         return new GroupOutcome(group.serviceId(), group.serviceName(), strategy, decisions, dropped, false);
     }
@@ -392,11 +393,12 @@ final class Placer {
     }
 
     private static List<Decision> refuse(List<Task> tasks, String explanation) {
+        return refuse(tasks, explanation, false);
+    }
+
+    private static List<Decision> refuse(List<Task> tasks, String explanation, boolean volumeWait) {
         String error = explanation.isEmpty() ? NO_NODE : NO_NODE + " (" + explanation + ")";
-        return tasks.stream()
-                .filter(task -> !task.getStatus().getErr().equals(error))
-                .<Decision>map(task -> new Decision.Refuse(TaskStatuses.refused(task, error)))
-                .toList();
+        return tasks.stream().flatMap(task -> TaskStatuses.refusal(task, error, volumeWait).stream()).toList();
     }
 
     /**
@@ -436,23 +438,17 @@ final class Placer {
         VolumeUse use = Objects.requireNonNull(volumes);
         Optional<VolumeFilter> volume = use.filter(task);
         Pipeline conditions = plugins.pipeline(group, each -> group.candidate(each, failures, now), tracker);
-        String explanation =
-                volume.map(conditions::and).orElse(conditions).at(view, task, node).summary(List.of(node));
+        Pipeline pipeline = volume.map(conditions::and).orElse(conditions).at(view, task, node);
+        String explanation = pipeline.summary(List.of(node));
+        boolean volumeWait = !explanation.isEmpty() && pipeline.waitsForVolumeUsers(List.of(node));
         plugins.worked(null);
-        Task supplied = explanation.isEmpty() && volume.isPresent() ? volume.get().attached(task, node) : task;
-        Optional<Decision> decision = confirm(tentative, supplied, node, explanation);
-        volumes = use.with(decision.stream().map(Decision::task));
-        return decision;
-    }
-
-    private Optional<Decision> confirm(TentativePlacement tentative, Task task, NodeState node, String explanation) {
-        if (explanation.isEmpty()) {
-            Placed placed = Placed.of(TaskStatuses.assigned(task, node, TaskStatuses.CONFIRMED), node);
-            tentative.place(placed.task());
-            return Optional.of(new Decision.Assign(placed.task(), placed.nodeVersion()));
+        if (!explanation.isEmpty()) {
+            return TaskStatuses.refusal(task, explanation, volumeWait);
         }
-        return task.getStatus().getErr().equals(explanation)
-                ? Optional.empty()
-                : Optional.of(new Decision.Refuse(TaskStatuses.refused(task, explanation)));
+        Task supplied = volume.map(filter -> filter.attached(task, node)).orElse(task);
+        Placed placed = Placed.of(TaskStatuses.assigned(supplied, node, TaskStatuses.CONFIRMED), node);
+        tentative.place(placed.task());
+        volumes = use.with(Stream.of(placed.task()));
+        return Optional.of(new Decision.Assign(placed.task(), placed.nodeVersion()));
     }
 }

@@ -1,9 +1,11 @@
 package io.osmia.scheduler.internal;
 
+import io.osmia.model.VolumeWait;
 import io.osmia.scheduler.internal.cluster.NodeState;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
+import java.util.Optional;
 
 /** Builds the task states that the scheduler writes (rule 2.3). The time stamp is set when they are written. */
 final class TaskStatuses {
@@ -30,11 +32,12 @@ final class TaskStatuses {
                 .build();
     }
 
-    /** The task with the reason why it still waits. */
-    static Task refused(Task task, String error) {
-        return task.toBuilder()
-                .setStatus(task.getStatus().toBuilder().setErr(error))
-                .build();
+    /** The decision to give the task the reason why it still waits; empty if it has that reason. */
+    static Optional<Decision> refusal(Task task, String error, boolean volumeWait) {
+        TaskStatus status = task.getStatus();
+        return status.getErr().equals(error) && VolumeWait.is(status) == volumeWait ? Optional.empty()
+                : Optional.of(new Decision.Refuse(
+                        task.toBuilder().setStatus(VolumeWait.set(status, error, volumeWait)).build()));
     }
 
     /** The task in state SHUTDOWN, for a pending task that is no longer wanted. */

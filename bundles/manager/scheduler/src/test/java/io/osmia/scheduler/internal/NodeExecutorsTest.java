@@ -42,6 +42,30 @@ class NodeExecutorsTest {
     }
 
     @Test
+    void aProcessWithFilesWaitsForANodeThatIsolatesIt() {
+        processNode("plain");
+        scene.start();
+        Consumer<Task.Builder> secret = image("osmia/host")
+                .andThen(task -> task.getSpecBuilder().getContainerBuilder().addSecretsBuilder().setSecretName("key"));
+        String file = scene.task("s", secret);
+        String variable = scene.task("s",
+                secret.andThen(task -> task.getSpecBuilder().getContainerBuilder().addEnv("KEY={{secret \"key\"}}")));
+        scene.run();
+        assertThat(scene.nodeOf(variable)).isEqualTo("plain");
+        assertThat(scene.error(file)).contains("get no secrets or configs as files on 1 node", "mode = isolated");
+
+        processNode("isolated");
+        scene.run();
+        assertThat(scene.nodeOf(file)).isEqualTo("isolated");
+    }
+
+    private void processNode(String mode) {
+        scene.node(mode, plugins("Executor/process@1.0.0")
+                .andThen(
+                        node -> node.getDescriptionBuilder().getEngineBuilder().putLabels("osmia.process.mode", mode)));
+    }
+
+    @Test
     void imagesNeedAContainerEngine() {
         scene.node("n1", plugins("Executor/process@1.0.0"));
         scene.node("n2", plugins("Executor/process@1.0.0", "Executor/podman@1.0.0"));

@@ -1,6 +1,7 @@
 package io.osmia.scheduler.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.model.VolumeWait;
 import io.osmia.store.Table;
 import io.osmia.wire.swarmkit.Mount;
 import io.osmia.wire.swarmkit.Node;
@@ -111,6 +112,19 @@ class VolumesTest {
         change("v1", volume -> volume.getVolumeInfoBuilder().setVolumeId("made"));
         scene.run();
         assertThat(volumesOf(task)).containsExactly("v1");
+    }
+
+    @Test // rule 3.6.8
+    void onlyATaskThatTheEndOfAnotherWouldHelpIsMarked() {
+        volume("v1", Scope.MULTI_NODE, Sharing.NONE);
+        task(mount("name-v1", "/a", false));
+        String next = task(mount("name-v1", "/a", false));
+        String mistyped = task(mount("name-v1", "/a", false).andThen(mount("dtaa", "/b", false)));
+        assertThat(VolumeWait.is(scene.stored(next).getStatus())).isTrue();
+        assertThat(VolumeWait.is(scene.stored(mistyped).getStatus())).isFalse();
+
+        change("v1", volume -> volume.getSpecBuilder().setAvailability(VolumeAvailability.PAUSE));
+        assertThat(VolumeWait.is(scene.stored(task(mount("name-v1", "/a", false))).getStatus())).isFalse();
     }
 
     @Test

@@ -20,6 +20,7 @@ import io.osmia.store.TeamScope;
 import io.osmia.transport.Caller;
 import io.osmia.transport.FormerManager;
 import io.osmia.wire.MethodRoles;
+import io.osmia.wire.RefusalCode;
 import io.osmia.wire.osmia.ClientAccess;
 import io.osmia.wire.swarmkit.Cluster;
 import io.osmia.wire.swarmkit.Node;
@@ -104,8 +105,7 @@ public final class Authorization implements ServerInterceptor {
         Party peer = peer(call.getAttributes());
         return refusal(peer, claimed == null ? peer : party(claimed, null), call.getMethodDescriptor())
                 .or(() -> formerRoot(peer.caller(), call.getAttributes().get(Callers.CHAIN)))
-                .or(() -> Optional.ofNullable(call.getAttributes().get(TaskViewers.CLAIM)).flatMap(this::taskFault))
-                .map(Status.PERMISSION_DENIED::withDescription);
+                .or(() -> Optional.ofNullable(call.getAttributes().get(TaskViewers.CLAIM)).flatMap(this::taskFault));
     }
 
     /** The rights that the caller of a call has at this moment. */
@@ -119,18 +119,18 @@ public final class Authorization implements ServerInterceptor {
     }
 
     /** A node has the rights of a viewer while a task with the viewer's socket is assigned to it. */
-    private Optional<String> taskFault(TaskViewers.Claim claim) {
+    private Optional<Status> taskFault(TaskViewers.Claim claim) {
         return fault(party(claim.node(), null), List.of(Credentials.MANAGER_NAME, Credentials.WORKER_NAME))
                 .or(() -> services.store().filter(store -> claim.holds(store.view())).isPresent()
                         ? Optional.empty()
-                        : Optional.of("Permission denied: node " + claim.node().nodeId() + " is not to run a task "
+                        : denied("Permission denied: node " + claim.node().nodeId() + " is not to run a task "
                                 + claim.taskId() + " with the socket of a viewer"));
     }
 
     /** Nodes keep their connections during a rotation, since each of them gets a new certificate. */
-    private static Optional<String> formerRoot(Caller peer, @Nullable PeerChain chain) {
+    private static Optional<Status> formerRoot(Caller peer, @Nullable PeerChain chain) {
         return peer.isClient() && !peer.expired() && chain != null && !chain.isTrusted()
-                ? Optional.of("Permission denied: the certificate of " + peer.nodeId()
+                ? denied("Permission denied: the certificate of " + peer.nodeId()
                         + " ended with a rotation of the root; 'osmia cluster certificate' issues a new one")
                 : Optional.empty();
     }
@@ -193,11 +193,11 @@ public final class Authorization implements ServerInterceptor {
     /**
      * @param caller the peer itself, or the original caller when the call was forwarded
      */
-    private Optional<String> refusal(Party peer, Party caller, MethodDescriptor<?, ?> method) {
+    private Optional<Status> refusal(Party peer, Party caller, MethodDescriptor<?, ?> method) {
         MethodRoles rule = rule(method);
         String role = caller.caller().role();
         if (caller.caller().isLimited() && !rule.allows(role) && !rule.forTeams()) {
-            return Optional.of("Permission denied: " + KnownService.shortName(method)
+            return denied("Permission denied: " + KnownService.shortName(method)
                     + " cannot be limited to your teams; ask an operator");
         }
         List<String> roles = rule.allows(role) ? List.of(role) : rule.roles(); // a refusal lists the roles of nodes
@@ -222,51 +222,56 @@ public final class Authorization implements ServerInterceptor {
     }
 
     /** Rule 7.9.2. */
-    private Optional<String> fault(Party party, List<String> roles) {
+    private Optional<Status> fault(Party party, List<String> roles) {
         Caller caller = party.caller();
         if (caller.nodeId().isEmpty() && caller.role().isEmpty()) {
-            return Optional.of("no client certificates in request");
+            return denied("no client certificates in request");
         }
         if (!roles.contains(caller.role())) {
-            return Optional.of(
-                    party.former() ? former(caller)
-                            : "Permission denied: remote certificate not part of OUs: " + listed(roles));
+            return party.former() ? denied(former(caller))
+                    : denied("Permission denied: remote certificate not part of OUs: " + listed(roles))
+                            .map(RefusalCode.WRONG_ROLE::on);
         }
         if (isBlacklisted(caller.nodeId())) {
-            return Optional.of(removed(caller));
+            return removed(caller);
         }
         if (!caller.organization().equals(clusterId)) {
-            return Optional.of(
+            return denied(
                     "Permission denied: remote certificate not part of organization: " + caller.organization());
         }
-        return caller.expired() ? Optional.of(outOfTime(party)) : Optional.empty();
+        return caller.expired() ? denied(outOfTime(party)) : Optional.empty();
     }
 
     /**
      * Checks the original caller of a forwarded call (rule 7.9.4). Nodes that were removed from the cluster are refused
      * here too.
      */
-    private Optional<String> forwardedFault(Party party, List<String> roles) {
+    private Optional<Status> forwardedFault(Party party, List<String> roles) {
         Caller caller = party.caller();
         if (caller.nodeId().isEmpty() || caller.organization().isEmpty() || caller.role().isEmpty()) {
-            return Optional.of("Permission denied: missing information in forwarded request");
+            return denied("Permission denied: missing information in forwarded request");
         }
         if (!roles.contains(caller.role())) {
-            return Optional.of(
+            return denied(
                     party.former() ? former(caller)
                             : "Permission denied: unauthorized forwarded role, expecting: " + listed(roles));
         }
         if (isBlacklisted(caller.nodeId())) {
-            return Optional.of(removed(caller));
+            return removed(caller);
         }
         if (!caller.organization().equals(clusterId)) {
-            return Optional.of("Permission denied: organization mismatch, expecting: " + clusterId);
+            return denied("Permission denied: organization mismatch, expecting: " + clusterId);
         }
-        return caller.expired() ? Optional.of(outOfTime(party)) : Optional.empty();
+        return caller.expired() ? denied(outOfTime(party)) : Optional.empty();
     }
 
-    private static String removed(Caller caller) {
-        return "Permission denied: node " + caller.nodeId() + " was removed from swarm";
+    private static Optional<Status> denied(String text) {
+        return Optional.of(Status.PERMISSION_DENIED.withDescription(text));
+    }
+
+    private static Optional<Status> removed(Caller caller) {
+        return denied("Permission denied: node " + caller.nodeId() + " was removed from swarm")
+                .map(RefusalCode.CALLER_REMOVED.about(caller.nodeId())::on);
     }
 
     private static String former(Caller caller) {
@@ -300,7 +305,8 @@ public final class Authorization implements ServerInterceptor {
     }
 
     /** Formats a nested gRPC error as a Go server does. */
-    private static String wrapped(String what, String inner) {
-        return "Permission denied: " + what + ": rpc error: code = PermissionDenied desc = " + inner;
+    private static Status wrapped(String what, Status inner) {
+        return inner.withDescription(
+                "Permission denied: " + what + ": rpc error: code = PermissionDenied desc = " + inner.getDescription());
     }
 }

@@ -12,6 +12,7 @@ import io.osmia.plugins.internal.install.PluginInstaller;
 import io.osmia.plugins.internal.install.PluginStatus;
 import io.osmia.plugins.internal.jar.JarReader;
 import io.osmia.plugins.internal.jar.PluginJar;
+import io.osmia.wire.RefusalCode;
 import io.osmia.wire.osmia.InstallPluginRequest;
 import io.osmia.wire.osmia.ListPluginsRequest;
 import io.osmia.wire.osmia.ListPluginsResponse;
@@ -248,7 +249,7 @@ public final class PluginService extends PluginsGrpc.PluginsImplBase {
                         .build());
                 response.onCompleted();
             } catch (ChangeRefused e) {
-                Status status = e.isUnknown() ? Status.NOT_FOUND : Status.FAILED_PRECONDITION;
+                Status status = e.isUnknown() ? RefusalCode.NO_PLUGIN.on(Status.NOT_FOUND) : Status.FAILED_PRECONDITION;
                 response.onError(status.withDescription(e.getMessage()).asException());
             } catch (IOException e) {
                 response.onError(unwritable(e).asException());

@@ -5,8 +5,8 @@ import io.osmia.shell.internal.command.Slots;
 import io.osmia.shell.internal.command.TaskListCommand;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.shell.internal.text.Words;
-import io.osmia.wire.KnownTexts;
 import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -49,7 +49,10 @@ final class ServicePs extends TaskListCommand {
             session.err().println(
                     "osmia: " + (services.size() == 1 ? "its" : "their") + " tasks have ended; --all shows them");
         }
-        Optional<Task> waiting = tasks.stream().filter(KnownTexts::foundNoNode).findFirst();
+        Optional<Task> waiting = tasks.stream()
+                .filter(task -> task.getStatus().getState() == TaskState.PENDING && task.getNodeId().isEmpty()
+                        && !task.getStatus().getErr().isEmpty())
+                .findFirst();
         if (waiting.isPresent() && AtTerminal.is(session.out())) {
             Words.print(session.err(), "", "The command 'task why " + new Slots(session).name(waiting.get(), "")
                     + "' tells the reason for each node.");

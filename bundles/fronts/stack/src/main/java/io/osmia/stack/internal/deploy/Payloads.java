@@ -11,7 +11,6 @@ import io.osmia.stack.StackChange;
 import io.osmia.stack.internal.spec.Namespace;
 import io.osmia.stack.internal.spec.StackSpecs.Declared;
 import io.osmia.stack.internal.yaml.Value;
-import io.osmia.wire.KnownTexts;
 import io.osmia.wire.RefusalCode;
 import io.osmia.wire.RefusalReason;
 import io.osmia.wire.Times;
@@ -107,7 +106,7 @@ public final class Payloads {
         }
         TrialRequest update = kind.update(stored.getId(), Version.getDefaultInstance(),
                 stored.getSpec().toBuilder().setData(data).build()).build();
-        return trial.run(update).map(response -> KnownTexts.refusal(response.getRefusal()))
+        return trial.run(update).map(RefusalReason::of)
                 .orElseGet(() -> refusal(update)).code() == RefusalCode.STALE_VERSION;
     }
 

@@ -21,8 +21,8 @@ import io.osmia.stack.internal.spec.NormalForm;
 import io.osmia.stack.internal.spec.StackSpecs;
 import io.osmia.stack.internal.spec.StackSpecs.Declared;
 import io.osmia.stack.internal.yaml.Findings;
-import io.osmia.wire.KnownTexts;
 import io.osmia.wire.RefusalCode;
+import io.osmia.wire.RefusalReason;
 import io.osmia.wire.osmia.PolicyFinding;
 import io.osmia.wire.osmia.StackServiceChange;
 import io.osmia.wire.osmia.TrialRequest;
@@ -92,7 +92,6 @@ public final class StackDiff {
         findings.throwIfAny();
         changes.addAll(secrets.changes());
         changes.addAll(configs.changes());
-        ProcessFiles.check(specs.services(), client, findings);
         services();
         removeOldVersions();
         return checked(client, changes, findings, this::position);
@@ -231,7 +230,7 @@ public final class StackDiff {
             if (refusal.isEmpty()) {
                 ids.put(change, response.get().getId());
             } else if (found.stream().noneMatch(PolicyFinding::getRefuses)
-                    && KnownTexts.refusal(refusal).code() != RefusalCode.STALE_VERSION) {
+                    && RefusalReason.of(response.get()).code() != RefusalCode.STALE_VERSION) {
                 findings.add(new StackException((change.origin().isEmpty() ? "" : change.origin() + ": ") + "cannot "
                         + change + ": " + refusal));
             }

@@ -1,6 +1,7 @@
 package io.osmia.control.internal.rules;
 
 import io.osmia.control.Refusal;
+import io.osmia.wire.RefusalCode;
 import io.osmia.wire.swarmkit.Annotations;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -21,7 +22,8 @@ public final class AnnotationRules {
         String name = annotations.getName();
         return Refusal.first(
                 () -> Refusal.when(name.isEmpty(), "meta: name must be provided"),
-                () -> Refusal.when(!isDnsComponent(name), "name must be valid as a DNS name component"),
+                () -> Refusal.when(!isDnsComponent(name), "name must be valid as a DNS name component")
+                        .map(refusal -> refusal.because(RefusalCode.INVALID_NAME, "")),
                 () -> Refusal.when(name.length() > LONGEST, "name must be 63 characters or fewer"));
     }
 

@@ -6,6 +6,7 @@ import io.osmia.model.MissingOutput;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
+import io.osmia.wire.RefusalCode;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.LogMessage;
 import io.osmia.wire.swarmkit.LogSelector;
@@ -190,6 +191,7 @@ final class LogSubscription {
             text.append(named++ == 0 ? "" : ", ").append(reason);
         }
         int more = reasons.size() - named;
-        return Status.UNKNOWN.withDescription(more == 0 ? text.toString() : text + ", and " + more + " more");
+        return RefusalCode.LOGS_INCOMPLETE
+                .on(Status.UNKNOWN.withDescription(more == 0 ? text.toString() : text + ", and " + more + " more"));
     }
 }

@@ -226,7 +226,7 @@ public abstract class ServiceOrchestrator implements Reconciler {
      */
     private static boolean runsLate(View after, Service service, Task task) {
         return Updates.hasCompleted(service)
-                && Successors.endsOldTask(after, service, task)
+                && Successors.endsOldTask(after, task)
                 && SlotTasks.tasks(after, SlotKey.of(service, task)).stream().filter(TaskStates::runnable).count() > 1;
     }
 

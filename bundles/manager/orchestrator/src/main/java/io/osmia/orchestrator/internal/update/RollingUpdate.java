@@ -196,7 +196,7 @@ final class RollingUpdate {
     /** Checks a changed task of the service for a failure. */
     void observe(View view, Task task, Instant now) {
         failures.observe(task, rules, now);
-        if ((isCancelled(task) || Successors.endsOldTask(view, service, task))
+        if ((isCancelled(task) || Successors.endsOldTask(view, task))
                 && task.getSpec().equals(service.getSpec().getTask())) {
             reviewed = false; // its slot may have an old task, although the update is done with it
         }
@@ -327,7 +327,7 @@ final class RollingUpdate {
 
     /** Stops the predecessor of a task as soon as that task is prepared (rule 3.6.8). */
     private void takeOver(View view, Slot slot, Task next, Instant now, List<Edit> edits) {
-        if (Successors.canTakeOver(service, next) && !gathering && !failures.tooMany(rules)
+        if (Successors.canTakeOver(next) && !gathering && !failures.tooMany(rules)
                 && !TaskStates.onInvalidNode(view, next) && !holds.skips(view, service, slot, now)) {
             edits.add(TaskEdits.retire(ids(others(slot.tasks(), next)), next));
             restarts.starts().add(next, others(SlotTasks.alive(view, slot.key()), next), Duration.ZERO, now);
@@ -398,7 +398,7 @@ final class RollingUpdate {
         if (TaskStates.isBesidePredecessor(view, clean)) {
             takeOver(view, slot, clean, now, edits);
         } else if (!rules.startFirst()) {
-            if (!Successors.canTakeOver(service, clean) && Successors.predecessor(view, service, slot).isPresent()) {
+            if (!Successors.canTakeOver(clean) && Successors.predecessor(view, service, slot).isPresent()) {
                 return replace(view, slot, now, edits);
             }
             edits.add(TaskEdits.retire(ids(others(slot.tasks(), clean)), clean));

@@ -3,18 +3,17 @@ package io.osmia.orchestrator.internal.update;
 import io.osmia.model.ExecutorNeed;
 import io.osmia.model.Succession;
 import io.osmia.model.TaskFacts;
+import io.osmia.model.VolumeWait;
 import io.osmia.orchestrator.Staging;
 import io.osmia.orchestrator.internal.task.Slot;
 import io.osmia.orchestrator.internal.task.SlotCheck;
 import io.osmia.orchestrator.internal.task.SlotKey;
 import io.osmia.orchestrator.internal.task.TaskEdits;
 import io.osmia.orchestrator.internal.task.TaskStates;
-import io.osmia.settings.MinRunning;
 import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
-import io.osmia.wire.KnownTexts;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
@@ -58,12 +57,11 @@ public final class Successors {
     }
 
     /** Whether the predecessor may stop: the task is prepared, or lacks an address or a volume that only one of them can have. */
-    static boolean canTakeOver(Service service, Task task) {
+    static boolean canTakeOver(Task task) {
         return switch (task.getStatus().getState()) {
             case READY, STARTING, RUNNING -> true;
             case NEW -> !task.getStatus().getErr().isEmpty();
-            case PENDING ->
-                MinRunning.hasClusterVolume(service.getSpec()) && KnownTexts.waitsForClusterVolume(task.getStatus());
+            case PENDING -> VolumeWait.is(task.getStatus());
             default -> false;
         };
     }
@@ -82,8 +80,8 @@ public final class Successors {
     }
 
     /** Whether the task has come so far that an old task beside it has to stop. */
-    public static boolean endsOldTask(View view, Service service, Task task) {
-        return TaskFacts.isRunning(task) || (TaskStates.isBesidePredecessor(view, task) && canTakeOver(service, task));
+    public static boolean endsOldTask(View view, Task task) {
+        return TaskFacts.isRunning(task) || (TaskStates.isBesidePredecessor(view, task) && canTakeOver(task));
     }
 
     public void taskTouched(Task task, boolean removed) {

@@ -73,6 +73,7 @@ public final class Pipeline {
         ExecutorFilter.of(task, need).ifPresent(filters::add);
         NetworkFilter.of(task, need).ifPresent(filters::add);
         HostAccessFilter.of(task, need).ifPresent(filters::add);
+        ProcessFilesFilter.of(task, need).ifPresent(filters::add);
         MountFilter.of(task, need).ifPresent(filters::add);
         EngineVersionFilter.of(task, need).ifPresent(filters::add);
         FeatureFilter.of(task).ifPresent(filters::add);
@@ -152,6 +153,13 @@ public final class Pipeline {
             }
         }
         return false;
+    }
+
+    /** Whether one of the nodes would pass if no other task used a cluster volume. False for a task without such volumes. */
+    public boolean waitsForVolumeUsers(Collection<NodeState> nodes) {
+        return filters.getLast() instanceof VolumeFilter volumes && nodes.stream()
+                .anyMatch(
+                        node -> volumes.passesWithoutUsers(node) && all(filters.subList(0, filters.size() - 1), node));
     }
 
     /** Whether a node that passed before still passes after more tasks were placed. */

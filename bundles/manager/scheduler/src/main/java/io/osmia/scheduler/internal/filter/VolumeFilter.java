@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /**
  * Each cluster mount of the task needs a volume that the node can use (rule 4.6); the filter also chooses these
@@ -106,13 +107,22 @@ public final class VolumeFilter implements Filter {
     }
 
     private Optional<List<VolumeAttachment>> choose(NodeState node) {
+        return choose((volume, mount) -> hindrance(volume, mount, node));
+    }
+
+    boolean passesWithoutUsers(NodeState node) {
+        return choose((volume, mount) -> state(volume).or(() -> sharing(volume, mount, List.of()))
+                .or(() -> distance(volume, node).filter(why -> why != Hindrance.FULL))).isPresent();
+    }
+
+    private Optional<List<VolumeAttachment>> choose(BiFunction<Volume, Mount, Optional<Hindrance>> hindrance) {
         List<VolumeAttachment> chosen = new ArrayList<>();
         for (Mount mount : mounts) {
             Optional<Volume> volume = candidates(mount.getSource()).stream()
                     // Two mounts of one group are meant to be two volumes.
                     .filter(candidate -> !mount.getSource().startsWith(GROUP)
                             || chosen.stream().noneMatch(other -> other.getId().equals(candidate.getId())))
-                    .filter(candidate -> hindrance(candidate, mount, node).isEmpty())
+                    .filter(candidate -> hindrance.apply(candidate, mount).isEmpty())
                     .findFirst();
             if (volume.isEmpty()) {
                 return Optional.empty();

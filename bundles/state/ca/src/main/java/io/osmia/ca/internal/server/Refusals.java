@@ -41,6 +41,6 @@ final class Refusals {
                     case NO_SPACE, FULL -> Status.RESOURCE_EXHAUSTED;
                     default -> Status.UNKNOWN;
                 };
-        return status.withDescription(refused.getMessage()).asRuntimeException();
+        return refused.code().on(status).withDescription(refused.getMessage()).asRuntimeException();
     }
 }

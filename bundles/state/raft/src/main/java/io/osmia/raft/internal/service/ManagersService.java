@@ -15,6 +15,7 @@ import io.osmia.store.Feature;
 import io.osmia.store.Store;
 import io.osmia.store.Table;
 import io.osmia.transport.Caller;
+import io.osmia.wire.RefusalCode;
 import io.osmia.wire.osmia.JoinRequest;
 import io.osmia.wire.osmia.JoinResponse;
 import io.osmia.wire.osmia.LeaveRequest;
@@ -127,7 +128,8 @@ public final class ManagersService implements BindableService {
         Member to = membership.members().stream()
                 .filter(member -> member.nodeId().equals(nodeId))
                 .findFirst()
-                .orElseThrow(() -> refused(Status.Code.NOT_FOUND, "can't find manager in raft memberlist"));
+                .orElseThrow(() -> RefusalCode.NO_MEMBER.on(Status.NOT_FOUND)
+                        .withDescription("can't find manager in raft memberlist").asRuntimeException());
         changes.transferLeadership(OptionalLong.of(to.raftId()));
     }
 
@@ -136,14 +138,14 @@ public final class ManagersService implements BindableService {
     }
 
     private static StatusRuntimeException status(MembershipException e) {
-        Status.Code code =
-                switch (e.reason()) {
-                    case NOT_LEADER, QUORUM -> Status.Code.FAILED_PRECONDITION;
-                    case UNKNOWN_MEMBER -> Status.Code.NOT_FOUND;
-                    case UNREACHABLE -> Status.Code.UNAVAILABLE;
-                    case TIMEOUT -> Status.Code.DEADLINE_EXCEEDED;
-                };
-        return refused(code, String.valueOf(e.getMessage()));
+        Status status = switch (e.reason()) {
+            case NOT_LEADER -> RefusalCode.LEADER_CHANGED.on(Status.FAILED_PRECONDITION);
+            case QUORUM -> RefusalCode.MANAGERS_FAILED.on(Status.FAILED_PRECONDITION);
+            case UNKNOWN_MEMBER -> Status.NOT_FOUND;
+            case UNREACHABLE -> RefusalCode.MANAGERS_FAILED.on(Status.UNAVAILABLE);
+            case TIMEOUT -> RefusalCode.MANAGERS_FAILED.on(Status.DEADLINE_EXCEEDED);
+        };
+        return status.withDescription(e.getMessage()).asRuntimeException();
     }
 
     private static <A> void answer(StreamObserver<A> observer, Supplier<A> call) {

@@ -3,6 +3,7 @@ package io.osmia.agent.internal.session;
 import io.grpc.Status;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
+import io.osmia.wire.RefusalReason;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +45,7 @@ final class ResponseObserver<Q, A> implements ClientResponseObserver<Q, A> {
 
     @Override
     public void onError(Throwable cause) {
-        end.accept(Status.fromThrowable(cause));
+        end.accept(RefusalReason.of(cause).on(Status.fromThrowable(cause)));
     }
 
     @Override

@@ -95,7 +95,7 @@ public final class TaskMachine {
     }
 
     private static TaskStatus gone(TaskStatus status, Instant now) {
-        return to(status, TaskState.FAILED, status.getMessage(), "workload is gone", now);
+        return Interruptions.marked(to(status, TaskState.FAILED, status.getMessage(), "workload is gone", now));
     }
 
     private static TaskState failure(TaskState state) {
