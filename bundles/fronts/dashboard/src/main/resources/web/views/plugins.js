@@ -34,7 +34,13 @@ function condition({ state, message, executor }) {
 /** @type {import('../ui/table.js').Column<{id: string, copies: Wire.Plugin[]}>[]} */
 const COLUMNS = [
   { name: 'Plugin', cell: ({ id }) => link('plugin', id, id) },
-  { name: 'Kind', width: '30%', from: 'medium', cell: ({ copies }) => copies[0].kind.replaceAll(',', ', ') },
+  {
+    name: 'Purpose',
+    width: '40%',
+    from: 'medium',
+    cell: ({ copies }) => copies.find((copy) => copy.description)?.description,
+  },
+  { name: 'Kind', from: 'wide', cell: ({ copies }) => copies[0].kind.replaceAll(',', ', ') },
   {
     name: 'Versions',
     cell: ({ copies }) =>

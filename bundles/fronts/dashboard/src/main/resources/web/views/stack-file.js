@@ -45,6 +45,7 @@ export function StackFile({ stack }) {
 /** @param {{running?: string, exported?: string}} props running: the name of the stack to edit */
 function DeployForm({ running, exported = draft }) {
   const [text, setText] = useState(exported);
+  const [name, setName] = useState('');
   const [variables, setVariables] = useState('');
   const [further, setFurther] = useState(/** @type {File[]} */ ([]));
   const [remarks, setRemarks] = useState(/** @type {Remark[]} */ ([]));
@@ -79,6 +80,7 @@ function DeployForm({ running, exported = draft }) {
     input.value = ''; // the same file can be loaded again
   }
   function insert(/** @type {Example} */ example) {
+    setName(name || 'example');
     setText(example.file);
     setVariables(variables || example.variables);
   }
@@ -96,7 +98,7 @@ function DeployForm({ running, exported = draft }) {
         <${Editor} label="Compose file" value=${text} onInput=${setText} remarks=${remarks} placeholder="Paste a Compose file" />
       </div>
       <div class="stack card">
-        ${!running && html`<${Field} label="Name" name="stack" required />`}
+        ${!running && html`<${Field} label="Name" name="stack" required value=${name} onInput=${(/** @type {InputEvent} */ event) => setName(event.currentTarget.value)} />`}
         <${Field} label="Load a Compose file" type="file" onChange=${load} />
         ${!text && html`<${InsertExample} onInsert=${insert} />`}
         <${Field} label="Variables" value=${variables} rows=${4}

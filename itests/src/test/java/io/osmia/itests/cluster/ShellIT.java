@@ -118,7 +118,7 @@ class ShellIT {
             assertThat(tmux.awaitText("Template")).contains("service inspect web");
             tmux.type("service logs --follow db", "Enter").awaitText("has started");
             tmux.type("C-c").awaitText("interrupted");
-            tmux.type("version", "Enter").awaitText("osmia io.osmia");
+            tmux.type("version", "Enter").awaitText("osmia version");
             tmux.type("nonsense", "Enter").awaitText("there is no command 'nonsense'");
             tmux.awaitPrompt(PROMPT).type("C-d").awaitText("left with 2");
             tmux.type("echo").type("C-c");

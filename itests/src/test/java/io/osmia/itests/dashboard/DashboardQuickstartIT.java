@@ -108,8 +108,13 @@ class DashboardQuickstartIT {
     }
 
     @Test
+    void theListOfPluginsSaysWhatEachDoes() throws IOException {
+        browser.go("/plugins").await("Runs tasks as plain processes").picture("plugin-purposes");
+    }
+
+    @Test
     void theExampleRuns() throws IOException {
-        browser.go("/deploy").type("Name", "example").picture("deploy").click("Insert an example")
+        browser.go("/deploy").picture("deploy").click("Insert an example")
                 .click("Show the plan")
                 .confirm("Deploy").await("2 of 2 tasks running");
     }

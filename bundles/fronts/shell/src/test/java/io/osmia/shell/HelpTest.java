@@ -80,6 +80,13 @@ class HelpTest {
     }
 
     @Test
+    void theCommandsAreListedByTopic() {
+        assertThat(cli.run("help").out()).containsSubsequence("\nApplications:", "\n  stack", "\nCluster:", "\n  node")
+                .doesNotContain("Further commands");
+        assertThat(cli.run("help", "node").out()).contains("Commands:\n  ls");
+    }
+
+    @Test
     void bareGroupsShowTheirCommands() {
         assertThat(cli.run().out()).contains("quickstart").contains("service, svc");
         assertThat(cli.run("service").out()).contains("rm, remove").contains("logs, log");
@@ -90,6 +97,6 @@ class HelpTest {
     void versionNamesTheProgram() {
         assertThat(cli.run("--version")).isEqualTo(cli.run("version"));
         assertThat(cli.run("-V").code()).isZero();
-        assertThat(cli.run("version").out()).matches("osmia io\\.osmia \\d+\\.\\d+\\.\\d+.*\n");
+        assertThat(cli.run("version").out()).matches("osmia version \\d+\\.\\d+\\.\\d+.*\n");
     }
 }

@@ -12,6 +12,7 @@ import io.osmia.plugins.internal.install.PluginInstaller;
 import io.osmia.plugins.internal.install.PluginStatus;
 import io.osmia.plugins.internal.jar.JarReader;
 import io.osmia.plugins.internal.jar.PluginJar;
+import io.osmia.text.ErrorText;
 import io.osmia.wire.RefusalCode;
 import io.osmia.wire.osmia.InstallPluginRequest;
 import io.osmia.wire.osmia.ListPluginsRequest;
@@ -93,6 +94,7 @@ public final class PluginService extends PluginsGrpc.PluginsImplBase {
                 .setMessage(message(status));
         status.jar().ifPresent(jar -> plugin.setSymbolicName(jar.symbolicName())
                 .setDigest(jar.digest())
+                .setDescription(ErrorText.shortened(jar.declared().description()))
                 .setSpi(jar.declared().spi().toString())
                 .setExecutor(jar.declared().executor())
                 .addAllHandleVersions(jar.declared().handleVersions().stream().sorted().toList())

@@ -111,7 +111,7 @@ class NodeShellTest {
     @Test
     void aSessionGoesOnAfterACommandWasInterrupted() throws Exception {
         TestConsoles.Result result = consoles.interrupted(OPERATOR, "version");
-        assertThat(result.out()).startsWith("waits\n").contains("osmia io.osmia");
+        assertThat(result.out()).startsWith("waits\n").contains("osmia version");
         assertThat(result.err()).isEqualTo("osmia: interrupted\n");
     }
 
@@ -267,12 +267,12 @@ class NodeShellTest {
 
     @Test
     void aSessionHasThePromptOfItsNodeAndTheHistoryOfFormerOnes() throws IOException {
-        assertThat(consoles.typed(OPERATOR, "version", "exit")).contains("node-1 osmia> ", "osmia io.osmia");
+        assertThat(consoles.typed(OPERATOR, "version", "exit")).contains("node-1 osmia> ", "osmia version");
         String previousLine = "\u0010";
-        assertThat(consoles.typed(OPERATOR, previousLine + previousLine, "exit")).contains("osmia io.osmia");
+        assertThat(consoles.typed(OPERATOR, previousLine + previousLine, "exit")).contains("osmia version");
         assertThat(consoles.typed(VIEWER, previousLine + previousLine, "exit"))
                 .contains("node-1 osmia (viewer)> ")
-                .doesNotContain("osmia io.osmia");
+                .doesNotContain("osmia version");
         assertThat(folder.resolve("shell/history-operator")).isRegularFile().content().contains("version");
         assertThat(Files.getPosixFilePermissions(folder.resolve("shell/history-operator"))).hasSize(2);
     }
@@ -307,6 +307,6 @@ class NodeShellTest {
     @Test
     void inputAfterTheEndOfAProgramGoesToTheShell() throws Exception {
         assertThat(consoles.typed(OPERATOR, "task exec -i t1 cat", "version", "exit"))
-                .contains("there is no program cat", "osmia io.osmia");
+                .contains("there is no program cat", "osmia version");
     }
 }

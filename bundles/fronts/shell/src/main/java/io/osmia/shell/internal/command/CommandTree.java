@@ -32,6 +32,7 @@ import io.osmia.wire.ClientRole;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -79,38 +80,30 @@ public final class CommandTree {
         return new CommandTree(surroundings, context, Set.copyOf(Arrays.asList(words)));
     }
 
-    /** All top-level entries that are available in this context. */
-    public static List<Entry> entries(CommandContext context) {
-        List<Entry> entries = new ArrayList<>(List.of(
-                StatusCommand.ENTRY,
-                ProblemCommands.GROUP,
-                ServiceCommands.GROUP,
-                StackCommands.GROUP,
-                RunCommand.ENTRY,
-                NodeCommands.GROUP,
-                TaskCommands.GROUP.with(TaskWhy.ENTRY),
-                ClusterCommands.GROUP,
-                TeamCommands.GROUP,
-                NetworkCommands.GROUP,
-                VolumeCommands.GROUP,
-                PayloadCommands.SECRETS,
-                PayloadCommands.CONFIGS,
-                RegistryCommands.GROUP,
-                DockerCommands.IMAGES,
-                DockerCommands.GROUP,
-                PluginCommands.GROUP,
-                ExecutorCommands.GROUP,
-                StrategyCommands.GROUP,
-                PolicyCommands.GROUP,
-                EventsCommand.ENTRY,
-                AuditCommand.ENTRY,
-                LoginCommands.ISSUERS,
-                LoginCommands.LOGIN,
-                Entry.command("dashboard", DashboardCommand::new),
-                Entry.command("quickstart", QuickstartCommand::new),
-                Entry.command("shell", ShellCommand::new),
+    /** The built-in top-level entries, by their headings in the help. */
+    static Map<String, List<Entry>> topics() {
+        Map<String, List<Entry>> topics = new LinkedHashMap<>();
+        topics.put("Overview", List.of(StatusCommand.ENTRY, ProblemCommands.GROUP, EventsCommand.ENTRY,
+                Entry.command("dashboard", DashboardCommand::new)));
+        topics.put("Applications", List.of(ServiceCommands.GROUP, StackCommands.GROUP, RunCommand.ENTRY,
+                TaskCommands.GROUP.with(TaskWhy.ENTRY)));
+        topics.put("Resources", List.of(NetworkCommands.GROUP, VolumeCommands.GROUP, PayloadCommands.SECRETS,
+                PayloadCommands.CONFIGS, RegistryCommands.GROUP, DockerCommands.IMAGES));
+        topics.put("Cluster", List.of(Entry.command("quickstart", QuickstartCommand::new), NodeCommands.GROUP,
+                ClusterCommands.GROUP));
+        topics.put("Access", List.of(LoginCommands.LOGIN, LoginCommands.ISSUERS, TeamCommands.GROUP,
+                PolicyCommands.GROUP, AuditCommand.ENTRY));
+        topics.put("Plugins", List.of(PluginCommands.GROUP, ExecutorCommands.GROUP, StrategyCommands.GROUP));
+        topics.put("Tools", List.of(DockerCommands.GROUP, Entry.command("shell", ShellCommand::new),
                 Entry.command("completion", CompletionCommand::new),
                 Entry.command("version", VersionCommand::new).callingNothing()));
+        return topics;
+    }
+
+    /** All top-level entries that are available in this context. */
+    public static List<Entry> entries(CommandContext context) {
+        List<Entry> entries = new ArrayList<>();
+        topics().values().forEach(entries::addAll);
         for (Entry more : context.more()) {
             if (entries.stream().noneMatch(entry -> entry.isIn(Set.of(more.name())))) { // a plugin replaces no command
                 entries.add(more);

@@ -3,6 +3,8 @@ package io.osmia.shell.internal.command;
 import io.osmia.settings.Setting;
 import java.lang.reflect.Member;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +32,26 @@ final class HelpLayout {
         List<String> keys = new ArrayList<>(root.getHelpSectionKeys());
         keys.add(SECTION);
         root.setHelpSectionKeys(keys);
+        root.getCommandSpec().usageMessage().commandListHeading("").sectionMap()
+                .put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, HelpLayout::commandsByTopic);
         abbreviate(root);
+    }
+
+    private static String commandsByTopic(Help help) {
+        Map<String, String> topics = new HashMap<>();
+        CommandTree.topics().forEach((topic, entries) -> entries.forEach(entry -> topics.put(entry.name(), topic)));
+        StringBuilder text = new StringBuilder();
+        Set<String> begun = new HashSet<>();
+        // The headings go into picocli's one list, so that all descriptions begin in the same column.
+        help.commandList().lines().forEach(line -> {
+            String name = line.replaceAll("^  |\\e\\[\\d+m", "").split("[, ]", 2)[0];
+            String topic = topics.getOrDefault(name, "Further commands");
+            if (!name.isEmpty() && begun.add(topic)) {
+                text.append('\n').append(topic).append(":\n");
+            }
+            text.append(line).append('\n');
+        });
+        return text.toString();
     }
 
     private static void abbreviate(CommandLine line) {

@@ -54,6 +54,7 @@ final class PluginInspect extends InspectCommand<Plugin> {
     protected void print(Plugin found) {
         new Summary()
                 .line("Name", found.getName())
+                .optional("Description", found.getDescription())
                 .optional("Kind", found.getKind())
                 .optional("Version", found.getVersion())
                 .line("State", found.getState())

@@ -60,6 +60,9 @@ final class NarrowTable {
         if (table.header().contains("Replicas")) {
             narrow.leaveOut("ID"); // the names of services are unique
         }
+        if (table.header().containsAll(List.of("ID", "Name", "Manager Status"))) {
+            narrow.leaveOutNodeIds();
+        }
         narrow.cut();
         narrow.print(out);
     }
@@ -110,6 +113,16 @@ final class NarrowTable {
         int column = header.indexOf(title);
         if (column >= 0 && excess() > 0) {
             remove(column);
+        }
+    }
+
+    /** Only if the names can stand for the ids, and no cell has to be cut then. The name takes over the star of the own node. */
+    private void leaveOutNodeIds() {
+        boolean named =
+                rows.stream().map(row -> row.get(1)).filter(name -> !name.isEmpty()).distinct().count() == rows.size();
+        if (named && excess() > 0 && excess() <= TextTable.widths(header, rows)[0]) {
+            rows.forEach(row -> row.set(1, row.get(1) + (row.getFirst().endsWith(" *") ? " *" : "")));
+            remove(0);
         }
     }
 

@@ -81,6 +81,14 @@ class NarrowTableTest {
     }
 
     @Test
+    void nodesWithUniqueNamesLoseTheirIdsBeforeTheirLevels() {
+        String[] row = {ID + " *", "manager-one", "READY", "ACTIVE", "Leader", "0.1.0-SNAPSHOT (level 4)"};
+        TextTable nodes = new TextTable("ID", "Name", "Status", "Availability", "Manager Status", "Version").row(row);
+        assertThat(shown(nodes, 80)).contains("\nmanager-one *  READY", "(level 4)");
+        assertThat(shown(nodes.row(row), 80)).startsWith("ID");
+    }
+
+    @Test
     void digestsOfImagesAreLeftOut() {
         assertThat(shown(new TextTable("Image").row("nginx:1@sha256:" + "a".repeat(64)), 80)).endsWith("\nnginx:1\n");
     }

@@ -1,22 +1,26 @@
 package io.osmia.plugins.internal.jar;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.jar.Attributes;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.osgi.framework.Constants;
 import org.osgi.framework.VersionRange;
 
 /**
- * The manifest headers that must be compatible with the node.
+ * The manifest headers that the node reads besides name, kinds and version.
  *
  * @param spi versions of the plugin SPI that it was written for
  * @param executor kind of executor; empty for other plugins
  * @param handleVersions versions of handles that the executor recovers; empty for other plugins
  * @param neededWith kinds of resources; if there are any, its controllers run only once the cluster has one, or the plugin has settings
+ * @param description for people; may be empty
  */
-public record PluginHeaders(VersionRange spi, String executor, Set<Integer> handleVersions, List<String> neededWith) {
+public record PluginHeaders(VersionRange spi, String executor, Set<Integer> handleVersions, List<String> neededWith,
+        String description) {
 
     public static final String SPI = "Osmia-Spi";
     public static final String EXECUTOR = "Osmia-Executor";
@@ -24,7 +28,7 @@ public record PluginHeaders(VersionRange spi, String executor, Set<Integer> hand
     public static final String NEEDED_WITH = "Osmia-Needed-With";
 
     /** Stands in for the headers of a plugin that was accepted before the node's restart. */
-    public static final PluginHeaders NOTHING = new PluginHeaders(new VersionRange("0"), "", Set.of(), List.of());
+    public static final PluginHeaders NOTHING = new PluginHeaders(new VersionRange("0"), "", Set.of(), List.of(), "");
 
     private static final String KIND = "[a-z0-9][a-z0-9-]{0,62}";
     private static final String VERSION = "[1-9][0-9]{0,8}";
@@ -38,15 +42,16 @@ public record PluginHeaders(VersionRange spi, String executor, Set<Integer> hand
         VersionRange spi = range(header(manifest, SPI));
         List<String> neededWith = Stream.ofNullable(manifest.getValue(NEEDED_WITH))
                 .flatMap(text -> Stream.of(unquoted(text).split(","))).map(String::strip).toList();
+        String description = Objects.requireNonNullElse(manifest.getValue(Constants.BUNDLE_DESCRIPTION), "");
         if (!kinds.contains(PluginKind.EXECUTOR)) {
-            return new PluginHeaders(spi, "", Set.of(), neededWith);
+            return new PluginHeaders(spi, "", Set.of(), neededWith, description);
         }
         String executor = header(manifest, EXECUTOR).strip();
         if (!executor.matches(KIND)) {
             throw new NotAPlugin("its manifest header " + EXECUTOR + " is '" + executor
                     + "'; it must be lower-case letters, digits and dashes");
         }
-        return new PluginHeaders(spi, executor, versions(header(manifest, HANDLE_VERSIONS)), neededWith);
+        return new PluginHeaders(spi, executor, versions(header(manifest, HANDLE_VERSIONS)), neededWith, description);
     }
 
     private static VersionRange range(String text) throws NotAPlugin {
