@@ -63,7 +63,14 @@ function DeployForm({ running, exported = draft }) {
   async function prepare() {
     const files = await uploads(text, variables, further);
     /** @type {Wire.Request<'Page/Stack'>} */
-    const request = { action: 'DEPLOY', stack, files, prune: form?.has('prune'), compose: form?.has('compose'), keepDigests: Boolean(running) };
+    const request = {
+      action: 'DEPLOY',
+      stack,
+      files,
+      prune: form?.has('prune'),
+      compose: form?.has('compose'),
+      keepDigests: Boolean(running),
+    };
     const answer = await call('Page/Stack', request);
     const warnings = answer.warnings.map(withLabels);
     setRemarks([...answer.problems.map(withLabels).map(remark('bad')), ...warnings.map(remark('warn'))]);
