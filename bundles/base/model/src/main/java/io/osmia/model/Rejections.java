@@ -46,6 +46,11 @@ public final class Rejections {
                 && MESSAGES.contains(task.getStatus().getMessage());
     }
 
+    /** Whether the task's node has rejected it, so that it has never run. */
+    public static boolean byNode(Task task) {
+        return task.getStatus().getState() == TaskState.REJECTED && !byManager(task);
+    }
+
     /** Whether the task is rejected, but its node has not reported its stop yet. */
     public static boolean mayStillRun(Task task) {
         return byManager(task) && !task.getStatus().hasAppliedAt();

@@ -11,13 +11,20 @@ import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskSpec;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The named volumes of a task whose files are on the disk of its node (rule 4.9.1). */
+/** The named volumes and bound folders of a task whose files are on the disk of its node (rule 4.9.1). */
 public final class NamedVolumes {
 
     /** Docker and Podman keep the files of a volume in a folder of this name. */
     public static final String FOLDER = "_data";
+
+    /** Paths that describe or control a machine. */
+    private static final Pattern SYSTEM_PATH = Pattern
+            .compile(
+                    "/|/(?:dev|proc|sys|run|var/run|lib/modules)(?:/.*)?|/etc/(?:localtime|timezone)|.*\\.sock(?:et)?");
+    private static final Pattern SPARE_SLASH = Pattern.compile("/(?=/)|(?<=.)/$");
 
     private NamedVolumes() {}
 
@@ -26,46 +33,75 @@ public final class NamedVolumes {
         return (driver.isEmpty() || driver.equals("local")) && !options.contains("device");
     }
 
-    /** A name that depends on the node or on the task's id is not meant to be found again. */
-    private static boolean isNamedLocal(Mount mount) {
-        Driver driver = mount.getVolumeOptions().getDriverConfig();
-        String name = mount.getSource();
-        return mount.getType() == Mount.Type.VOLUME && !name.isEmpty()
-                && isLocal(driver.getName(), driver.getOptionsMap().keySet())
-                && !(Template.is(name) && Stream.of(".Node.", ".Task.ID", ".Task.Name").anyMatch(name::contains));
+    /** The name of a folder is its absolute path. */
+    public static boolean isFolder(String name) {
+        return name.startsWith("/");
     }
 
-    /** A loop, because this runs for each change of each task. */
-    public static boolean anyWritten(TaskSpec spec) {
+    /** One spelling for a path with doubled or final slashes. */
+    public static String normalized(String name) {
+        return isFolder(name) ? SPARE_SLASH.matcher(name).replaceAll("") : name;
+    }
+
+    /** Whether the task's successor on the same node gets the same files. */
+    public static boolean outlivesTask(Mount mount, boolean folders) {
+        Driver driver = mount.getVolumeOptions().getDriverConfig();
+        String name = mount.getSource();
+        boolean local = switch (mount.getType()) {
+            case VOLUME -> !name.isEmpty() && isLocal(driver.getName(), driver.getOptionsMap().keySet());
+            case BIND -> folders && isFolder(name) && !SYSTEM_PATH.matcher(normalized(name)).matches();
+            default -> false;
+        };
+        return local && !dependsOn(name, ".Task.ID") && !dependsOn(name, ".Task.Name");
+    }
+
+    static boolean dependsOn(String name, String field) {
+        return Template.is(name) && name.contains(field);
+    }
+
+    /** A name that depends on the node is not meant to be found again. */
+    private static boolean holdsTask(Mount mount, boolean folders) {
+        return outlivesTask(mount, folders) && !dependsOn(mount.getSource(), ".Node.");
+    }
+
+    /** Whether the task may have local data under some policy. A loop, because this runs for each change of each task. */
+    public static boolean anyMounted(TaskSpec spec) {
         for (Mount mount : spec.getContainer().getMountsList()) {
-            if (!mount.getReadonly() && isNamedLocal(mount)) {
+            if (outlivesTask(mount, true)) {
                 return true;
             }
         }
         return false;
     }
 
-    /** The sorted names of the writable volumes. */
-    public static List<String> written(Task task) {
-        return mounts(task).stream().filter(mount -> !mount.getReadonly()).map(Mount::getSource).distinct().sorted()
-                .toList();
+    public static boolean anyWritten(TaskSpec spec, boolean folders) {
+        return spec.getContainer().getMountsList().stream()
+                .anyMatch(mount -> !mount.getReadonly() && holdsTask(mount, folders));
     }
 
     /** The mounts with their templates expanded; none if that fails, as the node then rejects the task. */
-    public static List<Mount> mounts(Task task) {
-        ContainerSpec.Builder named = ContainerSpec.newBuilder();
-        task.getSpec().getContainer().getMountsList().stream().filter(NamedVolumes::isNamedLocal)
-                .forEach(named::addMounts);
+    public static List<Mount> mounts(Task task, boolean folders) {
+        List<Mount> named =
+                task.getSpec().getContainer().getMountsList().stream().filter(mount -> holdsTask(mount, folders))
+                        .toList();
         try {
-            return ContainerTemplates.expand(named.build(), TaskData.of(task, new TaskData.Node("", "", "", "")))
-                    .getMountsList();
+            return named.stream().noneMatch(mount -> Template.is(mount.getSource()) || mount.hasVolumeOptions()) ? named
+                    : ContainerTemplates.expand(ContainerSpec.newBuilder().addAllMounts(named).build(),
+                            TaskData.of(task, new TaskData.Node("", "", "", ""))).getMountsList();
         } catch (TemplateException e) {
             return List.of();
         }
     }
 
+    /** The sorted names of the mounts. */
+    public static List<String> names(Stream<Mount> mounts) {
+        return mounts.map(mount -> normalized(mount.getSource())).distinct().sorted().toList();
+    }
+
     /** Such as {@code volume data}. */
     public static String text(List<String> names) {
-        return (names.size() == 1 ? "volume " : "volumes ") + String.join(", ", names);
+        return (names.stream().allMatch(NamedVolumes::isFolder) ? "folder" : "volume")
+                + (names.size() == 1 ? " " : "s ")
+                + String.join(", ", names);
     }
 }

@@ -114,13 +114,20 @@ public final class ServiceSettings {
             .level(5, "a first node for local data")
             .describe("The node with the service's data, as long as the cluster has no record of them.", "x3k9"));
 
+    /** Needs no level: older nodes allow several writers anyway. */
+    public static final Setting<String> VOLUME_WRITERS =
+            add(label(DATA, "osmia.volumes.writers", oneOf("one", "several"))
+                    .byDefault("one")
+                    .describe("several: other tasks and containers may write its volumes at the same time.",
+                            "several"));
+
     public static final Setting<DueTimes> BACKUP = add(label(DATA, "osmia.backup",
             ValueType.of("WHEN", when -> Schedule.dueTimes(when, ZoneOffset.UTC)))
             .flag("--backup").modes(Modes.REPLICATED).level(4, "a backup of volumes")
             .refusedIf(
-                    spec -> !NamedVolumes.anyWritten(spec.getTask())
+                    spec -> !NamedVolumes.anyWritten(spec.getTask(), true)
                             || VOLUMES.find(spec).filter("disposable"::equals).isPresent(),
-                    "it needs a writable named local volume that is not disposable")
+                    "it needs a writable named local volume or folder that is not disposable")
             .describe(
                     "Save the volumes with restic, at times as for a periodic job, in UTC. The task is stopped meanwhile.",
                     "@daily"));

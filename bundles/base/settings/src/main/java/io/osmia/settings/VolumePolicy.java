@@ -44,7 +44,7 @@ public enum VolumePolicy {
 
     /** The line for the creator of a service that could lose its data. */
     public static Optional<String> advice(ServiceSpec service, Supplier<List<Cluster>> clusters) {
-        return service.hasReplicated() && NamedVolumes.anyWritten(service.getTask())
+        return service.hasReplicated() && NamedVolumes.anyWritten(service.getTask(), false)
                 && of(service, clusters) == UNSTATED
                         ? Optional.of("a task of " + service.getAnnotations().getName()
                                 + " starts elsewhere with empty volumes when its"

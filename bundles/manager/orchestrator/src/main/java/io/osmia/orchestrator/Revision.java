@@ -2,6 +2,7 @@ package io.osmia.orchestrator;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.osmia.model.Rebalance;
+import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.Autoscale;
 import io.osmia.settings.Dependencies;
@@ -20,7 +21,10 @@ import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
 import io.osmia.wire.swarmkit.Version;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Replaces the spec of a service, and keeps the former spec for a rollback (rule 1.4.18). A spec whose update was
@@ -79,21 +83,24 @@ public final class Revision {
             return false;
         }
         boolean unfinished = state == UpdateState.UPDATING || state == UpdateState.PAUSED;
-        boolean evident = false;
-        for (Task task : view.find(Table.TASKS, By.service(service.getId()))) {
-            boolean started = STARTED.contains(task.getStatus().getState());
-            if (!check.dirtyOn(service, task, () -> view.get(Table.NODES, task.getNodeId()))) {
-                if (started) {
-                    return false;
-                }
-                evident |= Dependencies.isHeld(task);
-            } else {
-                // After a completed update, ended tasks are mere history: the new ones may have run and been stopped too.
-                evident |= TaskFacts.isRunning(task) || (unfinished && !task.getNodeId().isEmpty()
-                        && task.getStatus().getStateValue() >= TaskState.RUNNING_VALUE);
-            }
+        Map<Boolean, List<Task>> byDirty = view.find(Table.TASKS, By.service(service.getId())).stream()
+                .collect(Collectors.partitioningBy(
+                        task -> check.dirtyOn(service, task, () -> view.get(Table.NODES, task.getNodeId()))));
+        List<Task> own = byDirty.getOrDefault(false, List.of());
+        if (own.stream().anyMatch(task -> STARTED.contains(task.getStatus().getState()))) {
+            return false;
         }
-        return evident;
+        // After a completed update, ended tasks are mere history if the new ones may have run and been stopped too.
+        boolean unstarted = state != UpdateState.ROLLBACK_COMPLETED && !own.isEmpty()
+                && own.stream().noneMatch(Revision::mayHaveRun);
+        return own.stream().anyMatch(Dependencies::isHeld) || byDirty.getOrDefault(true, List.of()).stream()
+                .anyMatch(task -> TaskFacts.isRunning(task) || (unfinished && Rejections.byNode(task))
+                        || ((unfinished || unstarted) && mayHaveRun(task)));
+    }
+
+    private static boolean mayHaveRun(Task task) {
+        return !task.getNodeId().isEmpty() && task.getStatus().getStateValue() >= TaskState.RUNNING_VALUE
+                && !Rejections.byNode(task);
     }
 
     /** Whether both specs describe the same tasks; the number of replicas may differ. */

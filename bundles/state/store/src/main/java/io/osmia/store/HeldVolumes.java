@@ -2,34 +2,36 @@ package io.osmia.store;
 
 import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.VolumePolicy;
-import io.osmia.wire.Times;
 import io.osmia.wire.osmia.NodeVolume;
 import io.osmia.wire.osmia.NodeVolumeList;
 import io.osmia.wire.swarmkit.Task;
-import java.time.Instant;
-import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The named local volumes that each node has. Nodes report them; for other nodes they are known from former slots. */
+/** The named local volumes that each node has. Nodes report them, and the folders that have a record. */
 public final class HeldVolumes {
 
     /** The keys are ids of nodes. */
     public static final RecordKind<NodeVolumeList> RECORDS =
             new RecordKind<>("osmia.node-volumes", "local volumes of nodes", NodeVolumeList.getDefaultInstance());
 
+    private static final String OUTDATED = "outdated ";
+
     private HeldVolumes() {}
 
     /** Whether a slot has data on the node, or the node has a volume that is neither outdated nor known to be disposable. */
     public static boolean holdsData(View view, String nodeId) {
-        if (!SlotHomes.onNode(view, nodeId).isEmpty()) {
+        if (!SlotHomes.onNode(view, nodeId).isEmpty()
+                || DataRecords.onNode(view, nodeId).stream()
+                        .anyMatch(data -> !data.getFormer() && NamedVolumes.isFolder(data.getName()))) {
             return true;
         }
         SortedMap<String, NodeVolume> held = of(view, nodeId);
         for (Task task : view.find(Table.TASKS, By.node(nodeId))) {
             if (SlotHomes.policy(view, task.getServiceId()) == VolumePolicy.DISPOSABLE) {
-                NamedVolumes.written(task).forEach(held::remove);
+                NamedVolumes.mounts(task, false).stream().filter(mount -> !mount.getReadonly())
+                        .forEach(mount -> held.remove(mount.getSource()));
             }
         }
         return !held.values().stream().allMatch(NodeVolume::getOutdated);
@@ -42,30 +44,35 @@ public final class HeldVolumes {
         return held;
     }
 
-    /** By the id of each node with a copy that is not outdated, its last use; {@link Instant#MAX} at the home of a slot. */
-    static SortedMap<String, Instant> holders(View view, String name) {
-        SortedMap<String, Instant> used = new TreeMap<>();
-        RECORDS.withTerm(view, name).forEach((node, list) -> list.getVolumesList().stream()
-                .filter(volume -> volume.getName().equals(name))
-                .forEach(volume -> used.put(node, Times.of(volume.getUsed()))));
-        SlotHomes.withVolume(view, name).forEach(slot -> used.put(slot.getNodeId(), Instant.MAX));
-        used.keySet().removeIf(node -> view.get(Table.NODES, node) == null);
-        return used;
+    /** By the ids of the nodes that have the volume. */
+    public static SortedMap<String, NodeVolume> copies(View view, String name) {
+        SortedMap<String, NodeVolume> copies = new TreeMap<>();
+        for (String term : List.of(name, OUTDATED + name)) {
+            RECORDS.withTerm(view, term).forEach((node, list) -> list.getVolumesList().stream()
+                    .filter(volume -> volume.getName().equals(name)).forEach(volume -> copies.put(node, volume)));
+        }
+        copies.keySet().removeIf(node -> view.get(Table.NODES, node) == null);
+        return copies;
     }
 
-    /** Takes over the names of a report. Known volumes keep their entries. */
+    /** Takes over a report. Of known volumes only the marks change. */
     public static void report(Tx tx, String nodeId, NodeVolumeList report) {
         SortedMap<String, NodeVolume> known = of(tx, nodeId);
-        put(tx, nodeId, report.getVolumesList().stream().map(volume -> known.getOrDefault(volume.getName(), volume))
-                .toList());
+        NodeVolumeList.Builder merged = report.toBuilder();
+        for (NodeVolume.Builder volume : merged.getVolumesBuilderList()) {
+            if (known.get(volume.getName()) instanceof NodeVolume before) {
+                volume.setUsed(before.getUsed()).setOutdated(before.getOutdated());
+            }
+        }
+        put(tx, nodeId, merged.build());
     }
 
     /** Records that the node has these volumes now. */
     public static void mark(Tx tx, String nodeId, List<String> names, boolean outdated) {
         SortedMap<String, NodeVolume> held = of(tx, nodeId);
-        names.forEach(name -> held.put(name,
-                NodeVolume.newBuilder().setName(name).setUsed(tx.now()).setOutdated(outdated).build()));
-        put(tx, nodeId, held.values());
+        names.forEach(name -> held.put(name, held.getOrDefault(name, NodeVolume.getDefaultInstance()).toBuilder()
+                .setName(name).setUsed(tx.now()).setOutdated(outdated).build()));
+        put(tx, nodeId, RECORDS.get(tx, nodeId).toBuilder().clearVolumes().addAllVolumes(held.values()).build());
     }
 
     /** Whether the copy may be replaced or deleted. */
@@ -74,12 +81,12 @@ public final class HeldVolumes {
                 && SlotHomes.onNode(view, nodeId).stream().noneMatch(slot -> slot.getVolumesList().contains(name));
     }
 
-    private static void put(Tx tx, String nodeId, Collection<NodeVolume> volumes) {
-        if (volumes.isEmpty() || tx.get(Table.NODES, nodeId) == null) {
+    private static void put(Tx tx, String nodeId, NodeVolumeList list) {
+        if (list.equals(RECORDS.empty()) || tx.get(Table.NODES, nodeId) == null) {
             RECORDS.remove(tx, nodeId);
         } else {
-            RECORDS.put(tx, nodeId, NodeVolumeList.newBuilder().addAllVolumes(volumes).build(),
-                    volumes.stream().filter(volume -> !volume.getOutdated()).map(NodeVolume::getName).toList());
+            RECORDS.put(tx, nodeId, list, list.getVolumesList().stream()
+                    .map(volume -> (volume.getOutdated() ? OUTDATED : "") + volume.getName()).toList());
         }
     }
 }

@@ -1,11 +1,12 @@
 package io.osmia.store;
 
+import io.osmia.model.DataClaims;
 import io.osmia.model.TaskFacts;
-import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.VolumePolicy;
 import io.osmia.wire.Times;
-import io.osmia.wire.osmia.NodeVolume;
+import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.SlotVolumes;
+import io.osmia.wire.osmia.VolumeOperation;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeSpec;
 import io.osmia.wire.swarmkit.NodeStatus;
@@ -18,13 +19,10 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The node that has the local volumes of each slot (rule 4.9). */
+/** The slots that write local data, each with the node of its {@link DataRecords} (rule 4.9). */
 public final class SlotHomes {
 
     /** The keys are the id of the service and the slot. */
@@ -33,6 +31,9 @@ public final class SlotHomes {
 
     private static final Comparator<Task> BY_CREATION =
             Comparator.comparing(SlotHomes::created).thenComparing(Task::getId);
+
+    private static final String BUSY = "busy";
+    private static final String EVICTING = "evicting";
 
     private SlotHomes() {}
 
@@ -43,13 +44,12 @@ public final class SlotHomes {
                 : VolumePolicy.DISPOSABLE;
     }
 
-    /** Whether volumes decide where the task runs. */
-    public static boolean binds(View view, Task task) {
-        return NamedVolumes.anyWritten(task.getSpec()) && policy(view, task.getServiceId()) != VolumePolicy.DISPOSABLE;
-    }
-
     public static SlotVolumes stored(View view, String serviceId, long slot) {
         return RECORDS.get(view, key(serviceId, slot)).toBuilder().setServiceId(serviceId).setSlot(slot).build();
+    }
+
+    public static boolean isStored(View view, SlotVolumes slot) {
+        return !RECORDS.get(view, key(slot.getServiceId(), slot.getSlot())).equals(RECORDS.empty());
     }
 
     /** The stored record, brought up to date with the slot's tasks. So readers need not wait for the loop that stores it. */
@@ -58,7 +58,7 @@ public final class SlotHomes {
         List<Task> writers = slot == 0 ? List.of()
                 : view.find(Table.TASKS, By.slot(serviceId, slot)).stream()
                         .filter(task -> TaskFacts.isRunning(task) || (stored.getVolumesCount() == 0 && hasRun(task)))
-                        .filter(task -> !task.hasJobIteration() && binds(view, task))
+                        .filter(task -> DataUse.of(view, task).hasHome() && !isEvicted(view, task))
                         .toList();
         return writers.stream()
                 .max(Comparator.comparing(TaskFacts::isRunning)
@@ -67,39 +67,30 @@ public final class SlotHomes {
                 .orElse(stored);
     }
 
-    private static boolean hasRun(Task task) {
+    public static boolean hasRun(Task task) {
         TaskState state = task.getStatus().getState();
         return state == TaskState.RUNNING || state == TaskState.COMPLETE || state == TaskState.FAILED;
     }
 
-    private static SlotVolumes following(View view, SlotVolumes stored, Task task) {
-        List<String> names = NamedVolumes.written(task);
-        SlotVolumes.Builder next = stored.toBuilder().clearVolumes().addAllVolumes(names).setNodeId(task.getNodeId())
-                .clearReleased();
+    /** The slot with the node and the volumes of the task. */
+    public static SlotVolumes following(View view, SlotVolumes stored, Task task) {
+        List<String> names = DataUse.of(view, task).written();
+        SlotVolumes.Builder next = stored.toBuilder().clearVolumes().addAllVolumes(names);
         if (Collections.disjoint(names, stored.getVolumesList())) {
-            next.clearSourceNodeId().setLeftOnNodeId(missedHolder(view, task));
-        } else if (stored.getLeftOnNodeId().equals(task.getNodeId())) {
-            next.clearLeftOnNodeId();
-        } else if (!stored.getNodeId().equals(task.getNodeId()) && stored.getLeftOnNodeId().isEmpty()) {
-            boolean rejoined = view.get(Table.NODES, stored.getNodeId()) == null && foundVolumes(view, task);
-            next.setLeftOnNodeId(rejoined ? "" : stored.getNodeId());
+            next.clearSourceNodeId().setLeftOnNodeId(DataClaims.of(task).getMissedNodeId());
+        } else if (stored.getLeftOnNodeId().isEmpty()) {
+            next.setLeftOnNodeId(stored.getNodeId());
         }
-        return (next.getSourceNodeId().equals(task.getNodeId()) ? next.clearSourceNodeId() : next).build();
+        return at(next.build(), task.getNodeId()).build();
     }
 
-    /** The absent node that the first task of a slot would have gone to; empty if there is none. */
-    private static String missedHolder(View view, Task task) {
-        return foundVolumes(view, task) ? ""
-                : unclaimed(view, task.getServiceId(), NamedVolumes.written(task)).stream()
-                        .filter(node -> !node.equals(task.getNodeId()) && isAway(view.get(Table.NODES, node)))
-                        .findFirst().orElse("");
-    }
-
-    /** Whether the task's node had its volumes before the task existed. */
-    private static boolean foundVolumes(View view, Task task) {
-        SortedMap<String, NodeVolume> held = HeldVolumes.of(view, task.getNodeId());
-        return NamedVolumes.written(task).stream().allMatch(name -> held.get(name) instanceof NodeVolume volume
-                && !volume.getOutdated() && Times.of(volume.getUsed()).isBefore(created(task)));
+    /** The slot with this home. */
+    public static SlotVolumes.Builder at(SlotVolumes slot, String nodeId) {
+        SlotVolumes.Builder next = slot.toBuilder().setNodeId(nodeId).clearReleased();
+        if (slot.getLeftOnNodeId().equals(nodeId)) {
+            next.clearLeftOnNodeId();
+        }
+        return slot.getSourceNodeId().equals(nodeId) ? next.clearSourceNodeId() : next;
     }
 
     private static Instant created(Task task) {
@@ -112,24 +103,42 @@ public final class SlotHomes {
                 || node.getSpec().getAvailability() != NodeSpec.Availability.ACTIVE;
     }
 
-    /**
-     * The nodes that have some of the volumes, and where no slot of the service has data in them. Those with the most
-     * volumes come first, then those that were used last.
-     */
-    public static List<String> unclaimed(View view, String serviceId, List<String> names) {
-        SortedMap<String, List<Instant>> uses = new TreeMap<>();
-        for (String name : names) {
-            HeldVolumes.holders(view, name).forEach((node, used) -> {
-                if (!RECORDS.hasTerm(view, claim(serviceId, node, name))) {
-                    uses.computeIfAbsent(node, _ -> new ArrayList<>()).add(used);
-                }
-            });
-        }
-        return uses.entrySet().stream()
-                .sorted(Map.Entry.comparingByValue(Comparator.<List<Instant>>comparingInt(List::size)
-                        .thenComparing(times -> Collections.max(times)).reversed()))
-                .map(Map.Entry::getKey)
+    /** Whether a slot of the service has data in the volume on that node. */
+    public static boolean isClaimed(View view, String serviceId, String nodeId, String name) {
+        return RECORDS.hasTerm(view, claim(serviceId, nodeId, name));
+    }
+
+    /** The slots that write the copy, or have left it behind. */
+    public static List<SlotVolumes> users(View view, LocalData data) {
+        return onNode(view, data.getNodeId()).stream().filter(slot -> slot.getVolumesList().contains(data.getName()))
                 .toList();
+    }
+
+    /** Whether a slot with the policy stay writes one of the copies. Their other users then stay too. */
+    public static boolean anyStays(View view, String nodeId, List<String> names) {
+        return onNode(view, nodeId).stream().anyMatch(slot -> slot.getNodeId().equals(nodeId)
+                && !Collections.disjoint(names, slot.getVolumesList())
+                && policy(view, slot.getServiceId()) == VolumePolicy.STAY);
+    }
+
+    /**
+     * The slots with a move, backup or restore of some of these data.
+     *
+     * @param nodeId its source or target; empty for any node
+     */
+    public static Stream<SlotVolumes> operations(View view, String nodeId, List<String> names) {
+        return RECORDS.withTerm(view, BUSY).values().stream()
+                .filter(slot -> !Collections.disjoint(names, slot.getOperation().getVolumesList())
+                        && List.of("", slot.getNodeId(), slot.getOperation().getNodeId()).contains(nodeId));
+    }
+
+    /** The slots that ask the orchestrator to replace tasks. */
+    public static Collection<SlotVolumes> evicting(View view) {
+        return RECORDS.withTerm(view, EVICTING).values();
+    }
+
+    public static boolean isEvicted(View view, Task task) {
+        return evicting(view).stream().anyMatch(slot -> slot.getEvictedTaskIdsList().contains(task.getId()));
     }
 
     public static List<SlotVolumes> all(View view) {
@@ -156,6 +165,12 @@ public final class SlotHomes {
             terms.add("node " + node);
             slot.getVolumesList().forEach(name -> terms.add(claim(slot.getServiceId(), node, name)));
         });
+        if (slot.getOperation().getStep() != VolumeOperation.Step.ENDED) {
+            terms.add(BUSY);
+        }
+        if (slot.getEvictedTaskIdsCount() > 0) {
+            terms.add(EVICTING);
+        }
         RECORDS.put(tx, key(slot.getServiceId(), slot.getSlot()), slot, terms);
         return slot;
     }

@@ -3,10 +3,14 @@ package io.osmia.simulation;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.osmia.dispatcher.internal.Dispatching;
+import io.osmia.localdata.internal.DataUpkeep;
 import io.osmia.model.ContainerTasks;
+import io.osmia.model.DataClaims;
 import io.osmia.model.ExecutorClaims;
+import io.osmia.store.DataRecords;
 import io.osmia.transport.Caller;
 import io.osmia.wire.Times;
+import io.osmia.wire.osmia.DataClaim;
 import io.osmia.wire.swarmkit.AssignmentChange;
 import io.osmia.wire.swarmkit.AssignmentsMessage;
 import io.osmia.wire.swarmkit.EngineDescription;
@@ -25,6 +29,7 @@ import io.osmia.wire.swarmkit.UpdateVolumeStatusRequest.VolumeStatusUpdate;
 import io.osmia.wire.swarmkit.UpdateVolumeStatusResponse;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +63,9 @@ final class Agent {
     /** The volumes that the manager has assigned to this node, and those that it has asked the node to release. */
     private final Set<String> volumes = new HashSet<>();
     private final Set<String> leaving = new TreeSet<>();
+    final Disk disk = new Disk();
+    private boolean volumesDue;
+
     private boolean running;
     private boolean cutOff;
 
@@ -121,7 +129,37 @@ final class Agent {
                 && volumes.containsAll(MachineRules.volumes(job.task()))
                 && jobs.values().stream().noneMatch(other -> other.mayRun()
                         && other.ending()
-                        && Rules.sameSlot(other.task(), job.task()));
+                        && Rules.sameSlot(other.task(), job.task()))
+                && !waitsForWriter(job.task());
+    }
+
+    /** Rule 4.9.7. */
+    private boolean waitsForWriter(Task task) {
+        DataClaim claim = DataClaims.of(task);
+        return claim.getExclusive() && jobs.values().stream().anyMatch(other -> other.isUsing()
+                && (other.ending() || claim.getAfterTaskIdsList().contains(other.task().getId()))
+                && !Collections.disjoint(Disk.written(task), Disk.written(other.task())));
+    }
+
+    /** Exchanges records and the list of volumes with the leader within the next seconds, or in the next session. */
+    void reportVolumes() {
+        if (volumesDue || !cluster.hasLocalVolumes()) {
+            return;
+        }
+        volumesDue = true;
+        cluster.after(cluster.chance().millis(0, 5_000), () -> {
+            volumesDue = false;
+            if (isReachable() && cluster.leader() != null) {
+                disk.checks.told(DataRecords.onNode(cluster.view(), id), disk);
+                cluster.store().update(cluster.term(), tx -> {
+                    new DataUpkeep(tx).report(id, disk.list());
+                    return true;
+                });
+                cluster.rules().data.reported(cluster, id);
+            } else if (running) {
+                reportVolumes();
+            }
+        });
     }
 
     /** The ids of the tasks that the agent tracks, including ended tasks. */
@@ -337,6 +375,7 @@ final class Agent {
         }
         if (complete) {
             cluster.history().add("  %s has its tasks", id);
+            reportVolumes();
             volumes.clear();
         }
         applied = message.getResultsIn();

@@ -1,15 +1,16 @@
 package io.osmia.simulation;
 
 import io.osmia.control.RefusedException;
-import io.osmia.control.admission.TeamQuotas;
 import io.osmia.control.calls.ServiceCalls;
 import io.osmia.control.calls.StoreAccess;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
 import io.osmia.store.ForkedStore;
 import io.osmia.store.Store;
+import io.osmia.wire.RefusalCode;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.UpdateServiceRequest.Rollback;
+import java.util.Optional;
 
 /** Invariants between the control API and the stored services. The calls are tried on a fork after each change of a spec. */
 final class ApiRules {
@@ -21,11 +22,11 @@ final class ApiRules {
             if (change.object() instanceof Service service && change.kind() != Change.Kind.REMOVE
                     && !(change.former() instanceof Service former && former.getSpec().equals(service.getSpec()))) {
                 accepted(fork(cluster, commit), service, Rollback.NONE, "the API accepts each stored spec");
-                // A quota may refuse the return to a larger spec.
-                if (service.hasPreviousSpec() && TeamQuotas.limiting(commit.after(), service.getSpec()).isEmpty()) {
+                if (service.hasPreviousSpec()) {
                     ServiceCalls calls = fork(cluster, commit);
-                    Service back = accepted(calls, service, Rollback.PREVIOUS, "a rollback is always possible");
-                    accepted(calls, back, Rollback.NONE, "the API accepts the spec that a rollback restores");
+                    accepted(calls, service, Rollback.PREVIOUS, "a rollback is always possible")
+                            .ifPresent(back -> accepted(calls, back, Rollback.NONE,
+                                    "the API accepts the spec that a rollback restores"));
                 }
             }
         }
@@ -37,10 +38,14 @@ final class ApiRules {
                 cluster.placement());
     }
 
-    private static Service accepted(ServiceCalls calls, Service service, Rollback rollback, String rule) {
+    /** Empty if a quota refuses the return to a larger spec. */
+    private static Optional<Service> accepted(ServiceCalls calls, Service service, Rollback rollback, String rule) {
         try {
-            return calls.update(Users.request(service).setRollback(rollback).build()).getService();
+            return Optional.of(calls.update(Users.request(service).setRollback(rollback).build()).getService());
         } catch (RefusedException e) {
+            if (rollback == Rollback.PREVIOUS && e.refusal().reason().code() == RefusalCode.OVER_QUOTA) {
+                return Optional.empty();
+            }
             throw new BrokenRule(rule + ": " + e.getMessage(), e);
         }
     }

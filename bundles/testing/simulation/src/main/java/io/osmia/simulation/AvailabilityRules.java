@@ -8,12 +8,13 @@ import io.osmia.model.TaskRole;
 import io.osmia.orchestrator.JobIteration;
 import io.osmia.orchestrator.Staging;
 import io.osmia.settings.Dependencies;
-import io.osmia.settings.MinRunning;
 import io.osmia.settings.NodeLossPolicy;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
+import io.osmia.store.DataUse;
+import io.osmia.store.SlotHomes;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.swarmkit.Node;
@@ -46,7 +47,8 @@ final class AvailabilityRules {
                 if (single) {
                     singleTask(view, service, former, task);
                 }
-                if (former != null && Rules.wanted(former) && task.getDesiredState() == TaskState.SHUTDOWN) {
+                if (former != null && Rules.wanted(former) && task.getDesiredState() == TaskState.SHUTDOWN
+                        && !SlotHomes.isEvicted(view, task)) {
                     require(!single || !isKept(view, service, task) || task.getStatus().getState() != TaskState.RUNNING,
                             "a kept task is not stopped", Rules.slot(task));
                     stopped(view, service, task, StagingRules.isLive(commit, task));
@@ -115,7 +117,8 @@ final class AvailabilityRules {
             ServiceSpec spec =
                     Staging.isUnpromoted(STAGED_UPDATE.get(view, service.getId())) ? service.getPreviousSpec()
                             : service.getSpec();
-            require(running >= MinRunning.of(spec).orElse(0), "a drain or a rebalance keeps the minimum",
+            require(running >= DataUse.writers(view, spec).minRunning().orElse(0),
+                    "a drain or a rebalance keeps the minimum",
                     Rules.slot(task));
         }
     }

@@ -1,12 +1,14 @@
 package io.osmia.simulation;
 
 import static io.osmia.simulation.Rules.require;
+import io.osmia.model.Rejections;
 import io.osmia.model.Succession;
 import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.JobIteration;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
+import io.osmia.store.SlotHomes;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.Interruptions;
@@ -17,6 +19,7 @@ import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Invariants by which a deployment makes nothing worse (rules 3.6.8, 3.6.9, 3.12.6), checked after each commit. */
 final class DeploymentRules {
@@ -33,7 +36,7 @@ final class DeploymentRules {
         }
     }
 
-    /** The versions that have started, and those that were replaced while their service ran nothing else. */
+    /** The versions that have started, and those that were replaced when no task showed that they had not. */
     private final Set<Version> targets = new HashSet<>();
 
     void look(Commit commit) {
@@ -49,7 +52,7 @@ final class DeploymentRules {
 
     private void look(View before, Service former, Service service) {
         List<Task> tasks = before.find(Table.TASKS, By.service(service.getId()));
-        if (!former.getSpec().equals(service.getSpec()) && tasks.stream().noneMatch(TaskFacts::isRunning)) {
+        if (!former.getSpec().equals(service.getSpec()) && !showsNoStart(tasks, new Version(former))) {
             targets.add(new Version(former));
         }
         require(service.getUpdateStatus().getState() != UpdateState.ROLLBACK_STARTED
@@ -70,7 +73,7 @@ final class DeploymentRules {
         if (TaskFacts.isRunning(former) && task.getDesiredState() == TaskState.SHUTDOWN
                 && StagingRules.isLive(commit, task)
                 && Rules.isWell(view.get(Table.NODES, task.getNodeId())) && task.getVolumesCount() == 0
-                && !task.hasJobIteration() && !DataRules.isStoppedForCopy(view, task)) {
+                && !task.hasJobIteration() && !SlotHomes.isEvicted(view, task)) {
             List<Task> next = view.find(Table.TASKS, By.service(task.getServiceId())).stream()
                     .filter(other -> Rules.wanted(other) && Rules.sameSlot(other, task)
                             && StagingRules.isLive(commit, other))
@@ -78,6 +81,15 @@ final class DeploymentRules {
             require(next.isEmpty() || next.stream().anyMatch(DeploymentRules::hasImage),
                     "no running task stops for a successor without an image", Rules.slot(task));
         }
+    }
+
+    /** Whether another version runs, or has run while all tasks of this one wait or were rejected. */
+    private static boolean showsNoStart(List<Task> tasks, Version version) {
+        List<Task> own = tasks.stream().filter(task -> new Version(task).equals(version)).toList();
+        Predicate<Task> mayHaveRun =
+                task -> Rules.ended(task) && !task.getNodeId().isEmpty() && !Rejections.byNode(task);
+        return tasks.stream().anyMatch(TaskFacts::isRunning)
+                || (!own.isEmpty() && own.stream().noneMatch(mayHaveRun) && tasks.stream().anyMatch(mayHaveRun));
     }
 
     private static boolean hasImage(Task task) {

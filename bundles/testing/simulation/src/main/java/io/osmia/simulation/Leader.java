@@ -102,7 +102,9 @@ final class Leader implements AutoCloseable {
     }
 
     void runHomeTracker() {
-        add("volume-homes", mortal, new HomeTracker(term, (_, _) -> {}));
+        add("volume-homes", mortal, new HomeTracker(term, (_, _) -> {},
+                node -> cluster.agents().stream().filter(agent -> agent.id().equals(node))
+                        .forEach(Agent::reportVolumes)));
     }
 
     void runContainers() {

@@ -11,6 +11,7 @@ final class RandomMixedRun extends SeededRun {
 
     private static final String WEB = "web";
 
+    private final DataOperator operator = new DataOperator(cluster, users);
     private int version;
 
     RandomMixedRun(long seed) {
@@ -27,7 +28,10 @@ final class RandomMixedRun extends SeededRun {
         users.create("migrate", "completions=1", "image=finishing", "restart=none");
         users.create(WEB, chance.in(5) ? "global" : "replicas=3");
         if (chance.in(3)) {
-            change("local-volume=" + oneOf("data", "data-{{.Task.Slot}}"));
+            change("local-volume=" + oneOf("data", "data-{{.Task.Slot}}") + oneOf("", " volume-policy=stay"));
+        }
+        if (chance.in(6)) {
+            operator.deploySharing();
         }
         for (int left = 6; left > 0; left--) {
             change(anyFeature());
@@ -39,11 +43,15 @@ final class RandomMixedRun extends SeededRun {
         injector.activateNodes();
         Outcome.awaitOrReason(cluster, WEB);
         deployWhatWorks();
+        operator.resolve();
         Outcome.await(cluster);
     }
 
     @Override
     void step() {
+        if (cluster.hasLocalVolumes() && chance.in(3)) {
+            operator.step();
+        }
         switch (chance.below(24)) {
             case 0, 1, 2, 3 -> change(anyImage());
             case 4, 5 -> change(anyImage() + " " + anyFeature());
@@ -80,7 +88,8 @@ final class RandomMixedRun extends SeededRun {
             case 8 -> "on-node-lost=" + oneOf("", "keep", "replace-after=20s");
             case 9 -> "depends-on=" + oneOf("", "migrate", "migrate");
             case 10 -> oneOf("max-per-node=2", "memory=1g", "constraint=node.id!=a", "constraint=");
-            default -> oneOf("publish=8080", "port=80", "attempts=2", "restart=on-failure");
+            default -> oneOf("publish=8080", "port=80", "attempts=2", "restart=on-failure",
+                    "writers=" + oneOf("one", "several"));
         };
     }
 
@@ -88,13 +97,10 @@ final class RandomMixedRun extends SeededRun {
         users.attempt(() -> users.set(WEB, settings.split(" ")));
     }
 
-    /**
-     * The nodes may have no room for a second task of a slot, so this update stops the old tasks first. One node may have the
-     * volumes of all slots.
-     */
+    /** The nodes may have no room for a second task of a slot, so this update stops the old tasks first. */
     private void deployWhatWorks() {
         users.set("migrate", "image=finishing");
-        users.set(WEB, "image=steady-last", "order=stop-first", "constraint=", "max-per-node=0", "port=", "autoscale=",
+        users.set(WEB, "image=steady-last", "order=stop-first", "constraint=", "port=", "autoscale=",
                 "canary=", "blue-green=no", "keep-old=", "promote-after=");
     }
 }

@@ -9,6 +9,7 @@ import io.osmia.scheduler.PlacementRules.Match;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
+import io.osmia.store.SlotHomes;
 import io.osmia.store.Subscription;
 import io.osmia.store.Table;
 import io.osmia.store.View;
@@ -82,6 +83,8 @@ final class Rules {
                 staging.look(commit);
                 data.look(cluster, commit);
                 deployments.look(commit);
+                limits.replaceAll(
+                        (id, known) -> known.narrowed(commit.after(), id, emptied.getOrDefault(id, List.of()).size()));
             }
         }
     }
@@ -138,9 +141,7 @@ final class Rules {
             return;
         }
         List<Task> tasks = view.find(Table.TASKS, By.service(id));
-        if (changes.stream().anyMatch(change -> DataRules.isStoppedForCopy(view, change.object()))) {
-            return; // neither an update nor a restart; RandomDataRun checks it
-        }
+
         if (!limits(service).startsFirst()) {
             changes.forEach(change -> succeeds(change, changes, tasks, view));
         }
@@ -282,7 +283,8 @@ final class Rules {
             boolean late = !cluster.now().isBefore(successor.since().plus(DelayedStarts.OLD_TASK_TIMEOUT));
             for (Task former : successor.former()) {
                 boolean excused = isOnDownNode(former, view) ? !task.getNodeId().isEmpty() : late;
-                require(excused || !runs(former), "a task waits until the one before it has stopped",
+                boolean givenUp = data.isGivenUp(former);
+                require(givenUp || excused || !runs(former), "a task waits until the one before it has stopped",
                         slot(task) + " " + id(task) + " after " + id(former));
             }
         }
@@ -378,7 +380,7 @@ final class Rules {
                 && !wanted(task)
                 && former.getStatus().getState() == TaskState.RUNNING
                 && task.getStatus().getState() == TaskState.RUNNING
-                && isWell(view.get(Table.NODES, task.getNodeId()))
+                && isWell(view.get(Table.NODES, task.getNodeId())) && !SlotHomes.isEvicted(view, task)
                 && tasks.stream().anyMatch(other -> wanted(other)
                         && sameSlot(other, task)
                         && !other.getSpec().getContainer().equals(task.getSpec().getContainer()));

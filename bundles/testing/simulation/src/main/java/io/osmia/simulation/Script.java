@@ -1,12 +1,15 @@
 package io.osmia.simulation;
 
 import static io.osmia.store.RecordKind.JOB_RUNS;
+import io.osmia.localdata.internal.VolumeSlot;
 import io.osmia.model.TaskRole;
 import io.osmia.orchestrator.SpecHistory;
 import io.osmia.store.By;
+import io.osmia.store.DataRecords;
 import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
 import io.osmia.wire.Times;
+import io.osmia.wire.osmia.VolumeOperation;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeSpec.Availability;
 import io.osmia.wire.swarmkit.Service;
@@ -64,6 +67,7 @@ public final class Script {
      * rebalance web max-moves=2        without a name, all services
      * update web image=broken ...      change; also: rollback web, promote web, remove web
      * task web.1 fails|completes       its workload ends by itself; web.1@steady-2: the task with that image
+     * move db.1 b                      also: restore db.1 b, release db.1, delete VOLUME NODE; show data: the files
      * leader dies                      another one takes over some seconds later
      * clock +2h                        the time of day is set, here forward
      * after 30s                        time passes
@@ -126,6 +130,10 @@ public final class Script {
             case "update" -> users.update(name, spec -> Settings.set(spec, more));
             case "load" -> cluster.load().set(name, Long.parseLong(more.getFirst()));
             case "statistics" -> cluster.load().silence(name, more.equals(List.of("fails")));
+            case "move", "restore" -> new DataOperator(cluster, users).begin(volumeSlot(name),
+                    VolumeOperation.Kind.valueOf(words.getFirst().toUpperCase(Locale.ROOT)), more.getFirst());
+            case "release" -> new DataOperator(cluster, users).release(volumeSlot(name));
+            case "delete" -> cluster.agent(more.getFirst()).disk.delete(name);
             case "run" -> users.run(name);
             case "rebalance" -> users.rebalance(name.isEmpty() ? List.of() : List.of(name),
                     more.isEmpty() ? 0 : Long.parseLong(more.getFirst().replace("max-moves=", "")));
@@ -141,6 +149,11 @@ public final class Script {
             default -> throw new IllegalArgumentException("nobody knows '" + words.getFirst() + "'");
         }
         cluster.run(Duration.ZERO);
+    }
+
+    private static VolumeSlot volumeSlot(String name) {
+        String[] parts = name.split("\\.", 2);
+        return new VolumeSlot(parts[0], Long.parseLong(parts[1]));
     }
 
     private static void fate(List<String> more, Runnable fails, Runnable otherwise) {
@@ -177,6 +190,12 @@ public final class Script {
 
     private List<String> show(String line) {
         List<String> lines = switch (line) {
+            case "show data" -> cluster.agents().stream().flatMap(agent -> agent.disk.files.entrySet().stream()
+                    .map(volume -> volume.getKey() + " on " + agent.id() + ", files: " + volume.getValue().size()
+                            + (DataRecords.outdatedNodes(cluster.view(), volume.getKey()).contains(agent.id())
+                                    ? ", former"
+                                    : "")))
+                    .toList();
             case "show nodes" -> nodes();
             case "show scaling" -> scaling();
             case "show alerts" -> Objects.requireNonNull(problems, "no command 'alerts'").takeAlerts();

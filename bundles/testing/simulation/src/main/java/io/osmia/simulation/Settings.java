@@ -3,6 +3,7 @@ package io.osmia.simulation;
 import io.osmia.settings.DockerSocket;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.wire.Times;
+import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.DiscreteGenericResource;
 import io.osmia.wire.swarmkit.GenericResource;
 import io.osmia.wire.swarmkit.Mount;
@@ -21,6 +22,7 @@ import io.osmia.wire.swarmkit.UpdateConfig.UpdateOrder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** Parses the {@code name=value} words that describe a service or a machine in a {@link Script}. */
 final class Settings {
@@ -70,8 +72,13 @@ final class Settings {
             case "concurrent" -> spec.getReplicatedJobBuilder().setMaxConcurrent(Long.parseLong(value));
             case "global-job" -> spec.clearUpdate().getGlobalJobBuilder();
             case "replicas" -> spec.getReplicatedBuilder().setReplicas(Long.parseLong(value));
-            case "local-volume" -> spec.getTaskBuilder().getContainerBuilder().clearMounts().addMountsBuilder()
-                    .setType(Mount.Type.VOLUME).setSource(value).setTarget("/data");
+            case "local-volume" -> {
+                ContainerSpec.Builder container = spec.getTaskBuilder().getContainerBuilder().clearMounts();
+                Stream.of(value.split(",")).forEach(volume -> container.addMountsBuilder().setType(Mount.Type.VOLUME)
+                        .setSource(volume.replace(":ro", "")).setReadonly(volume.endsWith(":ro"))
+                        .setTarget("/data" + container.getMountsCount()));
+            }
+            case "writers" -> ServiceSettings.VOLUME_WRITERS.set(spec, value);
             case "volume-policy" -> ServiceSettings.VOLUMES.set(spec, value);
             case "label" -> spec.getAnnotationsBuilder().putLabels(value, "yes");
             case "docker-socket" -> {

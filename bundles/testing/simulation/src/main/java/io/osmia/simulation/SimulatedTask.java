@@ -5,6 +5,7 @@ import io.osmia.agent.internal.task.StepOutcome;
 import io.osmia.agent.internal.task.TaskMachine;
 import io.osmia.api.executor.Recovery;
 import io.osmia.api.executor.TaskExit;
+import io.osmia.model.DataClaims;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
@@ -110,6 +111,17 @@ final class SimulatedTask {
         if (next == Step.REST || (starts && !runs() && !agent.admits(this))) {
             return;
         }
+        if ((next == Step.PREPARE || next == Step.START)
+                && agent.disk.checks.obstacle(task, agent.disk).orElse(null) instanceof String why) {
+            if (!why.equals(status.getErr())) {
+                become(TaskMachine.after(status, next, new StepOutcome.Failed(why, true), cluster.clock().now()));
+            }
+            return;
+        }
+        if (next == Step.START) {
+            Disk.names(task).forEach(agent.disk::volume);
+            agent.disk.checks.starting(task, agent.disk);
+        }
         underWay = next;
         int mine = ++step;
         Program program = Program.of(task.getSpec().getContainer().getImage());
@@ -132,7 +144,12 @@ final class SimulatedTask {
                     workload = new Recovery.Gone();
                 }
             }
-            case AWAIT, SHUTDOWN -> workload = new Recovery.Gone();
+            case AWAIT, SHUTDOWN -> {
+                if (runs()) {
+                    agent.disk.checks.used(DataClaims.of(task).getCopiesList(), agent.disk);
+                }
+                workload = new Recovery.Gone();
+            }
             default -> {
                 // Nothing on the machine changes.
             }
@@ -143,6 +160,7 @@ final class SimulatedTask {
     private void begin() {
         workload = new Recovery.Running();
         MachineRules.started(cluster, agent, task);
+        cluster.rules().data.started(cluster, agent, task);
     }
 
     private void become(TaskStatus next) {

@@ -142,7 +142,7 @@ final class Users {
     }
 
     private void enableLoops(ServiceSpec wanted) {
-        if (NamedVolumes.anyWritten(wanted.getTask())) {
+        if (NamedVolumes.anyWritten(wanted.getTask(), false)) {
             cluster.haveLocalVolumes();
         }
         if (ServiceSettings.AUTOSCALE.isSet(wanted)) {

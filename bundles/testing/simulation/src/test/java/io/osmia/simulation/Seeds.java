@@ -1,5 +1,8 @@
 package io.osmia.simulation;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicReference;
@@ -14,7 +17,16 @@ final class Seeds {
 
     private Seeds() {}
 
-    /** Plays all runs. A failure lists each broken one, and has the history of one of them as its cause. */
+    private static void save(long seed, BrokenRun run) {
+        try {
+            Files.writeString(Files.createDirectories(Path.of("target", "broken-seeds")).resolve(seed + ".txt"),
+                    String.valueOf(run.getMessage()));
+        } catch (IOException e) {
+            run.addSuppressed(e);
+        }
+    }
+
+    /** Plays all runs. A failure lists each broken one, and has the history of one of them as its cause; all are in target/broken-seeds. */
     static void check(int usualCount, LongFunction<SeededRun> runs) {
         Long one = Long.getLong("osmia.seed");
         long first = one != null ? one : Long.getLong("osmia.seeds.from", 1);
@@ -27,6 +39,7 @@ final class Seeds {
                 runs.apply(seed).check();
             } catch (BrokenRun e) {
                 broken.put(seed, e.summary());
+                save(seed, e);
                 example.compareAndSet(null, e);
             }
         });

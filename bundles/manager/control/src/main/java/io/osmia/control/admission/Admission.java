@@ -7,6 +7,8 @@ import io.osmia.api.admission.ReviewedObject;
 import io.osmia.control.Refusal;
 import io.osmia.control.calls.StoreAccess;
 import io.osmia.model.PolicyTexts;
+import io.osmia.settings.VolumeWriters;
+import io.osmia.store.DataUse;
 import io.osmia.store.ForkedStore;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
@@ -85,6 +87,17 @@ public record Admission(Policies policies, boolean recorded, Consumer<PolicyFind
                 .map(before -> review(reads, () -> Optional.of(ReviewedObjects.of(reads.view(), before)),
                         () -> ReviewedObjects.of(reads.view(), after)))
                 .orElse(List.of()), body);
+    }
+
+    /** Warns of a second writer of local data, and of an order start-first that does not apply (rule 4.9.6). */
+    public void noteWriters(View view, ServiceSpec before, ServiceSpec after) {
+        VolumeWriters writers = DataUse.writers(view, after);
+        PolicyFinding.Builder finding = PolicyFinding.newBuilder().setPolicy("local-volumes").setKind("service")
+                .setName(after.getAnnotations().getName());
+        writers.secondWriter(before)
+                .ifPresent(text -> notes.accept(finding.setRule("second-writer").setReason(text).build()));
+        writers.orderNote().filter(_ -> !addsNothing(before, after))
+                .ifPresent(text -> notes.accept(finding.setRule("one-writer").setReason(text).build()));
     }
 
     /** Scaling down, or the same spec, as for a promotion. Each update of a job runs it again. */

@@ -127,6 +127,7 @@ public final class ServiceCalls {
                     SpecHistory.begin(tx, stored, history.author());
                     return stored;
                 });
+        admission.noteWriters(store.store().view(), ServiceSpec.getDefaultInstance(), created.getSpec());
         return CreateServiceResponse.newBuilder().setService(created).build();
     }
 
@@ -147,6 +148,7 @@ public final class ServiceCalls {
         StackHistory history = history();
         Service updated = admission.update(store, request,
                 tx -> promotes ? promote(tx, request, history) : update(tx, request, history));
+        admission.noteWriters(store.store().view(), known.getSpec(), updated.getSpec());
         return UpdateServiceResponse.newBuilder().setService(updated).build();
     }
 

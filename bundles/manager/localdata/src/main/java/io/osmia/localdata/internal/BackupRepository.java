@@ -80,7 +80,8 @@ final class BackupRepository {
 
     VolumeOrder.Builder save(String slot, String volume, String id) {
         return withRestic(order(Action.RESTIC, volume, "backup", "--quiet", "--host", slot, "--tag",
-                BackupTags.ofVolume(origin.name(), id, volume), NamedVolumes.FOLDER));
+                BackupTags.ofVolume(origin.name(), id, volume),
+                NamedVolumes.isFolder(volume) ? "." + volume.substring(volume.lastIndexOf('/')) : NamedVolumes.FOLDER));
     }
 
     void markComplete(VolumeBackup backup) {

@@ -25,7 +25,8 @@ record BackupRun(VolumeNodes orders, SlotVolumes begun, boolean accepted, Runnab
     void run(OperationRun run) {
         View view = orders.access().view();
         VolumeSlot slot = VolumeSlot.of(begun);
-        List<String> volumes = begun.getVolumesList();
+        List<String> volumes = run.copyable();
+        slot.refuseIf(view, volumes.isEmpty(), "has no volume or folder that its node can save");
         BackupRepository repository = BackupRepository.of(orders.access());
         // Backups of the wrong data would displace the good ones.
         slot.refuseIf(view, !begun.getLeftOnNodeId().isEmpty(), "runs without its data");
@@ -33,7 +34,7 @@ record BackupRun(VolumeNodes orders, SlotVolumes begun, boolean accepted, Runnab
         run.onTarget(repository.open(volumes.getFirst()));
         String command = ServiceSettings.BACKUP_COMMAND.of(slot.spec(view));
         if (command.isBlank()) {
-            slot.requireSoleUser(view, begun.getNodeId(), volumes);
+
             run.stopTask();
         } else {
             execute(run, slot, command);
@@ -41,7 +42,7 @@ record BackupRun(VolumeNodes orders, SlotVolumes begun, boolean accepted, Runnab
         volumes.forEach(volume -> run.onTarget(
                 repository.save(slot.name(view), volume, begun.getOperation().getId()).setUrgent(command.isBlank())));
         run.edit(edits -> edits.resume(begun));
-        complete(run, repository, ServiceSettings.BACKUP_KEEP.of(slot.spec(view)));
+        complete(run, repository, volumes.size(), ServiceSettings.BACKUP_KEEP.of(slot.spec(view)));
     }
 
     private void execute(OperationRun run, VolumeSlot slot, String command) {
@@ -57,11 +58,11 @@ record BackupRun(VolumeNodes orders, SlotVolumes begun, boolean accepted, Runnab
         });
     }
 
-    private void complete(OperationRun run, BackupRepository repository, int keep) {
+    private void complete(OperationRun run, BackupRepository repository, int volumes, int keep) {
         BackupHistory history = repository.history();
         VolumeBackup saved = history.all().stream()
                 .filter(backup -> backup.getId().equals(begun.getOperation().getId())
-                        && backup.getSnapshotsCount() == begun.getVolumesCount())
+                        && backup.getSnapshotsCount() == volumes)
                 .findFirst().map(repository::withSizes)
                 .orElseThrow(() -> Refusal.precondition(
                         "the leader does not find the node's snapshots; give all machines the same repository")

@@ -2,10 +2,10 @@ package io.osmia.localdata.internal;
 
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.NamedVolumes;
-import io.osmia.settings.VolumePolicy;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
+import io.osmia.store.DataRecords;
 import io.osmia.store.HeldVolumes;
 import io.osmia.store.SlotHomes;
 import io.osmia.store.Table;
@@ -14,6 +14,7 @@ import io.osmia.store.View;
 import io.osmia.store.loop.Edit;
 import io.osmia.store.loop.Reconciler;
 import io.osmia.store.loop.Result;
+import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.osmia.VolumeOperation;
 import io.osmia.wire.osmia.VolumeOperation.Step;
@@ -35,22 +36,31 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Stores the homes of slots as their tasks run, and ends the operations whose successor has started or whose leader is gone. */
+/** Keeps the records of slots and data up to date as tasks run, and ends the operations whose successor has started or whose leader is gone. */
 public final class HomeTracker implements Reconciler {
 
-    /** How long the successor of a move may wait for its node. */
+    /** How long the successor of a move may wait for its node, or on it. */
     private static final Duration PLACEMENT = Duration.ofSeconds(30);
 
     private final long leadership;
     private final BiConsumer<View, List<VolumeSlot>> listener;
     private final SortedSet<VolumeSlot> touched = new TreeSet<>();
     private final SortedSet<String> removedNodes = new TreeSet<>();
+    private final SortedSet<String> nodesToTell = new TreeSet<>();
+    private final SortedMap<String, Task> tasks = new TreeMap<>();
+    private final Consumer<String> marker;
     private final SortedMap<VolumeSlot, Instant> unplaced = new TreeMap<>();
 
-    /** @param listener gets the slots that may have changed, at first all of them */
-    public HomeTracker(long leadership, BiConsumer<View, List<VolumeSlot>> listener) {
+    /**
+     * @param listener gets the slots that may have changed, at first all of them
+     * @param marker gets the ids of the nodes whose records have changed
+     */
+    public HomeTracker(long leadership, BiConsumer<View, List<VolumeSlot>> listener, Consumer<String> marker) {
+        this.marker = marker;
         this.leadership = leadership;
         this.listener = listener;
     }
@@ -64,7 +74,8 @@ public final class HomeTracker implements Reconciler {
     public void start(View view, Instant now) {
         touch(SlotHomes.all(view));
         view.find(Table.SERVICES, By.ALL).forEach(service -> touchTasks(view, service));
-        HeldVolumes.RECORDS.keys(view).stream().filter(id -> view.get(Table.NODES, id) == null)
+        Stream.concat(HeldVolumes.RECORDS.keys(view).stream(), DataRecords.all(view).stream().map(LocalData::getNodeId))
+                .filter(id -> view.get(Table.NODES, id) == null)
                 .forEach(removedNodes::add);
     }
 
@@ -84,6 +95,12 @@ public final class HomeTracker implements Reconciler {
                         removedNodes.add(node.getId());
                     }
                 }
+                case Resource resource when DataRecords.RECORDS.key(resource).orElse(null) instanceof String key -> {
+                    String nodeId = DataRecords.RECORDS.get(view, key).getNodeId();
+                    if (!nodeId.isEmpty()) {
+                        (view.get(Table.NODES, nodeId) == null ? removedNodes : nodesToTell).add(nodeId);
+                    }
+                }
                 case Resource resource -> SlotHomes.RECORDS.key(resource)
                         .ifPresent(key -> touched.add(VolumeSlot.of(SlotHomes.RECORDS.get(view, key))));
                 case Cluster cluster -> start(view, now);
@@ -93,14 +110,17 @@ public final class HomeTracker implements Reconciler {
     }
 
     private void touchTasks(View view, Service service) {
-        if (NamedVolumes.anyWritten(service.getSpec().getTask())) {
+        if (NamedVolumes.anyMounted(service.getSpec().getTask())) {
             view.find(Table.TASKS, By.service(service.getId())).forEach(this::touch);
         }
     }
 
     private void touch(Task task) {
-        if (task.getSlot() != 0 && !task.hasJobIteration() && NamedVolumes.anyWritten(task.getSpec())) {
-            touched.add(new VolumeSlot(task.getServiceId(), task.getSlot()));
+        if (NamedVolumes.anyMounted(task.getSpec())) {
+            tasks.put(task.getId(), task);
+            if (task.getSlot() != 0 && !task.hasJobIteration()) {
+                touched.add(VolumeSlot.of(task));
+            }
         }
     }
 
@@ -111,38 +131,42 @@ public final class HomeTracker implements Reconciler {
     @Override
     public Result decide(View view, Instant now) {
         touched.addAll(unplaced.keySet());
+        touch(SlotHomes.evicting(view));
         List<Edit> edits = new ArrayList<>();
+        tasks.values().stream().filter(task -> !DataUpkeep.after(view, task).isEmpty())
+                .forEach(task -> edits.add(Edit.of("data of task", task.getId(),
+                        tx -> DataUpkeep.after(tx, task).forEach(data -> DataRecords.put(tx, data.toBuilder())))));
         for (VolumeSlot slot : touched) {
             SlotVolumes record = slot.read(view);
-            if (!record.equals(SlotHomes.stored(view, slot.serviceId(), slot.number()))
-                    || (record.getVolumesCount() > 0 && isUnbound(view, slot))) {
-                edits.add(Edit.of("home of slot", slot.name(view), tx -> store(tx, slot)));
+            if (isStale(view, slot, record)) {
+                edits.add(Edit.of("home of slot", slot.name(view), tx -> new DataUpkeep(tx).store(slot)));
             }
             outcome(view, slot, record.getOperation(), now).ifPresent(error -> edits.add(
                     Edit.of("end of the operation of slot", slot.name(view),
                             tx -> new SlotEdits(tx, slot).end(record, error))));
         }
-        removedNodes.forEach(id -> edits.add(Edit.of("volumes of node", id, tx -> HeldVolumes.RECORDS.remove(tx, id))));
+        removedNodes.forEach(id -> edits.add(Edit.of("volumes of node", id, tx -> forget(tx, id))));
+        nodesToTell.forEach(marker);
+        nodesToTell.clear();
+        tasks.clear();
         listener.accept(view, List.copyOf(touched));
         touched.clear();
         removedNodes.clear();
         return Result.of(edits);
     }
 
-    private static boolean isUnbound(View view, VolumeSlot slot) {
-        return SlotHomes.policy(view, slot.serviceId()) == VolumePolicy.DISPOSABLE;
+    private static boolean isStale(View view, VolumeSlot slot, SlotVolumes record) {
+        return slot.isUnbound(view) ? SlotHomes.isStored(view, record)
+                : !DataUpkeep.withoutEndedTasks(view, record)
+                        .equals(SlotHomes.stored(view, slot.serviceId(), slot.number()))
+                        || !DataUpkeep.unrecorded(view, record).isEmpty();
     }
 
-    /** The node remembers when a slot gave its volumes up, so that a later service finds the newest copy. */
-    private static void store(Tx tx, VolumeSlot slot) {
-        SlotVolumes stored = SlotHomes.stored(tx, slot.serviceId(), slot.number());
-        SlotVolumes current = slot.read(tx);
-        HeldVolumes.mark(tx, stored.getNodeId(), stored.getVolumesList(), false);
-        if (isUnbound(tx, slot)) {
-            SlotHomes.remove(tx, stored);
-        } else if (!current.equals(stored)) {
-            SlotHomes.put(tx, current);
-        }
+    /** The records that slots wait for stay, since the machine may join again. */
+    private static void forget(Tx tx, String nodeId) {
+        HeldVolumes.RECORDS.remove(tx, nodeId);
+        DataRecords.onNode(tx, nodeId).stream().filter(data -> SlotHomes.users(tx, data).isEmpty())
+                .forEach(data -> DataRecords.remove(tx, data));
     }
 
     /** The error with which the operation ends now, or an empty text for a success. */
@@ -152,25 +176,31 @@ public final class HomeTracker implements Reconciler {
             return operation.getStep() == Step.ENDED || operation.getLeadership() == leadership ? Optional.empty()
                     : Optional.of("the cluster's leader has changed");
         }
-        Task task = view.get(Table.TASKS, operation.getTaskId());
-        if (task != null && TaskFacts.isRunning(task)) {
+        boolean placed = !operation.getTaskId().isEmpty();
+        Task task = placed ? view.get(Table.TASKS, operation.getTaskId())
+                : slot.tasks(view, TaskFacts::isAlive).stream().findFirst().orElse(null);
+        if (task == null ? !placed : TaskFacts.isRunning(task)) {
             return Optional.of("");
         }
-        if (task == null || !TaskFacts.isAlive(task) || !now.isBefore(limit)
+        if (task == null || !TaskFacts.isAlive(task) || (isHeldUp(task) && !now.isBefore(limit))
                 || SlotHomes.isAway(view.get(Table.NODES, operation.getNodeId()))) {
             String why = task == null ? "" : task.getStatus().getErr();
             return Optional.of("the task has not started on " + SlotHomes.nodeName(view, operation.getNodeId())
                     + (why.isEmpty() ? "" : ": " + why));
         }
-        if (task.getNodeId().isEmpty()) {
+        if (isHeldUp(task)) {
             unplaced.put(slot, limit);
         }
         return Optional.empty();
     }
 
+    private static boolean isHeldUp(Task task) {
+        return task.getNodeId().isEmpty() || !task.getStatus().getErr().isEmpty();
+    }
+
     @Override
     public @Nullable Instant deadline() {
-        return touched.isEmpty() && removedNodes.isEmpty()
+        return touched.isEmpty() && tasks.isEmpty() && nodesToTell.isEmpty() && removedNodes.isEmpty()
                 ? unplaced.values().stream().min(Instant::compareTo).orElse(null)
                 : Instant.EPOCH;
     }

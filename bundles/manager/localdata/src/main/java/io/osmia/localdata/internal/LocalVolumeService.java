@@ -9,8 +9,10 @@ import io.osmia.control.calls.StoreAccess;
 import io.osmia.model.TaskFacts;
 import io.osmia.roles.loops.Ticker;
 import io.osmia.scheduler.TaskObjections;
+import io.osmia.settings.NamedVolumes;
 import io.osmia.store.BackupOrigin;
 import io.osmia.store.By;
+import io.osmia.store.DataRecords;
 import io.osmia.store.HeldVolumes;
 import io.osmia.store.SlotHomes;
 import io.osmia.store.Table;
@@ -21,6 +23,7 @@ import io.osmia.store.loop.StoreLoop;
 import io.osmia.wire.osmia.ListSlotVolumesRequest;
 import io.osmia.wire.osmia.ListSlotVolumesResponse;
 import io.osmia.wire.osmia.ListVolumeBackupsResponse;
+import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.LocalVolumesGrpc;
 import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.osmia.SlotVolumesRequest;
@@ -32,10 +35,14 @@ import io.osmia.wire.osmia.VolumeOrder.Action;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeStatus;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -52,6 +59,7 @@ public final class LocalVolumeService extends UnaryService {
     private final ExecutorService threads =
             Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("local-volumes").factory());
     private final StoreLoop loop;
+    private final Ticker survey;
     private final Ticker overdue;
 
     /** The store's version at the start. The term would not do: a restored cluster counts its terms anew. */
@@ -68,7 +76,7 @@ public final class LocalVolumeService extends UnaryService {
         serve(LocalVolumesGrpc.getListSlotVolumesMethod(), this::list);
         serve(LocalVolumesGrpc.getMoveVolumesMethod(), this::move);
         serve(LocalVolumesGrpc.getReleaseVolumesMethod(),
-                request -> edit(slot(request), edits -> edits.release(access.ids())));
+                request -> release(slot(request), request.getNodeId()));
         serve(LocalVolumesGrpc.getReturnToVolumesMethod(), request -> goBack(slot(request)));
         serve(LocalVolumesGrpc.getDiscardVolumesMethod(), request -> discard(slot(request)));
         serve(LocalVolumesGrpc.getBackUpVolumesMethod(), request -> {
@@ -87,10 +95,17 @@ public final class LocalVolumeService extends UnaryService {
         overdue = new Ticker("overdue-backups", Duration.ofMinutes(1),
                 () -> reports.report("overdue-backups",
                         SlotBackupProblems.overdue(access.store().view(), timer.overdue())));
+        AtomicBoolean changed = new AtomicBoolean(true);
+        survey = new Ticker("data-problems", Duration.ofSeconds(2), () -> {
+            if (changed.getAndSet(false)) {
+                reports.report("local-data", new DataProblems(access.store().view()).all());
+            }
+        });
         HomeTracker tracker = new HomeTracker(leadership, (view, slots) -> {
             problems.review(view, slots);
             timer.review(view, slots);
-        });
+            changed.set(true);
+        }, orders::tell);
         loop = new StoreLoop("volume-homes", access.store(), access.clock(),
                 new Reconciliation(access.store(), access.term(), tracker)).start();
     }
@@ -106,10 +121,12 @@ public final class LocalVolumeService extends UnaryService {
         ListSlotVolumesResponse.Builder answer = ListSlotVolumesResponse.newBuilder();
         (all ? SlotHomes.all(view) : SlotHomes.ofService(view, request.getServiceId())).stream()
                 .filter(slot -> !scope.limited() || scope.owns(view, Table.SERVICES, slot.getServiceId()))
-                .forEach(answer::addSlots);
+                .forEach(slot -> answer.addSlots(slot.toBuilder().addAllFormerNodeIds(
+                        formerCopies(view, slot).stream().map(LocalData::getNodeId).distinct().toList())));
         if (all && !scope.limited()) {
             view.find(Table.NODES, By.ALL).stream().map(Node::getId).filter(node -> HeldVolumes.holdsData(view, node))
                     .forEach(answer::addNodeIdsWithData);
+            answer.addAllData(DataRecords.all(view));
         }
         return answer.build();
     }
@@ -123,7 +140,6 @@ public final class LocalVolumeService extends UnaryService {
         slot.refuseIf(view, home.equals(request.getNodeId()), "is on that node already");
         orders.requireUp(home);
         String target = new Targets(view, slot, objections).choose(request.getNodeId(), node -> !node.equals(home));
-        Stream.of(home, target).forEach(node -> slot.requireSoleUser(view, node, record.getVolumesList()));
         return start(begin(slot, Kind.MOVE, target), run -> run.move(request.getOverwrite()));
     }
 
@@ -135,7 +151,6 @@ public final class LocalVolumeService extends UnaryService {
                 && !SlotHomes.isAway(home) && home.getStatus().getState() == NodeStatus.State.READY;
         String target = new Targets(view, slot, objections).choose(atHome ? record.getNodeId() : request.getNodeId(),
                 _ -> true);
-        slot.requireSoleUser(view, target, record.getVolumesList());
         BackupRepository repository = BackupRepository.of(access);
         VolumeBackup backup =
                 repository.history().toRestore(slot.name(view), record.getVolumesList(), request.getBackupId());
@@ -175,7 +190,23 @@ public final class LocalVolumeService extends UnaryService {
                         : record.getLeftOnNodeId();
         slot.refuseIf(view, former.isEmpty(), "is with its data already");
         String node = new Targets(view, slot, objections).choose(former, _ -> true);
-        return edit(slot, edits -> edits.goBack(node, access.ids()));
+        return access.write(tx -> new SlotRelease(tx, slot).goBack(node));
+    }
+
+    private SlotVolumes release(VolumeSlot slot, String nodeId) {
+        String node = nodeId.isEmpty() ? "" : new Targets(access.view(), slot, objections).choose(nodeId, _ -> true);
+        return access.write(tx -> new SlotRelease(tx, slot).release(node));
+    }
+
+    /** Replicas with one name for their volumes have different data, and each its own former copies. */
+    private static List<LocalData> formerCopies(View view, SlotVolumes slot) {
+        String slotName = SlotHomes.name(view, slot);
+        return Stream.concat(slot.getVolumesList().stream(), slot.getOperation().getVolumesList().stream()).distinct()
+                .flatMap(name -> DataRecords.named(view, name).stream()).filter(LocalData::getFormer)
+                .filter(former -> former.getGivenUpBy().equals(slotName)
+                        || DataRecords.current(view, slot.getNodeId(), former.getName())
+                                .filter(data -> data.getId().equals(former.getId())).isPresent())
+                .toList();
     }
 
     /** The source is forgotten first, so that no task falls back on a volume that is being deleted. */
@@ -192,15 +223,36 @@ public final class LocalVolumeService extends UnaryService {
         SlotVolumes changed =
                 access.write(tx -> SlotHomes.put(tx,
                         slot.require(tx).toBuilder().clearSourceNodeId().clearReplacedOnNodeIds().build()));
-        for (String node : HeldVolumes.RECORDS.keys(view)) {
-            record.getVolumesList().stream().filter(volume -> HeldVolumes.isOutdated(access.view(), node, volume))
-                    .filter(volume -> SlotHomes.withVolume(access.view(), volume).stream()
-                            .noneMatch(other -> other.getSourceNodeId().equals(node)
-                                    || (other.getOperation().getStep() != Step.ENDED
-                                            && other.getOperation().getNodeId().equals(node))))
-                    .forEach(volume -> orders.run(node, order(Action.REMOVE, volume).setUnused(true), () -> {}));
+        List<LocalData> copies = new ArrayList<>(formerCopies(view, record));
+        for (String name : record.getVolumesList()) { // and the copies without a record, such as the target of a failed move
+            DataRecords.outdatedNodes(view, name).stream()
+                    .filter(node -> DataRecords.named(view, name).stream()
+                            .noneMatch(data -> data.getNodeId().equals(node)))
+                    .forEach(node -> copies.add(LocalData.newBuilder().setName(name).setNodeId(node).build()));
         }
-        return changed;
+        copies.stream().filter(copy -> HeldVolumes.of(view, record.getNodeId()).containsKey(copy.getName()))
+                .forEach(this::delete);
+        return changed.toBuilder()
+                .addAllFormerNodeIds(
+                        formerCopies(access.view(), record).stream().map(LocalData::getNodeId).distinct().toList())
+                .build();
+    }
+
+    /** A folder may be shared storage, so its user has to delete it; the record goes once that is done. */
+    private void delete(LocalData copy) {
+        String node = copy.getNodeId();
+        Predicate<View> unused = view -> DataRecords.current(view, node, copy.getName()).isEmpty()
+                && SlotHomes.operations(view, node, List.of(copy.getName())).findAny().isEmpty();
+        if (unused.test(access.view())
+                && orders.run(node, NamedVolumes.isFolder(copy.getName()) ? order(Action.PROBE, copy.getName())
+                        : order(Action.REMOVE, copy.getName()).setUnused(true), () -> {}).isEmpty()) {
+            access.write(tx -> {
+                if (unused.test(tx)) {
+                    DataRecords.remove(tx, copy);
+                }
+                return true;
+            });
+        }
     }
 
     private SlotVolumes edit(VolumeSlot slot, Function<SlotEdits, SlotVolumes> change) {
@@ -210,6 +262,7 @@ public final class LocalVolumeService extends UnaryService {
     @Deactivate
     void stop() {
         loop.close();
+        survey.close();
         overdue.close();
         threads.shutdownNow();
     }

@@ -4,14 +4,16 @@ import static io.osmia.localdata.internal.VolumeNodes.order;
 import io.osmia.control.RefusedException;
 import io.osmia.control.calls.StoreAccess;
 import io.osmia.model.FeatureLevel;
-import io.osmia.model.Rejections;
+import io.osmia.model.TaskFacts;
 import io.osmia.settings.NamedVolumes;
+import io.osmia.store.DataRecords;
 import io.osmia.store.HeldVolumes;
 import io.osmia.store.SlotHomes;
 import io.osmia.store.StoreException;
 import io.osmia.store.Table;
 import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.osmia.VolumeBackup;
+import io.osmia.wire.osmia.VolumeOperation.Kind;
 import io.osmia.wire.osmia.VolumeOrder;
 import io.osmia.wire.osmia.VolumeOrder.Action;
 import io.osmia.wire.swarmkit.Node;
@@ -47,7 +49,6 @@ final class OperationRun {
     private final SlotVolumes begun;
     private final VolumeSlot slot;
     private final String target;
-    private final List<String> volumes;
 
     /** The volumes with incoming files on the target, and whether their present files may be replaced. */
     private final Map<String, Boolean> prepared = new TreeMap<>();
@@ -60,7 +61,7 @@ final class OperationRun {
         this.begun = begun;
         this.slot = VolumeSlot.of(begun);
         this.target = begun.getOperation().getNodeId();
-        this.volumes = begun.getVolumesList();
+
     }
 
     void run(Consumer<OperationRun> steps) {
@@ -89,7 +90,15 @@ final class OperationRun {
 
     void move(boolean overwrite) {
         String source = begun.getNodeId();
-        prepare(volumes, overwrite, sizeOn(source));
+        List<String> volumes = copyable();
+        for (String name : begun.getOperation().getVolumesList()) {
+            slot.refuseIf(access.view(),
+                    NamedVolumes.isFolder(name) && !isInside(name, volumes)
+                            && onTarget(order(Action.PROBE, name)).isEmpty()
+                            && !volumes.contains(name),
+                    "binds " + name + ", which is not copied; put it on the target first");
+        }
+        prepare(volumes, overwrite, sizeOn(source, volumes));
         for (int pass = 0; pass < LIVE_PASSES; pass++) {
             for (String volume : volumes) {
                 String since = orders.run(source, order(Action.FLUSH, volume), this::check);
@@ -103,13 +112,32 @@ final class OperationRun {
         commit();
     }
 
+    /** The operation's data without single files, and without folders inside others. Backups on older nodes go on without folders. */
+    List<String> copyable() {
+        List<String> names = begun.getOperation().getVolumesList();
+        if (!isOld(begun.getNodeId()) && DataGroup.of(access.view(), begun).tasks().noneMatch(TaskFacts::isRunning)) {
+            // A move or a backup would pass lost or outdated files off as the current ones.
+            orders.run(begun.getNodeId(), order(Action.PROBE, "").addAllCopies(
+                    names.stream().flatMap(name -> DataRecords.current(access.view(), begun.getNodeId(), name).stream())
+                            .toList()),
+                    this::check);
+        }
+        boolean folders = begun.getOperation().getKind() != Kind.BACKUP || !isOld(target);
+        return names.stream().filter(name -> !NamedVolumes.isFolder(name) || (folders && !isInside(name, names)
+                && !orders.run(begun.getNodeId(), order(Action.PROBE, name), this::check).equals("file"))).toList();
+    }
+
+    private static boolean isInside(String path, List<String> folders) {
+        return folders.stream().anyMatch(folder -> path.startsWith(folder + "/"));
+    }
+
     private boolean isOld(String nodeId) {
         return access.view().get(Table.NODES, nodeId) instanceof Node node
                 && FeatureLevel.isBelow(node, MEASURING_LEVEL);
     }
 
     /** 0 for a node that is too old to tell. */
-    private long sizeOn(String nodeId) {
+    private long sizeOn(String nodeId, List<String> volumes) {
         return isOld(nodeId) ? 0
                 : volumes.stream()
                         .mapToLong(volume -> Long
@@ -119,7 +147,12 @@ final class OperationRun {
 
     /** A volume that was added after the backup keeps the files that it has on the target. */
     void restore(VolumeBackup backup, BackupRepository repository, boolean overwrite) {
-        List<String> saved = volumes.stream().filter(backup::containsSnapshots).toList();
+        List<String> saved = begun.getVolumesList().stream().filter(backup::containsSnapshots).toList();
+        begun.getOperation().getVolumesList().forEach(name -> slot.refuseIf(access.view(),
+                !saved.contains(name) && !NamedVolumes.isFolder(name)
+                        && DataRecords.outdatedNodes(access.view(), name).contains(target),
+                "would find an outdated copy of volume " + name
+                        + " there, which the backup lacks; remove it, or choose another node"));
         prepare(saved, overwrite, saved.stream().mapToLong(repository.withSizes(backup)::getBytesOrThrow).sum());
         saved.forEach(
                 volume -> onTarget(repository.withRestic(incoming(Action.RESTORE, volume))
@@ -132,9 +165,10 @@ final class OperationRun {
     private void prepare(List<String> names, boolean overwrite, long bytes) {
         Task task = slot.sample(access.view());
         for (String volume : names) {
-            boolean replace = overwrite || HeldVolumes.isOutdated(access.view(), target, volume);
+            boolean replace = overwrite
+                    || (!NamedVolumes.isFolder(volume) && HeldVolumes.isOutdated(access.view(), target, volume));
             VolumeOrder.Builder order = incoming(Action.PREPARE, volume).setOverwrite(replace).setBytes(bytes);
-            NamedVolumes.mounts(task).stream().filter(mount -> mount.getSource().equals(volume))
+            NamedVolumes.mounts(task, false).stream().filter(mount -> mount.getSource().equals(volume))
                     .forEach(mount -> order.putAllLabels(mount.getVolumeOptions().getLabelsMap()));
             boolean empty = Boolean.parseBoolean(onTarget(order));
             prepared.put(volume, replace);
@@ -154,12 +188,18 @@ final class OperationRun {
 
     /** The wait ends with the task's grace period, or when its node is down. */
     void stopTask() {
-        edit(edits -> edits.stop(begun, access.ids()));
-        while (!slot.isStopped(access.view())) {
+        edit(edits -> edits.stop(begun));
+        while (!users().isEmpty()) {
             check();
-            slot.tasks(access.view(), Rejections::isOnNode).forEach(task -> orders.requireUp(task.getNodeId()));
+            List<String> givenUp = slot.read(access.view()).getLostTaskIdsList();
+            users().stream().filter(task -> !givenUp.contains(task.getId()))
+                    .forEach(task -> orders.requireUp(task.getNodeId()));
             LockSupport.parkNanos(POLL.toNanos());
         }
+    }
+
+    private List<Task> users() {
+        return DataGroup.of(access.view(), begun).tasksAgainst(begun.getOperation().getKind());
     }
 
     private void commit() {
@@ -169,7 +209,7 @@ final class OperationRun {
         prepared.forEach(
                 (volume, replace) -> onTarget(
                         incoming(Action.COMMIT, volume).setOverwrite(replace).setUnused(true).setKeep(keepsReplaced)));
-        edit(edits -> edits.arrive(begun));
+        edit(edits -> edits.arrive(begun, prepared.keySet()));
     }
 
     String onTarget(VolumeOrder.Builder order) {

@@ -1,27 +1,27 @@
 package io.osmia.localdata.internal;
 
 import io.osmia.model.Rejections;
-import io.osmia.model.Succession;
 import io.osmia.model.TaskFacts;
-import io.osmia.model.TaskRole;
-import io.osmia.roles.Ids;
+import io.osmia.settings.NamedVolumes;
+import io.osmia.store.DataRecords;
+import io.osmia.store.DataUse;
 import io.osmia.store.HeldVolumes;
-import io.osmia.store.RecordKind;
 import io.osmia.store.SlotHomes;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
+import io.osmia.wire.osmia.LocalData.Evidence;
 import io.osmia.wire.osmia.SlotVolumes;
-import io.osmia.wire.osmia.StagedUpdate;
 import io.osmia.wire.osmia.VolumeOperation;
 import io.osmia.wire.osmia.VolumeOperation.Kind;
 import io.osmia.wire.osmia.VolumeOperation.Step;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.Task;
-import io.osmia.wire.swarmkit.TaskState;
-import io.osmia.wire.swarmkit.TaskStatus;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The changes of a slot's record, each within one transaction (rule 4.9.5). An operation goes from COPYING over STOPPED and
@@ -29,19 +29,40 @@ import java.util.List;
  */
 public record SlotEdits(Tx tx, VolumeSlot slot) {
 
+    private static final String BUSY =
+            "is being moved, saved or restored; wait, or cancel that with 'osmia volume return'";
+
     public SlotVolumes begin(VolumeOperation.Builder operation) {
-        return put(idle().toBuilder().setOperation(operation.setStep(Step.COPYING).setBegan(tx.now())));
+        SlotVolumes record = put(idle().toBuilder());
+        boolean inPlace = operation.getNodeId().equals(record.getNodeId());
+        List<String> names = inPlace ? record.getVolumesList() : DataGroup.around(tx, record).names();
+        Stream.of(record.getNodeId(), operation.getNodeId()).forEach(node -> requireIdle(node, names));
+        if (!inPlace) {
+            slot.requireNone(tx, new DataGroup(tx, operation.getNodeId(), names).tasks());
+            slot.refuseIf(tx,
+                    operation.getKind() == Kind.RESTORE && !record.getVolumesList().containsAll(names)
+                            && !isDown(record.getNodeId()),
+                    "has to be on one node with " + NamedVolumes.text(names) + "; restore it there, or move it first");
+        }
+        return put(record.toBuilder()
+                .setOperation(operation.addAllVolumes(names).setStep(Step.COPYING).setBegan(tx.now())));
     }
 
-    private SlotVolumes idle() {
+    SlotVolumes idle() {
         SlotVolumes record = slot.require(tx);
-        slot.refuseIf(tx, record.getOperation().getStep() != Step.ENDED,
-                "is being moved, saved or restored; wait, or cancel that with 'osmia volume return'");
+        slot.refuseIf(tx, record.getOperation().getStep() != Step.ENDED, BUSY);
+        requireIdle(record.getNodeId(), record.getVolumesList());
         return record;
     }
 
+    private void requireIdle(String nodeId, List<String> names) {
+        SlotHomes.operations(tx, nodeId, names).findFirst().ifPresent(
+                other -> slot.refuseIf(tx, true,
+                        "shares a volume with " + SlotHomes.name(tx, other) + ", which " + BUSY));
+    }
+
     /** The present record, unless the operation has ended or its data are no longer those of the slot. */
-    static SlotVolumes during(View view, SlotVolumes begun) {
+    public static SlotVolumes during(View view, SlotVolumes begun) {
         VolumeSlot slot = VolumeSlot.of(begun);
         SlotVolumes record = slot.read(view);
         slot.refuseIf(view, !isUnderWay(record, begun), "no longer has this operation");
@@ -56,13 +77,25 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
                 && record.getOperation().getStep() != Step.ENDED;
     }
 
-    public SlotVolumes stop(SlotVolumes begun, Ids ids) {
+    /** Has the orchestrator stop the users of the data. Their successors get no node meanwhile. */
+    public SlotVolumes stop(SlotVolumes begun) {
         SlotVolumes.Builder record = during(tx, begun).toBuilder();
-        slot.refuseIf(tx, record.getOperation().getKind() != Kind.RESTORE && !slot.tasks(tx, this::isLost).isEmpty(),
+        Kind kind = record.getOperation().getKind();
+        List<Task> users = DataGroup.of(tx, begun).tasksAgainst(kind);
+        slot.refuseIf(tx, kind != Kind.RESTORE && users.stream().anyMatch(this::isLost),
                 "has a task on a node that is down");
-        replaceTask(ids);
+        slot.requireNone(tx, users.stream().filter(task -> TaskFacts.isWanted(task) && !isLost(task)
+                && (task.hasJobIteration()
+                        || Collections.disjoint(DataUse.of(tx, task).names(), begun.getOperation().getVolumesList()))));
+        // The new task of an update may never get its image. Only a move may give it the node that it waits for.
+        users.stream().map(VolumeSlot::of).filter(_ -> kind != Kind.RESTORE).forEach(user -> user.refuseIf(tx,
+                user.tasks(tx, task -> TaskFacts.isAlive(task) && (kind == Kind.BACKUP || Rejections.isOnNode(task)))
+                        .size() > 1,
+                "has two tasks; try again when its update has ended"));
         record.getOperationBuilder().setStep(Step.STOPPED);
-        return put(record);
+        put(record);
+        evict(Stream.concat(users.stream(), slot.tasks(tx, TaskFacts::isAlive).stream()));
+        return slot.read(tx);
     }
 
     /** Lets the task start again, while the operation goes on. */
@@ -70,35 +103,39 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
         return put(during(tx, begun).toBuilder().setOperation(begun.getOperation()));
     }
 
-    /** The target has all files, and becomes the home. */
-    public SlotVolumes arrive(SlotVolumes begun) {
-        SlotVolumes.Builder record = during(tx, begun).toBuilder();
-        String source = record.getNodeId();
-        String target = record.getOperation().getNodeId();
-        if (record.getOperation().getKind() == Kind.MOVE) {
-            slot.requireSoleUser(tx, source, begun.getVolumesList());
-            transfer(begun.getVolumesList(), source, target);
-            record.setSourceNodeId(source);
-        } else {
-            HeldVolumes.mark(tx, target, begun.getVolumesList(), false);
-            record.clearSourceNodeId().clearLeftOnNodeId();
-        }
-        String successor = slot.sample(tx).getId();
-        record.getOperationBuilder().setTaskId(successor).setStep(successor.isEmpty() ? Step.ENDED : Step.STARTING);
-        return put(record.setNodeId(target).clearReleased());
-    }
+    /**
+     * The target becomes the home of all users.
+     *
+     * @param arrived the data whose files it has got
+     */
+    public SlotVolumes arrive(SlotVolumes begun, Collection<String> arrived) {
+        SlotVolumes before = during(tx, begun);
+        String source = before.getNodeId();
+        String target = before.getOperation().getNodeId();
+        List<String> names = before.getOperation().getVolumesList();
+        boolean moves = before.getOperation().getKind() == Kind.MOVE;
+        Stream.of(source, target).forEach(node -> slot.requireNone(tx, new DataGroup(tx, node, names).tasks()));
+        slot.refuseIf(tx, moves && !names.containsAll(DataGroup.around(tx, before).names()),
+                "has got further volumes meanwhile");
+        DataRecords.transfer(tx, names, source, target);
+        HeldVolumes.mark(tx, target, List.copyOf(arrived), false);
 
-    /** Stopped slots that have no other volumes follow. */
-    private void transfer(List<String> names, String from, String to) {
-        SlotHomes.onNode(tx, from).stream()
-                .filter(other -> other.getNodeId().equals(from) && names.containsAll(other.getVolumesList()))
-                .forEach(other -> put(other.toBuilder().setNodeId(to)));
-        HeldVolumes.mark(tx, from, names, true);
-        HeldVolumes.mark(tx, to, names, false);
+        SlotVolumes.Builder record = SlotHomes.at(before, target);
+        record.getOperationBuilder().setStep(Step.STARTING);
+        if (moves) {
+            HeldVolumes.mark(tx, source, List.copyOf(arrived), true);
+            return put(record.setSourceNodeId(source));
+        }
+        // A volume that the slot has got after its backup begins empty. Those of other slots wait for their own restore.
+        before.getVolumesList().forEach(name -> DataRecords.settle(tx, target, name,
+                arrived.contains(name) ? Evidence.EXISTS : Evidence.NOTHING));
+        put(record.clearSourceNodeId().clearLeftOnNodeId());
+        new DataUpkeep(tx).giveUp(slot, before.getLeftOnNodeId(), List.copyOf(arrived));
+        return slot.read(tx);
     }
 
     /**
-     * Ends the operation, if it is still under way. A move is undone if its successor cannot have written to the copy.
+     * Ends the operation, if it is still under way. A move is undone if no task can have written to the copy.
      *
      * @param error empty after a success
      */
@@ -114,68 +151,47 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
             record.setBackupTried(tx.now()).setBackupError(error);
             return put(error.isEmpty() ? record.setBackedUp(operation.getBegan()) : record);
         }
-        if (!present.getSourceNodeId().isEmpty() && tx.get(Table.TASKS, operation.getTaskId()) instanceof Task task
-                && (task.getNodeId().isEmpty()
-                        || (task.getStatus().getState() == TaskState.REJECTED && !Rejections.byManager(task)))) {
-            transfer(present.getVolumesList(), present.getNodeId(), present.getSourceNodeId());
-            record.setNodeId(present.getSourceNodeId()).clearSourceNodeId();
+        if (operation.getStep() == Step.STARTING && !error.isEmpty()
+                && tx.get(Table.NODES, present.getSourceNodeId()) != null && isUntouched(present)) {
+            DataRecords.transfer(tx, operation.getVolumesList(), present.getNodeId(), present.getSourceNodeId());
+            put(SlotHomes.at(record.build(), present.getSourceNodeId()));
+            HeldVolumes.mark(tx, present.getNodeId(), operation.getVolumesList(), true);
+            evict(DataGroup.of(tx, present).tasks());
+            return slot.read(tx);
         }
         return put(record);
     }
 
-    public SlotVolumes release(Ids ids) {
-        SlotVolumes record = idle();
-        boolean waits = !slot.tasks(tx, task -> TaskFacts.isAlive(task) && (task.getNodeId().isEmpty() || isLost(task)))
-                .isEmpty();
-        if (!waits && slot.tasks(tx, TaskFacts::isRunning).size() > 0) {
-            slot.refuseIf(tx, record.getLeftOnNodeId().isEmpty(), "runs with its data, so there is nothing to release");
-            return put(record.toBuilder().clearLeftOnNodeId().setBeganAnew(true));
-        }
-        replaceTask(ids);
-        return put(record.toBuilder().clearNodeId().clearLeftOnNodeId().setReleased(true).setBeganAnew(true));
+    private boolean isUntouched(SlotVolumes moved) {
+        boolean rejected =
+                tx.get(Table.TASKS, moved.getOperation().getTaskId()) instanceof Task task && Rejections.byNode(task);
+        return moved.getOperation().getVolumesCount() > 0 && moved.getOperation().getVolumesList().stream()
+                .allMatch(name -> DataRecords.current(tx, moved.getSourceNodeId(), name).isEmpty() && DataRecords
+                        .current(tx, moved.getNodeId(), name)
+                        .filter(data -> data
+                                .getAssignments() <= (rejected && moved.getVolumesList().contains(name) ? 1 : 0))
+                        .isPresent());
     }
 
-    /** Restarts the slot where it has left its data, or else on the source of its last move. Both nodes keep their files. */
-    SlotVolumes goBack(String nodeId, Ids ids) {
-        SlotVolumes record = idle();
-        replaceTask(ids);
-        HeldVolumes.mark(tx, nodeId, record.getVolumesList(), false);
-        return put(record.toBuilder().setNodeId(nodeId).clearLeftOnNodeId().clearSourceNodeId().clearReleased());
-    }
-
-    /** Stops the task that has a node. It gets a successor, unless one waits already. Tasks on lost nodes are given up. */
-    private void replaceTask(Ids ids) {
-        List<Task> placed = slot.tasks(tx, task -> TaskFacts.isAlive(task) && Rejections.isOnNode(task));
-        // The new task of an update may never find a node or its image, so it cannot stand in for the stopped one.
-        boolean updating = placed.stream()
-                .anyMatch(old -> !slot.tasks(tx, task -> Succession.awaitedId(task).equals(old.getId())).isEmpty());
-        slot.refuseIf(tx, placed.size() > 1 || updating, "has two tasks; try again when its update has ended");
-        StagedUpdate staged = RecordKind.STAGED_UPDATE.get(tx, slot.serviceId());
-        for (Task old : placed) {
-            tx.update(Table.TASKS, old.toBuilder().setDesiredState(TaskState.SHUTDOWN).build());
-            if (slot.tasks(tx, task -> TaskFacts.isAlive(task) && TaskRole.of(staged, task) == TaskRole.of(staged, old))
-                    .isEmpty()) {
-                tx.create(Table.TASKS, successor(old, ids.next()));
+    /** Asks the orchestrator to replace those of the tasks that have a node, and to give up those whose node is lost. */
+    void evict(Stream<Task> tasks) {
+        SlotVolumes.Builder record = SlotHomes.stored(tx, slot.serviceId(), slot.number()).toBuilder();
+        tasks.filter(Rejections::isOnNode).distinct().forEach(task -> {
+            record.addEvictedTaskIds(task.getId());
+            if (isLost(task)) {
+                record.addLostTaskIds(task.getId());
             }
-        }
-        for (Task lost : slot.tasks(tx, this::isLost)) {
-            tx.update(Table.TASKS, lost.toBuilder().setStatus(TaskStatus.newBuilder().setState(TaskState.ORPHANED)
-                    .setMessage("given up with its volumes").setTimestamp(tx.now())).build());
-        }
+        });
+        put(record);
     }
 
-    private boolean isLost(Task task) {
-        return Rejections.isOnNode(task) && !(tx.get(Table.NODES, task.getNodeId()) instanceof Node node
-                && node.getStatus().getState() != NodeStatus.State.DOWN);
+    boolean isLost(Task task) {
+        return Rejections.isOnNode(task) && isDown(task.getNodeId());
     }
 
-    private Task successor(Task old, String id) {
-        return old.toBuilder().setId(id).clearMeta().clearAnnotations().clearNodeId().clearNetworks().clearVolumes()
-                .clearAssignedGenericResources()
-                .setEndpoint(old.getEndpoint().toBuilder().clearPorts().clearVirtualIps())
-                .setDesiredState(TaskState.RUNNING)
-                .setStatus(TaskStatus.newBuilder().setState(TaskState.NEW).setMessage("created").setTimestamp(tx.now()))
-                .build();
+    private boolean isDown(String nodeId) {
+        return !(tx.get(Table.NODES, nodeId) instanceof Node node)
+                || node.getStatus().getState() == NodeStatus.State.DOWN;
     }
 
     private SlotVolumes put(SlotVolumes.Builder record) {

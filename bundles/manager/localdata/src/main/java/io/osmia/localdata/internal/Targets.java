@@ -2,6 +2,7 @@ package io.osmia.localdata.internal;
 
 import io.osmia.model.FeatureLevel;
 import io.osmia.model.Rejections;
+import io.osmia.model.TaskFacts;
 import io.osmia.scheduler.Objection;
 import io.osmia.scheduler.TaskObjections;
 import io.osmia.settings.NamedVolumes;
@@ -16,10 +17,10 @@ import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Task;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -28,36 +29,47 @@ record Targets(View view, VolumeSlot slot, TaskObjections objections) {
 
     /** The wanted node; if that is empty, the one among the allowed that has no such volumes and the fewest tasks. */
     String choose(String wanted, Predicate<String> allowed) {
-        Task task = slot.sample(view);
-        SortedMap<String, List<Objection>> found = new TreeMap<>(objections.byNode(view, task));
+        DataGroup group = DataGroup.around(view, slot.require(view));
+        Map<String, String> obstacles = obstacles(group);
         if (!wanted.isEmpty()) {
-            Optional<String> obstacle = found.get(wanted) instanceof List<Objection> own ? obstacle(task, wanted, own)
-                    : Optional.of("it is not in the cluster");
-            slot.refuseIf(view, obstacle.isPresent(),
-                    "cannot run on " + SlotHomes.nodeName(view, wanted) + ": " + obstacle.orElse(""));
+            String obstacle =
+                    view.get(Table.NODES, wanted) == null ? "it is not in the cluster" : obstacles.get(wanted);
+            slot.refuseIf(view, obstacle != null,
+                    "cannot run on " + SlotHomes.nodeName(view, wanted) + ": " + obstacle);
             return wanted;
         }
-        found.entrySet().removeIf(
-                node -> !allowed.test(node.getKey()) || obstacle(task, node.getKey(), node.getValue()).isPresent());
-        slot.refuseIf(view, found.isEmpty(), "fits no other node; name a node to learn why");
-        return Collections.min(found.keySet(), Comparator.comparing((String node) -> wouldRefuse(task, node))
-                .thenComparingLong(
-                        node -> view.find(Table.TASKS, By.node(node)).stream().filter(Rejections::isOnNode).count()));
+        List<Node> fitting = view.find(Table.NODES, By.ALL).stream()
+                .filter(node -> allowed.test(node.getId()) && !obstacles.containsKey(node.getId())).toList();
+        slot.refuseIf(view, fitting.isEmpty(), "fits no other node; name a node to learn why");
+        return Collections.min(fitting, Comparator.comparing((Node node) -> wouldRefuse(group, node))
+                .thenComparingLong(node -> view.find(Table.TASKS, By.node(node.getId())).stream()
+                        .filter(Rejections::isOnNode).count()))
+                .getId();
     }
 
-    private boolean wouldRefuse(Task task, String nodeId) {
-        return (view.get(Table.NODES, nodeId) instanceof Node node
-                && FeatureLevel.isBelow(node, Feature.LOCAL_VOLUMES.level()))
-                || NamedVolumes.written(task).stream().anyMatch(name -> HeldVolumes.of(view, nodeId).containsKey(name)
-                        && !HeldVolumes.isOutdated(view, nodeId, name));
+    private boolean wouldRefuse(DataGroup group, Node node) {
+        return FeatureLevel.isBelow(node, Feature.LOCAL_VOLUMES.level()) || group.names().stream()
+                .anyMatch(name -> HeldVolumes.of(view, node.getId()).containsKey(name)
+                        && !HeldVolumes.isOutdated(view, node.getId(), name));
     }
 
-    private Optional<String> obstacle(Task task, String nodeId, List<Objection> found) {
+    /** By node, the first reason against the slot or another user of its data. */
+    private Map<String, String> obstacles(DataGroup group) {
+        Map<String, String> obstacles = new HashMap<>();
+        Stream.concat(Stream.of(slot.sample(view)), group.samples().filter(task -> !task.getId().isEmpty())).distinct()
+                .forEach(task -> objections.byNode(view, task)
+                        .forEach((node, found) -> obstacle(group, task, node, found)
+                                .ifPresent(text -> obstacles.putIfAbsent(node, slot.equals(VolumeSlot.of(task)) ? text
+                                        : "for " + TaskFacts.name(task, "") + ", which shares its data, " + text))));
+        return obstacles;
+    }
+
+    private Optional<String> obstacle(DataGroup group, Task task, String nodeId, List<Objection> found) {
         return Stream.concat(
                 found.stream().filter(objection -> !objection.filter().equals(Objection.LOCAL_VOLUMES))
                         .map(Objection::text),
-                NamedVolumes.mounts(task).stream().map(Mount::getSource)
-                        .filter(name -> !NamedVolumes.written(task).contains(name)
+                NamedVolumes.mounts(task, false).stream().filter(Mount::getReadonly).map(Mount::getSource)
+                        .filter(name -> !group.names().contains(name)
                                 && !HeldVolumes.of(view, nodeId).containsKey(name))
                         .map(name -> "it lacks the volume " + name
                                 + ", which the task only reads; create that there first"))

@@ -11,15 +11,17 @@ import io.osmia.model.FeatureLevel;
 import io.osmia.roles.Clock;
 import io.osmia.roles.Ids;
 import io.osmia.roles.Leadership;
+import io.osmia.store.DataRecords;
 import io.osmia.store.Feature;
 import io.osmia.store.HeldVolumes;
 import io.osmia.store.SlotHomes;
 import io.osmia.store.Store;
 import io.osmia.store.StoreException;
 import io.osmia.store.Table;
+import io.osmia.store.View;
 import io.osmia.transport.NodeCall;
 import io.osmia.transport.NodeCallRegistry;
-import io.osmia.wire.osmia.NodeVolume;
+import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.NodeVolumeList;
 import io.osmia.wire.osmia.VolumeBytes;
 import io.osmia.wire.osmia.VolumeOrder;
@@ -29,15 +31,14 @@ import io.osmia.wire.osmia.VolumeReport;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeStatus;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Collectors;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -99,6 +100,16 @@ public final class VolumeNodes extends VolumeOrdersGrpc.VolumeOrdersImplBase {
             return await(nodeId, node.begin(order.setId(id).build()), check);
         } finally {
             node.cancel(id);
+        }
+    }
+
+    /** Sends the node its records, without waiting. Each of its reports repeats that. */
+    void tell(String nodeId) {
+        View view = access.store().view();
+        Collection<LocalData> records = DataRecords.onNode(view, nodeId);
+        if (!records.isEmpty()) {
+            nodes.await(nodeId, Duration.ZERO).ifPresent(
+                    node -> node.send(order(Action.MARK, "").setId(access.ids().next()).addAllCopies(records).build()));
         }
     }
 
@@ -195,17 +206,18 @@ public final class VolumeNodes extends VolumeOrdersGrpc.VolumeOrdersImplBase {
         public void onNext(VolumeReport report) {
             if (report.hasList()) {
                 store(report.getList());
+                tell(nodeId());
             } else if (open.remove(report.getOrderId()) instanceof CompletableFuture<VolumeReport> outcome) {
                 outcome.complete(report);
             }
         }
 
         private void store(NodeVolumeList list) {
-            Set<String> names = list.getVolumesList().stream().map(NodeVolume::getName).collect(Collectors.toSet());
             try {
-                if (!names.equals(HeldVolumes.of(access.store().view(), nodeId()).keySet())) {
+                if (!list.equals(NodeVolumeList.getDefaultInstance())
+                        || !HeldVolumes.RECORDS.get(access.store().view(), nodeId()).equals(list)) {
                     access.store().update(access.term(), tx -> {
-                        HeldVolumes.report(tx, nodeId(), list);
+                        new DataUpkeep(tx).report(nodeId(), list);
                         return true;
                     });
                 }

@@ -4,12 +4,14 @@ import io.osmia.control.Refusal;
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.NamedVolumes;
+import io.osmia.settings.VolumePolicy;
 import io.osmia.store.By;
+import io.osmia.store.DataHolder;
+import io.osmia.store.DataUse;
 import io.osmia.store.SlotHomes;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.osmia.SlotVolumes;
-import io.osmia.wire.swarmkit.Mount;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
@@ -17,12 +19,25 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** A slot with local volumes, and the questions about it. */
 public record VolumeSlot(String serviceId, long number) implements Comparable<VolumeSlot> {
 
-    static VolumeSlot of(SlotVolumes record) {
+    public static VolumeSlot of(SlotVolumes record) {
         return new VolumeSlot(record.getServiceId(), record.getSlot());
+    }
+
+    static VolumeSlot of(Task task) {
+        return new VolumeSlot(task.getServiceId(), task.getSlot());
+    }
+
+    /** Whether the service is gone or no longer keeps any of the slot's data. */
+    boolean isUnbound(View view) {
+        VolumePolicy policy = SlotHomes.policy(view, serviceId);
+        List<String> names = SlotHomes.stored(view, serviceId, number).getVolumesList();
+        return policy == VolumePolicy.DISPOSABLE
+                || (policy != VolumePolicy.STAY && !names.isEmpty() && names.stream().allMatch(NamedVolumes::isFolder));
     }
 
     public SlotVolumes read(View view) {
@@ -42,13 +57,11 @@ public record VolumeSlot(String serviceId, long number) implements Comparable<Vo
         return view.find(Table.TASKS, By.slot(serviceId, number)).stream().filter(wanted).toList();
     }
 
-    public boolean isStopped(View view) {
-        return tasks(view, Rejections::isOnNode).isEmpty();
-    }
-
-    /** The slot's task, or the one that it would get. */
+    /** The slot's task, or the one that it would get. A change of constraints replaces no task, so those are the service's. */
     Task sample(View view) {
         return tasks(view, TaskFacts::isAlive).stream().min(Comparator.comparing(Rejections::isOnNode))
+                .map(task -> task.toBuilder()
+                        .setSpec(task.getSpec().toBuilder().setPlacement(spec(view).getTask().getPlacement())).build())
                 .orElseGet(() -> Task.newBuilder().setServiceId(serviceId).setSlot(number).setSpec(spec(view).getTask())
                         .setServiceAnnotations(spec(view).getAnnotations()).build());
     }
@@ -61,23 +74,24 @@ public record VolumeSlot(String serviceId, long number) implements Comparable<Vo
         }
         Task task = sample(view);
         refuseIf(view, !spec(view).hasReplicated(), "is no slot of a replicated service");
-        refuseIf(view, !SlotHomes.binds(view, task), "has no writable named local volume, or a disposable one");
-        List<String> names = NamedVolumes.written(task);
+        List<String> names = DataUse.of(view, task).written();
+        refuseIf(view, names.isEmpty(),
+                "has no writable named local volume, or a disposable one; a folder needs osmia.volumes=stay");
         return !Collections.disjoint(names, record.getVolumesList()) ? record
                 : record.toBuilder().clearVolumes().addAllVolumes(names).clearLeftOnNodeId().clearSourceNodeId()
-                        .setNodeId(SlotHomes.unclaimed(view, serviceId, names).stream().findFirst()
+                        .setNodeId(DataHolder
+                                .ranked(names.stream().flatMap(name -> DataHolder.of(view, serviceId, name).stream()))
+                                .stream().map(DataHolder::nodeId).findFirst()
                                 .orElse(task.getNodeId()))
                         .build();
     }
 
-    /** Refuses if a task of another slot has one of the volumes on the node. */
-    void requireSoleUser(View view, String nodeId, List<String> names) {
-        for (Task other : view.find(Table.TASKS, By.node(nodeId))) {
-            refuseIf(view, Rejections.isOnNode(other) && !equals(new VolumeSlot(other.getServiceId(), other.getSlot()))
-                    && NamedVolumes.mounts(other).stream().map(Mount::getSource).anyMatch(names::contains),
-                    "shares a volume with " + TaskFacts.name(other, "") + " on " + SlotHomes.nodeName(view, nodeId)
-                            + "; scale that task away meanwhile");
-        }
+    /** Refuses if there is any of these tasks, which the slot's operation cannot stop. */
+    void requireNone(View view, Stream<Task> others) {
+        others.findFirst()
+                .ifPresent(other -> refuseIf(view, true, "shares a volume with " + TaskFacts.name(other, "") + " on "
+                        + SlotHomes.nodeName(view, other.getNodeId())
+                        + "; wait for the end of that task, or scale it away meanwhile"));
     }
 
     /** @param predicate the sentence after the slot's name */

@@ -2,8 +2,8 @@ package io.osmia.plans.internal;
 
 import io.osmia.scheduler.DryRunPlacement;
 import io.osmia.store.By;
+import io.osmia.store.DataUse;
 import io.osmia.store.ForkedStore;
-import io.osmia.store.SlotHomes;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
@@ -74,7 +74,7 @@ final class MoveChoice implements AutoCloseable {
     private boolean isMovable(Task task) {
         return task.getDesiredState() == TaskState.RUNNING
                 && task.getStatus().getState() == TaskState.RUNNING
-                && !SlotHomes.binds(store.view(), task)
+                && !DataUse.of(store.view(), task).binds()
                 && store.view().get(Table.NODES, task.getNodeId()) instanceof Node node
                 && node.getStatus().getState() == NodeStatus.State.READY
                 && node.getSpec().getAvailability() == NodeSpec.Availability.ACTIVE;

@@ -1,26 +1,26 @@
 package io.osmia.plans.internal;
 
 import static io.osmia.model.TaskFacts.isAlive;
+import io.osmia.model.DataClaims;
 import io.osmia.model.Rejections;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.settings.StagingLabels;
 import io.osmia.store.By;
 import io.osmia.store.Change;
+import io.osmia.store.DataUse;
 import io.osmia.store.SlotHomes;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.osmia.NodeTasks;
 import io.osmia.wire.osmia.PlanStep;
 import io.osmia.wire.osmia.ServicePlan;
-import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -220,16 +220,9 @@ final class ServiceTrace {
     }
 
     private Optional<String> withoutData(Task task, View end) {
-        if (task.getNodeId().isEmpty() || !SlotHomes.binds(end, task)) {
-            return Optional.empty();
-        }
-        List<String> volumes = NamedVolumes.written(task);
-        SlotVolumes before = SlotHomes.current(origin, id, task.getSlot());
-        return Optional.of(Collections.disjoint(volumes, before.getVolumesList())
-                ? SlotHomes.current(end, id, task.getSlot()).getLeftOnNodeId()
-                : before.getNodeId())
-                .filter(home -> !home.isEmpty() && !home.equals(task.getNodeId())
-                        && !before.getLeftOnNodeId().equals(task.getNodeId()))
+        DataUse use = DataUse.of(end, task);
+        List<String> volumes = use.written().isEmpty() ? use.names() : use.written();
+        return Optional.of(DataClaims.of(task).getMissedNodeId()).filter(home -> !home.isEmpty())
                 .map(home -> name + "." + task.getSlot() + " will run on " + nodeName(task, end)
                         + " without its data, which are in " + NamedVolumes.text(volumes) + " on "
                         + SlotHomes.nodeName(origin, home));

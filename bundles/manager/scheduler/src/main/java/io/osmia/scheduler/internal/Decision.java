@@ -2,12 +2,11 @@ package io.osmia.scheduler.internal;
 
 import com.google.protobuf.Timestamp;
 import io.osmia.model.VolumeWait;
+import io.osmia.model.DataClaims;
 import io.osmia.scheduler.internal.filter.VolumeFilter;
 import io.osmia.settings.NamedVolumes;
-import io.osmia.store.SlotHomes;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
-import io.osmia.wire.osmia.VolumeOperation;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
@@ -39,16 +38,19 @@ sealed interface Decision {
             return;
         }
         // Only the scheduler's own fields are set: other components may have changed theirs meanwhile.
-        tx.update(
-                Table.TASKS,
-                task.toBuilder()
-                        .setNodeId(decided.getNodeId())
-                        .clearAssignedGenericResources()
-                        .addAllAssignedGenericResources(decided.getAssignedGenericResourcesList())
-                        .clearVolumes()
-                        .addAllVolumes(decided.getVolumesList())
-                        .setStatus(decided.getStatus().toBuilder().setTimestamp(time))
-                        .build());
+        tx.update(Table.TASKS, complete(tx, task.toBuilder()
+                .setNodeId(decided.getNodeId())
+                .clearAssignedGenericResources()
+                .addAllAssignedGenericResources(decided.getAssignedGenericResourcesList())
+                .clearVolumes()
+                .addAllVolumes(decided.getVolumesList())
+                .setStatus(decided.getStatus().toBuilder().setTimestamp(time))
+                .build()));
+    }
+
+    /** Writes the records that belong to the decision, and returns the task to store. */
+    default Task complete(Tx tx, Task changed) {
+        return changed;
     }
 
     private static boolean waits(Task task, Task decided) {
@@ -76,11 +78,15 @@ sealed interface Decision {
             @Nullable Node node = tx.get(Table.NODES, task.getNodeId());
             return node != null
                     && node.getMeta().getVersion().getIndex() == nodeVersion
-                    && !(NamedVolumes.anyWritten(task.getSpec())
-                            && SlotHomes.stored(tx, task.getServiceId(), task.getSlot())
-                                    .getOperation().getStep() == VolumeOperation.Step.STOPPED)
+                    && (!NamedVolumes.anyMounted(task.getSpec()) || new DataAssignment(tx, task).holds())
                     && task.getVolumesList().stream()
                             .allMatch(volume -> isUsable(tx.get(Table.VOLUMES, volume.getId())));
+        }
+
+        @Override
+        public Task complete(Tx tx, Task changed) {
+            return NamedVolumes.anyMounted(task.getSpec()) ? new DataAssignment(tx, changed).write(DataClaims.of(task))
+                    : changed;
         }
 
         private static boolean isUsable(@Nullable Volume volume) {

@@ -9,10 +9,12 @@ import io.osmia.scheduler.Objection;
 import io.osmia.scheduler.internal.cluster.Accounting;
 import io.osmia.scheduler.internal.cluster.FailureMemory;
 import io.osmia.scheduler.internal.cluster.NodeState;
+import io.osmia.scheduler.internal.filter.DataFilter;
 import io.osmia.scheduler.internal.filter.Pipeline;
 import io.osmia.scheduler.internal.filter.VolumeUse;
 import io.osmia.scheduler.internal.plugin.ConstraintCompiler;
 import io.osmia.store.By;
+import io.osmia.store.DataUse;
 import io.osmia.store.SlotHomes;
 import io.osmia.store.Table;
 import io.osmia.store.View;
@@ -20,7 +22,9 @@ import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -42,23 +46,41 @@ final class Explainer {
         Pipeline pipeline = VolumeUse.of(view).filter(task).map(common::and).orElse(common);
 
         SortedMap<String, List<Objection>> objections = new TreeMap<>();
+        Map<String, NodeState> states = new HashMap<>();
         for (Node node : view.find(Table.NODES, By.ALL)) {
             List<Task> others = view.find(Table.TASKS, By.node(node.getId())).stream()
                     .filter(other -> !other.getId().equals(task.getId()) && isAccounted(other))
                     .filter(other -> !other.getId().equals(Succession.awaitedId(task)))
                     .toList();
             NodeState state = state(node, others);
+            states.put(node.getId(), state);
             objections.put(node.getId(), pipeline.at(view, task, state).objections(state, others));
         }
-        if (task.getNodeId().isEmpty() && SlotHomes.binds(view, task)) {
-            new HomeChoice(view, (_, node) -> objections.getOrDefault(node, List.of())).of(task).ifPresent(home -> {
-                Objection elsewhere = new Objection(Objection.LOCAL_VOLUMES, home.nodeId().isEmpty() ? home.obstacle()
-                        : "its volumes are on " + SlotHomes.nodeName(view, home.nodeId()));
-                objections.replaceAll((node, found) -> node.equals(home.nodeId()) ? found
-                        : Stream.concat(found.stream(), Stream.of(elsewhere)).toList());
-            });
+        DataUse use = DataUse.of(view, task);
+        if (task.getNodeId().isEmpty() && use.binds()) {
+            HomeChoice homes =
+                    new HomeChoice(view, new DataPartners(view), (_, node) -> objections.getOrDefault(node, List.of()),
+                            (user, node) -> HomeChoice.allows(plugins, tracker, user, states.get(node)));
+            HomeChoice.Home home = homes.of(use);
+            DataFilter filter = home.isFree() ? homes.filters(use, home).getLast() : DataFilter.NONE;
+            objections.replaceAll((node, found) -> Stream.concat(found.stream(),
+                    dataReasons(view, home, filter, Objects.requireNonNull(states.get(node)), found).stream()
+                            .map(text -> new Objection(Objection.LOCAL_VOLUMES, text)))
+                    .toList());
         }
         return objections;
+    }
+
+    private static List<String> dataReasons(View view, HomeChoice.Home home, DataFilter filter, NodeState node,
+            List<Objection> found) {
+        if (home.isFree()) {
+            return filter.passes(node) ? List.of() : filter.reasons(node, List.of());
+        }
+        if (node.id().equals(home.nodeId())) {
+            return found.isEmpty() && !home.obstacle().isEmpty() ? List.of(home.obstacle()) : List.of();
+        }
+        return List.of(home.nodeId().isEmpty() ? home.obstacle()
+                : "its volumes are on " + SlotHomes.nodeName(view, home.nodeId()));
     }
 
     private static boolean isAccounted(Task task) {

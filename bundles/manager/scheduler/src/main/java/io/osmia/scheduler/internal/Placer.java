@@ -12,6 +12,7 @@ import io.osmia.scheduler.internal.cluster.NodeState;
 import io.osmia.scheduler.internal.cluster.Ranking;
 import io.osmia.scheduler.internal.cluster.Shortlist;
 import io.osmia.scheduler.internal.cluster.TentativePlacement;
+import io.osmia.scheduler.internal.filter.DataFilter;
 import io.osmia.scheduler.internal.filter.DiskFilter;
 import io.osmia.scheduler.internal.filter.Pipeline;
 import io.osmia.scheduler.internal.filter.RefusalCache;
@@ -23,7 +24,7 @@ import io.osmia.scheduler.internal.plugin.Constraints;
 import io.osmia.scheduler.internal.plugin.GuardedOrder;
 import io.osmia.scheduler.internal.plugin.GuardedRank;
 import io.osmia.store.By;
-import io.osmia.store.SlotHomes;
+import io.osmia.store.DataUse;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.swarmkit.Task;
@@ -68,6 +69,7 @@ final class Placer {
     private final FormerNodes former;
     /** The use of volumes, including the tasks placed in this round; null between rounds. */
     private @Nullable VolumeUse volumes;
+    private @Nullable DataPartners partners;
     private final RefusalCache refusals = new RefusalCache();
 
     /** @param time clock for the time limits of plugins */
@@ -85,6 +87,7 @@ final class Placer {
      */
     List<GroupOutcome> place(View view, TentativePlacement tentative, List<List<Task>> groups, Instant now) {
         refusals.clear();
+        partners = new DataPartners(view);
         volumes = Objects.requireNonNullElseGet(volumes, () -> VolumeUse.of(view));
         List<GroupOutcome> outcomes = plugins.inTurn(
                 groups,
@@ -93,12 +96,14 @@ final class Placer {
                         () -> place(view, tentative, tasks, tracker, now)),
                 tasks -> GroupOutcome.again(Group.of(view, tasks)));
         volumes = null; // the view must not stay reachable
+        partners = null;
         return outcomes;
     }
 
     /** Finds nodes for a single group, with the strategy that it names. */
     GroupOutcome place(View view, TentativePlacement tentative, Group group, Instant now) {
         refusals.clear();
+        partners = new DataPartners(view);
         volumes = VolumeUse.of(view);
         GroupOutcome outcome = plugins.inTurn(
                 List.of(group),
@@ -107,6 +112,7 @@ final class Placer {
                         () -> placeWanted(view, tentative, each, tracker, now)),
                 GroupOutcome::again).getFirst();
         volumes = null;
+        partners = null;
         return outcome;
     }
 
@@ -152,44 +158,39 @@ final class Placer {
             return leave(group, obstacle.get());
         }
         @Nullable InstalledPlugin<SchedulingStrategy> used = plugins.usable(strategy).orElse(null);
-        GroupOutcome outcome = SlotHomes.binds(view, group.sample())
+        GroupOutcome outcome = DataUse.of(view, group.sample()).binds()
                 ? placeAtHomes(view, tentative, group, used, tracker, now)
-                : placeWith(view, tentative, group, used, tracker, now);
+                : placeWith(view, tentative, group, DataFilter.NONE, used, tracker, now);
         plugins.worked(used);
         return outcome;
     }
 
-    /** The strategy only places the tasks that no node with their local volumes takes or keeps waiting. */
     private GroupOutcome placeAtHomes(View view, TentativePlacement tentative, Group group,
             @Nullable InstalledPlugin<SchedulingStrategy> strategy, CallTracker tracker, Instant now) {
         Pipeline pipeline = plugins.pipeline(group, node -> group.candidate(node, failures, now), tracker);
-        HomeChoice homes = new HomeChoice(view, (task, id) -> tentative.node(id) instanceof NodeState node
+        DataPartners round = Objects.requireNonNull(partners);
+        HomeChoice homes = new HomeChoice(view, round, (task, id) -> tentative.node(id) instanceof NodeState node
                 ? pipeline.at(view, task, node).objections(node,
                         view.find(Table.TASKS, By.node(id)).stream().filter(Rejections::isOnNode).toList())
-                : List.of());
-        List<Decision> decisions = new ArrayList<>();
-        List<Task> free = new ArrayList<>();
-        for (Task task : group.tasks()) {
-            homes.of(task).ifPresentOrElse(home -> decisions.addAll(home.obstacle().isEmpty()
-                    ? confirm(view, tentative, task, home.nodeId(), tracker, now).stream().toList()
-                    : refuse(List.of(task), home.obstacle())), () -> free.add(task));
-        }
-        if (!free.isEmpty()) {
-            decisions.addAll(placeWith(view, tentative, group.only(free), strategy, tracker, now).decisions());
-        }
+                : List.of(), (task, id) -> HomeChoice.allows(plugins.current(), tracker, task, tentative.node(id)));
+        List<Decision> decisions =
+                new DataPlacement(view, homes, round, (task, id) -> confirm(view, tentative, task, id, tracker, now),
+                        (tasks, data) -> placeWith(view, tentative, group.only(tasks), data, strategy, tracker, now)
+                                .decisions())
+                        .place(group.tasks());
         return new GroupOutcome(group.serviceId(), group.serviceName(), strategy, decisions, List.of(), false);
     }
 
     /** A task that finds no other node restarts on its former one, although the disk there is nearly full. */
-    private GroupOutcome placeWith(View view, TentativePlacement tentative, Group group,
+    private GroupOutcome placeWith(View view, TentativePlacement tentative, Group group, DataFilter data,
             @Nullable InstalledPlugin<SchedulingStrategy> strategy, CallTracker tracker, Instant now) {
-        GroupOutcome outcome = placeWhereRoomIs(tentative, group, strategy, tracker, now);
+        GroupOutcome outcome = placeWhereRoomIs(tentative, group, data, strategy, tracker, now);
         int placed = outcome.placed();
         if (placed == group.tasks().size() || group.orphaned() || !refusals.hasFullDisk(tentative)) {
             return outcome;
         }
         return outcome.replacing(group.tasks().stream().skip(placed).flatMap(task -> DiskFilter.restartNodes(view, task)
-                .filter(id -> tentative.node(id) instanceof NodeState node && node.diskFull())
+                .filter(id -> tentative.node(id) instanceof NodeState node && node.diskFull() && data.passes(node))
                 .flatMap(id -> confirm(view, tentative, task, id, tracker, now).stream())
                 .filter(Decision.Assign.class::isInstance).findFirst().stream()).toList());
     }
@@ -197,11 +198,13 @@ final class Placer {
     private GroupOutcome placeWhereRoomIs(
             TentativePlacement tentative,
             Group group,
+            DataFilter data,
             @Nullable InstalledPlugin<SchedulingStrategy> strategy,
             CallTracker tracker,
             Instant now) {
         Function<NodeState, Candidate> candidates = node -> group.candidate(node, failures, now);
-        Pipeline pipeline = plugins.pipeline(group, candidates, tracker);
+        Pipeline common = plugins.pipeline(group, candidates, tracker);
+        Pipeline pipeline = data.excludedNodeIds().isEmpty() ? common : common.and(data);
         VolumeUse use = Objects.requireNonNull(volumes);
         if (use.filter(group.sample()).isPresent()) {
             return placeOneByOne(tentative, group, strategy, pipeline, candidates, tracker, use);
@@ -392,7 +395,7 @@ final class Placer {
                 false);
     }
 
-    private static List<Decision> refuse(List<Task> tasks, String explanation) {
+    static List<Decision> refuse(List<Task> tasks, String explanation) {
         return refuse(tasks, explanation, false);
     }
 

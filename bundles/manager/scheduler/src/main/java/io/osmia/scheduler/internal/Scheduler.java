@@ -12,6 +12,7 @@ import io.osmia.settings.NamedVolumes;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
+import io.osmia.store.DataRecords;
 import io.osmia.store.HeldVolumes;
 import io.osmia.store.SlotHomes;
 import io.osmia.store.Table;
@@ -155,11 +156,11 @@ public final class Scheduler implements Reconciler {
                 case Task task -> fold(task, now);
                 case Node node when gone -> accounting.removeNode(node.getId());
                 case Node node -> fold(node, change.former());
+                case Service service when NamedVolumes.anyMounted(service.getSpec().getTask()) -> queue.allDue();
                 case Service service when gone -> queue.due(service.getId());
-                case Service service when NamedVolumes.anyWritten(service.getSpec().getTask()) ->
-                    queue.due(service.getId());
                 case Service service -> {}
                 case Resource resource when SlotHomes.RECORDS.key(resource).isPresent()
+                        || DataRecords.RECORDS.key(resource).isPresent()
                         || HeldVolumes.RECORDS.key(resource).isPresent() ->
                     queue.allDue();
                 case Cluster cluster -> everythingDue();

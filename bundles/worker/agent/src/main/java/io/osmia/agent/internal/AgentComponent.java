@@ -2,6 +2,7 @@ package io.osmia.agent.internal;
 
 import static io.osmia.settings.node.NodeSetting.EXECUTOR;
 import static io.osmia.settings.node.NodeSetting.GENERIC_NODE_RESOURCES;
+import io.osmia.agent.DataGuard;
 import io.osmia.agent.TaskNetworks;
 import io.osmia.agent.Workloads;
 import io.osmia.agent.internal.attachments.AttachmentExecutor;
@@ -79,6 +80,7 @@ public final class AgentComponent implements Workloads, ExecutorExchange {
             @Reference NodeSettings settings,
             @Reference Clock clock,
             @Reference DockerSockets dockerSockets,
+            @Reference DataGuard dataGuard,
             @Reference ExecutorRegistry executors)
             throws IOException {
         this.executors = executors;
@@ -88,6 +90,7 @@ public final class AgentComponent implements Workloads, ExecutorExchange {
         volumes = new NodeVolumes(
                 settings.stateDir().resolve("worker").resolve("volumes"), drivers, this::driversChanged);
         executors.use(volumes);
+        executors.use(dataGuard);
         String version = version(bundle.getBundle().getVersion());
         attachments = new AttachmentExecutor(version, () -> executors.able(OtherContainers.class));
         executors.add(attachments);

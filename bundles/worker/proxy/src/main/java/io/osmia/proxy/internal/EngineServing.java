@@ -4,6 +4,7 @@ import io.grpc.Channel;
 import io.osmia.agent.ContainerRuntime;
 import io.osmia.agent.SessionCall;
 import io.osmia.agent.WaitingCalls;
+import io.osmia.proxy.internal.volumes.NodeData;
 import io.osmia.proxy.internal.volumes.VolumeReports;
 import io.osmia.roles.ManagerLink;
 import io.osmia.roles.WorkerRole;
@@ -24,11 +25,11 @@ public final class EngineServing implements ManagerLink {
 
     @Activate
     public EngineServing(@Reference WorkerRole role, @Reference NodeSettings settings,
-            @Reference ContainerRuntime runtime) {
+            @Reference ContainerRuntime runtime, @Reference NodeData data) {
         NodeEngine engine = new NodeEngine(role.nodeId(), settings.hostname(), runtime);
         ContainerWork work = new ContainerWork(engine);
         requests = requests(engine);
-        volumes = new SessionCall(manager -> VolumeReports.begin(manager, engine));
+        volumes = new SessionCall(manager -> VolumeReports.begin(manager, engine, data));
         containers = new SessionCall(manager -> ContainerReports.begin(manager, role.nodeId(), engine, work));
     }
 

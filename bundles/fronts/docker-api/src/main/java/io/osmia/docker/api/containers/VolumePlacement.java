@@ -3,6 +3,8 @@ package io.osmia.docker.api.containers;
 import com.google.common.collect.ImmutableList;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.osmia.client.NodeName;
 import io.osmia.docker.api.Request;
 import io.osmia.docker.api.containers.LocalVolumes.Copy;
@@ -12,11 +14,15 @@ import io.osmia.model.ContainerTasks;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.osmia.CreateContainerRequest;
 import io.osmia.wire.osmia.CreateContainerResponse;
+import io.osmia.wire.osmia.ListSlotVolumesRequest;
+import io.osmia.wire.osmia.LocalData;
+import io.osmia.wire.osmia.LocalVolumesGrpc;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +49,7 @@ final class VolumePlacement {
         try {
             LocalVolumes volumes = new LocalVolumes(request);
             Listing listing = volumes.completeListing();
-            constrain(names, listing, body, wanted);
+            constrain(names, listing, records(request, names, listing), body, wanted);
             CreateContainerResponse.Builder created = creation.create().toBuilder();
             for (String name : created.hasContainer() ? names : List.<String>of()) {
                 volumes.removePlaceholders(listing, name);
@@ -68,7 +74,36 @@ final class VolumePlacement {
                 .filter(LocalVolumes.NAME.asMatchPredicate()).distinct().toList();
     }
 
-    private static void constrain(List<String> names, Listing listing, JsonObject body,
+    /** The cluster's records of local data, if one of the volumes exists. */
+    private static List<LocalData> records(Request request, List<String> names, Listing listing) throws HttpException {
+        try {
+            return names.stream().flatMap(name -> listing.named(name).stream()).allMatch(Copy::isPlaceholder)
+                    ? List.of()
+                    : LocalVolumesGrpc.newBlockingStub(request.client().channel())
+                            .withDeadlineAfter(30, TimeUnit.SECONDS)
+                            .listSlotVolumes(ListSlotVolumesRequest.getDefaultInstance()).getDataList();
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
+                return List.of(); // an older leader
+            }
+            throw e;
+        }
+    }
+
+    /** The nodes with a copy, also by the records, apart from the former ones. */
+    private static Set<String> nodes(String name, List<Copy> copies, List<LocalData> records) {
+        Set<String> nodes = new TreeSet<>(copies.stream().map(copy -> copy.node().getId()).toList());
+        for (LocalData data : records) {
+            if (data.getName().equals(name) && data.getFormer()) {
+                nodes.remove(data.getNodeId());
+            } else if (data.getName().equals(name)) {
+                nodes.add(data.getNodeId());
+            }
+        }
+        return nodes;
+    }
+
+    private static void constrain(List<String> names, Listing listing, List<LocalData> records, JsonObject body,
             CreateContainerRequest.Builder wanted) throws HttpException {
         @Nullable Set<String> common = null;
         List<String> places = new ArrayList<>();
@@ -81,9 +116,10 @@ final class VolumePlacement {
                 GoJson.array(body, ContainerTasks.NEW_VOLUMES).add(copies.getFirst().request().orElseThrow());
                 continue;
             }
-            Set<String> nodes = new TreeSet<>(copies.stream().map(copy -> copy.node().getId()).toList());
+            Set<String> nodes = nodes(name, copies, records);
             places.add(name + " is on "
-                    + String.join(" and ", copies.stream().map(copy -> NodeName.of(copy.node())).toList()));
+                    + String.join(" and ", copies.stream().map(copy -> NodeName.of(copy.node())
+                            + (nodes.contains(copy.node().getId()) ? "" : " (outdated)")).toList()));
             if (common != null) {
                 nodes.retainAll(common);
             }

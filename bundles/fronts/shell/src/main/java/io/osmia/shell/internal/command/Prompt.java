@@ -1,20 +1,53 @@
 package io.osmia.shell.internal.command;
 
+import io.osmia.settings.VolumeWriters;
 import io.osmia.shell.internal.filter.TableSource;
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.text.Terminal;
+import io.osmia.wire.swarmkit.ServiceSpec;
+import java.io.IOException;
 import java.io.InputStream;
 
-/** Tells a person that a command waits for standard input. */
+/** Tells a person that a command waits for standard input, and asks questions. */
 public final class Prompt {
 
     private Prompt() {}
 
-    /** Prints nothing when the input comes from a pipe or a file. */
-    public static void forInput(NodeConnection session, String what) {
+    private static boolean hasPerson(NodeConnection session) {
         InputStream in = session.surroundings().in();
         boolean typed = in instanceof TableSource pipe ? !pipe.isPiped() : in.equals(System.in) && Terminal.is(0);
-        if (typed && AtTerminal.is(session.err())) {
+        return typed && AtTerminal.is(session.err());
+    }
+
+    /** Asks before a change gives a local volume two writers. A script only gets the manager's warning. */
+    public static void forSecondWriter(NodeConnection session, ServiceSpec before, ServiceSpec after) {
+        if (hasPerson(session) && VolumeWriters.of(after, () -> session.client().clusters().list()).secondWriter(before)
+                .orElse(null) instanceof String warning) {
+            Warning.print(session, warning);
+            session.err().print("Go on? [y/N] ");
+            session.err().flush();
+            if (!readLine(session.surroundings().in()).matches("(?i)\\s*y(es)?\\s*")) {
+                throw Failure.refused("service " + after.getAnnotations().getName() + " was not changed");
+            }
+        }
+    }
+
+    /** Without a buffer, which would take the input of the next command. */
+    private static String readLine(InputStream in) {
+        StringBuilder line = new StringBuilder();
+        try {
+            for (int next = in.read(); next >= 0 && next != '\n' && next != '\r'; next = in.read()) {
+                line.append((char) next);
+            }
+            return line.toString();
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
+    /** Prints nothing when the input comes from a pipe or a file. */
+    public static void forInput(NodeConnection session, String what) {
+        if (hasPerson(session)) {
             session.err().println("Type the " + what + ", then Ctrl-D on an empty line, or twice for no line end.");
             session.err().flush();
         }

@@ -61,8 +61,10 @@ public final class ServiceScale extends SessionCommand {
         }
         EachOf.these(List.copyOf(replicas.keySet()), given -> {
             long wantedReplicas = replicas.getOrDefault(given, 0L);
-            Service service = OptimisticUpdate.of(() -> session.control()
-                    .updateService(request(session.client().services().get(given), wantedReplicas)).getService());
+            Service service = OptimisticUpdate.of(() -> {
+                Service found = session.client().services().get(given);
+                return ServiceUpdate.submit(session, found, request(found, wantedReplicas).getSpec().toBuilder());
+            });
             scaled.add(service);
             String done = " scaled to " + Long.toUnsignedString(wantedReplicas);
             output.print(session, service.getId(), given + done, given + done);

@@ -4,6 +4,7 @@ import io.osmia.client.OptimisticUpdate;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.LabelFlags;
 import io.osmia.shell.internal.command.NodeConnection;
+import io.osmia.shell.internal.command.Prompt;
 import io.osmia.shell.internal.command.UnsupportedFlags;
 import io.osmia.shell.internal.plan.Changes;
 import io.osmia.shell.internal.plan.PlanOptions;
@@ -76,10 +77,14 @@ final class ServiceUpdate extends ServiceChangeCommand implements UnsupportedFla
             }
             return Optional.of(ServiceRollback.request(found));
         }
+        if (!plan.isAsked()) {
+            Prompt.forSecondWriter(session, found.getSpec(), spec.build());
+        }
         return unchanged ? Optional.empty() : Optional.of(request(found, spec));
     }
 
     static Service submit(NodeConnection session, Service found, ServiceSpec.Builder spec) {
+        Prompt.forSecondWriter(session, found.getSpec(), spec.build());
         return session.control().updateService(request(found, spec)).getService();
     }
 

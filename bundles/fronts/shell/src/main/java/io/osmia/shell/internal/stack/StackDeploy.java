@@ -6,6 +6,7 @@ import io.osmia.client.OsmiaClient;
 import io.osmia.model.ImageReference;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
+import io.osmia.shell.internal.command.Prompt;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.plan.PlanOptions;
 import io.osmia.shell.internal.registry.StoredCredentials;
@@ -95,6 +96,10 @@ final class StackDeploy extends SessionCommand {
         if (deployment.changes().isEmpty()) {
             session.out().println("stack " + name + " is up to date");
         }
+        deployment.changes()
+                .forEach(change -> Prompt.forSecondWriter(session, change.former(), change.request().hasCreateService()
+                        ? change.request().getCreateService().getSpec()
+                        : change.request().getUpdateService().getSpec()));
         long before = atomic ? steps().history().current() : 0;
         try {
             steps().apply(deployment, "deploy again to make them");

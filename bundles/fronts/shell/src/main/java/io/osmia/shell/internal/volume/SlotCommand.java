@@ -7,6 +7,7 @@ import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.text.VisibleText;
 import io.osmia.wire.osmia.SlotVolumes;
 import io.osmia.wire.osmia.SlotVolumesRequest;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
@@ -43,13 +44,19 @@ abstract class SlotCommand extends SessionCommand {
 
         @Override
         protected void run() {
-            session.localVolumes().discardVolumes(request("").build());
-            print("has no former copies any more");
+            List<String> left = session.localVolumes().discardVolumes(request("").build()).getFormerNodeIdsList();
+            print(left.isEmpty() ? "has no former copies any more"
+                    : "still has former copies on "
+                            + String.join(", ", left.stream().map(NodeNames.ask(session)::get).toList())
+                            + "; delete bound folders there yourself, and repeat this");
         }
     }
 
     @Command(name = "release", description = "Let a task run without the data on its former node.")
     static final class Release extends SlotCommand {
+
+        @Parameters(index = "1", arity = "0..1", paramLabel = "NODE", description = "Start on the files that this node has.")
+        private String node = "";
 
         Release(NodeConnection session) {
             super(session);
@@ -57,8 +64,9 @@ abstract class SlotCommand extends SessionCommand {
 
         @Override
         protected void run() {
-            session.localVolumes().releaseVolumes(request("").build());
-            print("is released; its former node keeps the files");
+            SlotVolumes slot = session.localVolumes().releaseVolumes(request(node).build());
+            print(slot.getNodeId().isEmpty() ? "is released; its former node keeps the files"
+                    : "is released, and goes on with the files on " + NodeNames.ask(session).get(slot.getNodeId()));
         }
     }
 

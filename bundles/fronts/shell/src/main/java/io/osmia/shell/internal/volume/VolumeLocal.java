@@ -50,7 +50,8 @@ final class VolumeLocal extends SessionCommand {
     }
 
     private static String formerCopies(SlotVolumes slot, NodeNames nodes) {
-        return Stream.concat(Stream.of(slot.getSourceNodeId()), slot.getReplacedOnNodeIdsList().stream())
+        return Stream.of(List.of(slot.getSourceNodeId()), slot.getFormerNodeIdsList(), slot.getReplacedOnNodeIdsList())
+                .flatMap(List::stream)
                 .filter(id -> !id.isEmpty()).distinct().map(nodes::get).collect(Collectors.joining(","));
     }
 

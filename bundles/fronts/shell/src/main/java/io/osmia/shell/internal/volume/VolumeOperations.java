@@ -25,7 +25,9 @@ public record VolumeOperations(NodeConnection session) {
     /** Moves the slots that have a task and their data on these nodes. */
     public void moveAllFrom(List<String> nodeIds) {
         for (SlotVolumes slot : list("")) {
-            if (nodeIds.contains(slot.getNodeId()) && hasTask(slot)) {
+            // An earlier move may have taken the slot along.
+            if (nodeIds.contains(slot.getNodeId()) && hasTask(slot) && list(slot.getServiceId()).stream()
+                    .anyMatch(now -> now.getSlot() == slot.getSlot() && nodeIds.contains(now.getNodeId()))) {
                 move(SlotVolumesRequest.newBuilder().setServiceId(slot.getServiceId()).setSlot(slot.getSlot()).build());
             }
         }
@@ -35,7 +37,7 @@ public record VolumeOperations(NodeConnection session) {
         return session.control().listTasks(ListTasksRequest.newBuilder()
                 .setFilters(ListTasksRequest.Filters.newBuilder().addServiceIds(slot.getServiceId())).build())
                 .getTasksList().stream().anyMatch(task -> task.getSlot() == slot.getSlot() && TaskFacts.isWanted(task)
-                        && NamedVolumes.anyWritten(task.getSpec()));
+                        && NamedVolumes.anyWritten(task.getSpec(), true));
     }
 
     void move(SlotVolumesRequest request) {

@@ -186,7 +186,7 @@ public final class StackDiff {
                     + "; --prune removes them");
         }
         changes.addAll(releasing);
-        changes.addAll(others);
+        changes.addAll(CreationOrder.of(others));
     }
 
     /** Whether the update gives up a port or a route. */

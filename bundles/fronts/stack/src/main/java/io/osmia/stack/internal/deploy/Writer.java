@@ -55,7 +55,7 @@ public final class Writer {
     public void write(List<StackChange> changes, Consumer<StackChange> done) {
         for (int next = 0; next < changes.size();) {
             List<StackChange> group = changes.subList(next, Math.min(next + AT_ONCE, changes.size()));
-            if (group.size() == AT_ONCE && group.stream().allMatch(change -> change.request().hasCreateService())) {
+            if (group.size() == AT_ONCE && group.stream().allMatch(CreationOrder::isFree)) {
                 writeTogether(group, done);
                 next += AT_ONCE;
             } else {

@@ -3,6 +3,7 @@ package io.osmia.orchestrator.internal.service;
 import io.osmia.model.Rebalance;
 import io.osmia.orchestrator.DirtyCheck;
 import io.osmia.orchestrator.SpecHistory;
+import io.osmia.orchestrator.internal.start.Evictions;
 import io.osmia.orchestrator.internal.start.LostNodes;
 import io.osmia.orchestrator.internal.start.RestartSupervisor;
 import io.osmia.orchestrator.internal.start.StartOrder;
@@ -61,6 +62,7 @@ public abstract class ServiceOrchestrator implements Reconciler {
         /** Only in the first pass: continues the work of a former leader. */
         TAKE_OVER,
         SUCCESSORS,
+        EVICTIONS,
         NODES,
         ENDED_TASKS,
         SERVICES,
@@ -85,6 +87,7 @@ public abstract class ServiceOrchestrator implements Reconciler {
     private final StartOrder order = new StartOrder(services::add);
     private final TaskStarts starts;
     private final Drains drains;
+    private final Evictions evictions;
     private final Successors successors;
     private final StagedUpdates staged = new StagedUpdates(this);
     private final DiffsInProgress diffs = new DiffsInProgress();
@@ -98,6 +101,7 @@ public abstract class ServiceOrchestrator implements Reconciler {
         this.restarts = new RestartSupervisor(tasks, new NewTaskSpecs(check), lost);
         this.starts = new TaskStarts(tasks, check, restarts.starts(), order);
         this.drains = new Drains(check, tasks, restarts.rules());
+        this.evictions = new Evictions(tasks, new NewTaskSpecs(check), restarts.starts());
         UpdateHolds holds = new UpdateHolds(order, lost, drains);
         this.successors = new Successors(check, holds, services::add);
         this.updates = new Updates(check, tasks, restarts, holds, services::add);
@@ -125,7 +129,7 @@ public abstract class ServiceOrchestrator implements Reconciler {
 
     @Override
     public Set<Table<?>> tables() {
-        return Set.of(Table.CLUSTERS, Table.NODES, Table.SERVICES, Table.TASKS);
+        return Set.of(Table.CLUSTERS, Table.NODES, Table.SERVICES, Table.TASKS, Table.RESOURCES);
     }
 
     @Override
@@ -142,12 +146,14 @@ public abstract class ServiceOrchestrator implements Reconciler {
         successors.clear();
         staged.clear();
         lost.start(view, now);
+        evictions.readRequests(view);
         next = Part.TAKE_OVER;
     }
 
     @Override
     public void commit(Commit commit, Instant now) {
         for (Change<?> change : commit.changes()) {
+            evictions.touched(commit.after(), change.object());
             switch (change.object()) {
                 case Service service -> serviceTouched(change, service, commit.after(), now);
                 case Task task -> taskTouched(change.kind(), task, commit.after(), now);
@@ -261,6 +267,7 @@ public abstract class ServiceOrchestrator implements Reconciler {
         List<Edit> edits = switch (part) {
             case TAKE_OVER -> takeOver(view, now);
             case SUCCESSORS -> each(successors.due(), id -> successors.check(view, id, now));
+            case EVICTIONS -> each(evictions.due(), id -> evictions.evict(view, id, known::contains, now));
             case NODES -> each(nodes, id -> nodeChanged(view, id, now));
             case ENDED_TASKS -> each(ended, id -> taskEnded(view, id, now));
             case SERVICES -> each(services, id -> reconcile(view, id, now));
@@ -304,6 +311,7 @@ public abstract class ServiceOrchestrator implements Reconciler {
 
     private void adopt(View view, Service service, Task task, Instant now) {
         order.adopt(task);
+        evictions.touched(view, task);
         successors.taskTouched(task, false);
         if (TaskStates.dead(task) || TaskStates.onInvalidNode(view, task)) {
             ended.add(task.getId());
@@ -440,7 +448,7 @@ public abstract class ServiceOrchestrator implements Reconciler {
     @Override
     public @Nullable Instant deadline() {
         if (next == Part.TAKE_OVER || !services.isEmpty() || !nodes.isEmpty() || !ended.isEmpty()
-                || !drains.due().isEmpty() || !successors.due().isEmpty()) {
+                || !drains.due().isEmpty() || !successors.due().isEmpty() || !evictions.due().isEmpty()) {
             return Instant.EPOCH;
         }
         return Stream.of(restarts.starts().deadline(), updates.deadline(), lost.deadline(), staged.deadline())

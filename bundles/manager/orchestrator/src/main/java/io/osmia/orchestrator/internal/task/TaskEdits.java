@@ -6,6 +6,7 @@ import io.osmia.store.Table;
 import io.osmia.store.loop.Edit;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
+import io.osmia.wire.swarmkit.TaskStatus;
 import java.util.List;
 
 /** The changes that orchestrators make to tasks. Timestamps are those of the transaction that applies the edit. */
@@ -83,6 +84,16 @@ public final class TaskEdits {
                                 Rejections.BY_CONSTRAINTS,
                                 "assigned node no longer meets constraints",
                                 tx.now()));
+            }
+        });
+    }
+
+    /** Ends a task whose node cannot report its end. */
+    public static Edit orphan(String taskId, String message) {
+        return Edit.of("end of lost task", taskId, tx -> {
+            if (tx.get(Table.TASKS, taskId) instanceof Task task && Rejections.isOnNode(task)) {
+                tx.update(Table.TASKS, task.toBuilder().setStatus(TaskStatus.newBuilder().setState(TaskState.ORPHANED)
+                        .setMessage(message).setTimestamp(tx.now())).build());
             }
         });
     }

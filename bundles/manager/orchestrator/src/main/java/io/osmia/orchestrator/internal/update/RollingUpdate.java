@@ -397,7 +397,7 @@ final class RollingUpdate {
         boolean waits = !TaskStates.desires(clean, TaskState.RUNNING);
         if (TaskStates.isBesidePredecessor(view, clean)) {
             takeOver(view, slot, clean, now, edits);
-        } else if (!rules.startFirst()) {
+        } else if (!rules.startsFirst(view, service)) {
             if (!Successors.canTakeOver(clean) && Successors.predecessor(view, service, slot).isPresent()) {
                 return replace(view, slot, now, edits);
             }
@@ -413,7 +413,7 @@ final class RollingUpdate {
 
     private SlotProgress replace(View view, Slot slot, Instant now, List<Edit> edits) {
         Task task = tasks.make(view, service, slot.key(), TaskState.READY);
-        if (rules.startFirst()) {
+        if (rules.startsFirst(view, service)) {
             // A task of an intermediate version that does not run yet is stopped; it would be a third task in the slot.
             List<Task> unstarted = slot.tasks().stream().filter(t -> !runs(t)).toList();
             edits.add(unstarted.isEmpty() ? TaskEdits.create(task) : TaskEdits.replace(ids(unstarted), task));

@@ -127,7 +127,7 @@ public final class Successors {
         List<Task> old = Stream.ofNullable(view.get(Table.TASKS, Succession.predecessorId(task))).toList();
         return state != UpdateState.PAUSED && state != UpdateState.ROLLBACK_PAUSED
                 && !check.dirty(view, service, task)
-                && !UpdateRules.of(service).startFirst()
+                && !UpdateRules.of(service).startsFirst(view, service)
                 && !Staging.hasTwoSets(RecordKind.STAGED_UPDATE.get(view, service.getId()))
                 && !holds.skips(view, service, new Slot(SlotKey.of(service, task), old), now);
     }

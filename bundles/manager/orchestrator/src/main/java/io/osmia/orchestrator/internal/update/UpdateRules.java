@@ -4,6 +4,8 @@ import io.osmia.model.HostPorts;
 import io.osmia.model.Rebalance;
 import io.osmia.model.ServiceDefaults;
 import io.osmia.settings.MinRunning;
+import io.osmia.store.DataUse;
+import io.osmia.store.View;
 import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
@@ -20,7 +22,7 @@ import java.time.Duration;
  * @param action what to do when too many new tasks fail
  * @param monitor the configured monitor period; see {@link #watch} for the effective one
  * @param maxFailureRatio tolerated share of failed slots
- * @param startFirst whether the new task runs before the old one is stopped
+ * @param startFirst whether the spec asks for that order; see {@link #startsFirst}
  */
 public record UpdateRules(
         boolean rollback,
@@ -46,6 +48,11 @@ public record UpdateRules(
                 config.getMaxFailureRatio(),
                 (config.getOrder() == UpdateConfig.UpdateOrder.START_FIRST && !sharesHostPort(service))
                         || (Rebalance.isUnderWay(service) && MinRunning.of(service.getSpec()).isPresent()));
+    }
+
+    /** Whether the new task runs before the old one is stopped. Both must not write the same local data (rule 4.9.6). */
+    boolean startsFirst(View view, Service service) {
+        return startFirst && !DataUse.writers(view, service.getSpec()).stopsFirst();
     }
 
     /** Whether old and new task need the same host port on the same node, which rules out start-first. */

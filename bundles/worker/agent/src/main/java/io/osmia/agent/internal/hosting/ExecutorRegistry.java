@@ -1,5 +1,6 @@
 package io.osmia.agent.internal.hosting;
 
+import io.osmia.agent.DataGuard;
 import io.osmia.agent.internal.sockets.TaskSockets;
 import io.osmia.agent.internal.volumes.TaskVolumes;
 import io.osmia.api.executor.Executor;
@@ -79,6 +80,7 @@ public final class ExecutorRegistry {
     private final NodeNetworks networks = new NodeNetworks();
     private volatile TaskVolumes volumes = TaskVolumes.NONE;
     private volatile TaskSockets sockets = TaskSockets.NONE;
+    private volatile DataGuard data = DataGuard.NONE;
     private volatile TaskLeftovers leftovers = TaskLeftovers.NONE;
     // The installed executors, newest first, so that the newest executor gets new tasks.
     private final List<InstalledExecutor> executors = new CopyOnWriteArrayList<>();
@@ -400,6 +402,14 @@ public final class ExecutorRegistry {
 
     public void use(TaskLeftovers those) {
         leftovers = those;
+    }
+
+    public DataGuard data() {
+        return data;
+    }
+
+    public void use(DataGuard guard) {
+        data = guard;
     }
 
     public TaskSockets sockets() {

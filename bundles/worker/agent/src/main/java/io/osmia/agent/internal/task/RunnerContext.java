@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The dependencies that all runners of a node share.
@@ -25,6 +26,7 @@ import java.util.function.Function;
  * @param permits limit how many runners start or stop their task at a time
  * @param crash told of each {@link CrashPoint} that a task reaches
  * @param predecessor the id of a task that has to stop before the given one may start
+ * @param wanted whether this node has the task with this id, and has not been told to stop it
  * @param ended called on a runner's thread just before it ends
  */
 record RunnerContext(
@@ -38,6 +40,7 @@ record RunnerContext(
         RunnerPermit.Queues permits,
         CrashPoint.Watcher crash,
         Function<Task, Optional<String>> predecessor,
+        Predicate<String> wanted,
         Consumer<TaskRunner> ended) {
 
     String nodeId() {

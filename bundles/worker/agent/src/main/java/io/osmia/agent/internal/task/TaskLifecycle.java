@@ -11,6 +11,7 @@ import io.osmia.api.executor.OwnNamespace;
 import io.osmia.api.executor.TaskController;
 import io.osmia.api.executor.TaskExit;
 import io.osmia.api.executor.TaskHandle;
+import io.osmia.settings.NamedVolumes;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
@@ -246,6 +247,9 @@ final class TaskLifecycle {
         if (TaskMachine.ended(TaskMachine.after(known.status(), step, outcome, known.now()).getState())) {
             networks().end(known.task());
             context.executors().volumes().release(id);
+            if (known.status().getState() == TaskState.RUNNING) {
+                context.executors().data().ended(known.task());
+            }
         }
         known.after(step, outcome);
     }
@@ -279,6 +283,10 @@ final class TaskLifecycle {
                     prepare(controller);
                     binder.prepared();
                 }
+                if (NamedVolumes.anyMounted(known.task().getSpec())) {
+                    context.executors().data().beforeStart(known.task(), context.container(known.task(), false),
+                            context.wanted());
+                }
                 context.executors().volumes().prepare(known.task());
                 context.executors().sockets().prepare(known.task());
                 networks().start(known.task(), controller, TaskMapping.hostPorts(known.task()));
@@ -299,6 +307,7 @@ final class TaskLifecycle {
     }
 
     private void prepare(TaskController controller) throws ExecutorException, InterruptedException {
+        context.executors().data().beforePrepare(known.task());
         context.executors().volumes().prepare(known.task());
         context.executors().sockets().prepare(known.task());
         networks().prepare(known.task(), controller);

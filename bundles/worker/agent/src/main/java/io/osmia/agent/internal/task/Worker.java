@@ -103,7 +103,8 @@ public final class Worker implements ExecutorRegistry.Listener, AutoCloseable {
         this.payloads = new PayloadCache(retry.multipliedBy(PAYLOAD_TIMEOUT));
         this.context = new RunnerContext(
                 node, journal, executors, payloads, reports, clock, retry,
-                new RunnerPermit.Queues(departure.returning()), crash, this::predecessor, this::ended);
+                new RunnerPermit.Queues(departure.returning()), crash, this::predecessor,
+                id -> runners.get(id) instanceof TaskRunner runner && !runner.ending(), this::ended);
         this.renewals = new SecretRenewals(context);
     }
 

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The requests to the engine that work on volumes needs. */
 record EngineVolumes(LocalEngine engine) {
@@ -28,15 +29,52 @@ record EngineVolumes(LocalEngine engine) {
 
     /** The folders of the named local volumes. */
     Map<String, Path> list() throws IOException {
+        return named(volumes());
+    }
+
+    List<JsonElement> volumes() throws IOException {
+        return GoJson.list(engine.get("/volumes").orElseThrow(), "Volumes");
+    }
+
+    /** A mount does not tell the driver of a volume that exists already. */
+    Map<String, Path> all() throws IOException {
+        return folders(volumes().stream());
+    }
+
+    static Map<String, Path> named(List<JsonElement> volumes) {
+        return folders(volumes.stream()
+                .filter(volume -> !isAnonymous(volume) && NamedVolumes.isLocal(GoJson.text(volume, "Driver"),
+                        GoJson.member(volume, "Options") instanceof JsonObject options ? options.keySet() : Set.of())));
+    }
+
+    static Map<String, Path> folders(Stream<JsonElement> volumes) {
         Map<String, Path> folders = new TreeMap<>();
-        for (JsonElement volume : GoJson.list(engine.get("/volumes").orElseThrow(), "Volumes")) {
-            String name = GoJson.text(volume, "Name");
-            if (!ANONYMOUS.matcher(name).matches() && NamedVolumes.isLocal(GoJson.text(volume, "Driver"),
-                    GoJson.member(volume, "Options") instanceof JsonObject options ? options.keySet() : Set.of())) {
-                folders.put(name, Path.of(GoJson.text(volume, "Mountpoint")));
-            }
-        }
+        volumes.forEach(volume -> folders.put(GoJson.text(volume, "Name"), Path.of(GoJson.text(volume, "Mountpoint"))));
         return folders;
+    }
+
+    static boolean isAnonymous(JsonElement volume) {
+        return ANONYMOUS.matcher(GoJson.text(volume, "Name")).matches();
+    }
+
+    /** The containers whose processes exist, or are about to return. */
+    List<JsonElement> running() throws IOException {
+        return engine.containers("").stream()
+                .filter(container -> Set.of("running", "paused", "restarting", "stopping")
+                        .contains(GoJson.text(container, "State")))
+                .toList();
+    }
+
+    /** The names of the container's volumes, and the paths of all its mounts on the machine. */
+    static Stream<String> mounted(JsonElement container, boolean writableOnly) {
+        return GoJson.list(container, "Mounts").stream().filter(mount -> !writableOnly || GoJson.flag(mount, "RW"))
+                .flatMap(mount -> Stream.of(GoJson.text(mount, "Name"),
+                        NamedVolumes.normalized(GoJson.text(mount, "Source"))));
+    }
+
+    static String name(JsonElement container) {
+        return GoJson.texts(container, "Names").stream().findFirst().orElse(GoJson.text(container, "Id"))
+                .replaceFirst("^/", "");
     }
 
     /** Without a stated owner, Podman would give the top folder to the user of the first container. */
@@ -48,10 +86,10 @@ record EngineVolumes(LocalEngine engine) {
     }
 
     void requireUnused(String name) throws IOException {
-        for (JsonElement container : users(name)) {
-            if (Set.of("running", "paused", "restarting").contains(GoJson.text(container, "State"))) {
-                throw new IOException("container " + String.join(" ", GoJson.texts(container, "Names"))
-                        + " uses volume " + name + "; stop it first");
+        for (JsonElement container : running()) {
+            if (mounted(container, false).anyMatch(name::equals)) {
+                throw new IOException("container " + name(container) + " uses " + NamedVolumes.text(List.of(name))
+                        + "; stop it first");
             }
         }
     }
@@ -69,8 +107,8 @@ record EngineVolumes(LocalEngine engine) {
     }
 
     private List<JsonElement> users(String name) throws IOException {
-        return engine.containers("").stream().filter(container -> GoJson.list(container, "Mounts").stream()
-                .anyMatch(mount -> GoJson.text(mount, "Name").equals(name))).toList();
+        return engine.containers("").stream().filter(container -> mounted(container, false).anyMatch(name::equals))
+                .toList();
     }
 
     /** Runs a shell command in a container. The error has no output, which viewers would read. */

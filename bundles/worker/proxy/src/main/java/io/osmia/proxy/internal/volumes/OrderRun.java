@@ -2,15 +2,20 @@ package io.osmia.proxy.internal.volumes;
 
 import io.grpc.Channel;
 import io.grpc.StatusException;
+import io.osmia.model.DataCopy;
 import io.osmia.proxy.internal.NodeEngine;
 import io.osmia.settings.NamedVolumes;
 import io.osmia.transport.Restic;
 import io.osmia.transport.ResticProcess;
+import io.osmia.wire.osmia.LocalData;
 import io.osmia.wire.osmia.VolumeOrder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Carries out one order of the leader. An interrupt cancels it. */
 record OrderRun(VolumeOrder order, NodeEngine.Current node, Channel manager) {
@@ -20,20 +25,37 @@ record OrderRun(VolumeOrder order, NodeEngine.Current node, Channel manager) {
     private static final Duration OPENING = Duration.ofMinutes(2);
     private static final Duration PROBE_PAUSE = Duration.ofSeconds(10);
 
+    /** These have a meaning in rsync's configuration. */
+    private static final Pattern UNUSUAL = Pattern.compile("[\\p{Cntrl}%\\\\]");
+
     /** Returns the output for the leader. */
     String run() throws IOException, InterruptedException, StatusException {
         if (order.getUnused()) {
             engine().requireUnused(order.getVolume());
         }
+        for (LocalData record : order.getCopiesList()) {
+            DataCopy copy = new MachineDisk(engine().all()).read(record);
+            if (copy.isMissing(record) || copy.isOutdated(record)) {
+                throw new IOException("the files of " + NamedVolumes.text(List.of(record.getName()))
+                        + " are lost or outdated there; restore or release them first");
+            }
+        }
         switch (order.getAction()) {
             case PREPARE -> {
-                engine().create(order.getVolume(), order.getLabelsMap(), node.isPodman());
+                if (NamedVolumes.isFolder(order.getVolume())) {
+                    Files.createDirectories(Path.of(order.getVolume()));
+                } else {
+                    engine().create(order.getVolume(), order.getLabelsMap(), node.isPodman());
+                }
                 boolean empty = files().prepare(order.getOverwrite());
                 files().requireRoom(order.getBytes());
                 return Boolean.toString(empty);
             }
             case MEASURE -> {
                 return files().measure();
+            }
+            case PROBE -> {
+                return path().map(found -> Files.isDirectory(found) ? "folder" : "file").orElse("");
             }
             case FLUSH -> {
                 return rsync().flush();
@@ -42,7 +64,7 @@ record OrderRun(VolumeOrder order, NodeEngine.Current node, Channel manager) {
             case RECEIVE -> receive();
             case COMMIT -> files().commit(order.getOverwrite(), order.getKeep());
             case PURGE -> {
-                if (engine().list().containsKey(order.getVolume())) {
+                if (path().filter(Files::isDirectory).isPresent()) {
                     files().purge();
                 }
             }
@@ -55,7 +77,7 @@ record OrderRun(VolumeOrder order, NodeEngine.Current node, Channel manager) {
                         files().staging().toString());
                 files().flush();
             }
-            case CANCEL, UNRECOGNIZED -> throw new IOException("it does not know this order; upgrade it");
+            case CANCEL, MARK, UNRECOGNIZED -> throw new IOException("it does not know this order; upgrade it");
         }
         return "";
     }
@@ -91,13 +113,21 @@ record OrderRun(VolumeOrder order, NodeEngine.Current node, Channel manager) {
                 : new ResticContainer(order, node, files());
     }
 
+    private Optional<Path> path() throws IOException {
+        return new MachineDisk(engine().list()).path(order.getVolume());
+    }
+
     /** Only root can read all files and set their owners. */
     private VolumeFiles files() throws IOException {
-        Path files = engine().list().get(order.getVolume());
-        if (files == null) {
-            throw new IOException("its engine has no local volume " + order.getVolume());
+        boolean folder = NamedVolumes.isFolder(order.getVolume());
+        Path files = path().orElseThrow(() -> new IOException(
+                (folder ? "it has no folder " : "its engine has no local volume ") + order.getVolume()));
+        if (folder && (Files.isSymbolicLink(files) || !files.equals(files.normalize())
+                || UNUSUAL.matcher(order.getVolume()).find())) {
+            throw new IOException(
+                    files + " is a link, or has dots, % or control characters; bind the folder by a plain path");
         }
-        if (!"root".equals(System.getProperty("user.name")) || !files.endsWith(NamedVolumes.FOLDER)
+        if (!"root".equals(System.getProperty("user.name")) || !(folder || files.endsWith(NamedVolumes.FOLDER))
                 || !Files.isDirectory(files)) {
             throw new IOException(
                     "it cannot work on " + files + "; the node has to run as root, on the machine of its engine");

@@ -62,9 +62,14 @@ record Rsync(VolumeFiles volume, Channel manager, String orderId) {
     }
 
     void send() throws IOException, InterruptedException, StatusException {
-        Path config = Files.writeString(volume.parent().resolve("osmia-rsync.conf"), SERVER.formatted(volume.files()));
-        // The receiver gets the errors of the server, and judges the pass.
-        connect(List.of("rsync", "--server", "--daemon", "--config=" + config, "."), _ -> true);
+        Path config = Files.createTempFile("osmia-rsync", ".conf");
+        try {
+            Files.writeString(config, SERVER.formatted(volume.files()));
+            // The receiver gets the errors of the server, and judges the pass.
+            connect(List.of("rsync", "--server", "--daemon", "--config=" + config, "."), _ -> true);
+        } finally {
+            Files.deleteIfExists(config);
+        }
     }
 
     /** A pass while the task runs. Files that have changed since the given time are compared again by the next pass. */

@@ -43,15 +43,23 @@ record VolumeFiles(String name, Path files, String operationId) {
 
     /** The folder that contains {@link #incoming}. */
     Path staging() {
-        return files.resolveSibling(INCOMING + operationId);
+        return files.resolveSibling(own(INCOMING) + operationId);
     }
 
     Path incoming() {
-        return staging().resolve(NamedVolumes.FOLDER);
+        return staging().resolve(files.getFileName());
+    }
+
+    /** A bound folder shares its parent with others. */
+    private String own(String prefix) {
+        return NamedVolumes.isFolder(name) ? files.getFileName() + "." + prefix : prefix;
     }
 
     /** Also deletes what interrupted operations have left. Returns whether the volume is empty. */
     boolean prepare(boolean overwrite) throws IOException, InterruptedException {
+        if (!Files.getFileStore(files).equals(Files.getFileStore(parent()))) {
+            throw new IOException(files + " is a mount point, which cannot be replaced; use a folder inside it");
+        }
         boolean empty = isEmpty(overwrite);
         deleteBeside(INCOMING);
         Files.createDirectory(staging(),
@@ -60,7 +68,8 @@ record VolumeFiles(String name, Path files, String operationId) {
     }
 
     private void deleteBeside(String prefix) throws IOException, InterruptedException {
-        try (DirectoryStream<Path> former = Files.newDirectoryStream(parent(), prefix + "*")) {
+        try (DirectoryStream<Path> former =
+                Files.newDirectoryStream(parent(), entry -> entry.getFileName().toString().startsWith(own(prefix)))) {
             for (Path folder : former) {
                 Program.run("rm", "-rf", folder.toString());
             }
@@ -95,7 +104,7 @@ record VolumeFiles(String name, Path files, String operationId) {
         try (Stream<Path> entries = Files.list(files)) {
             boolean empty = entries.findAny().isEmpty();
             if (!empty && !overwrite) {
-                throw new IOException("volume " + name + " has files there; --overwrite replaces them");
+                throw new IOException(NamedVolumes.text(List.of(name)) + " has files there; --overwrite replaces them");
             }
             return empty;
         }
@@ -107,7 +116,7 @@ record VolumeFiles(String name, Path files, String operationId) {
             throw new IOException("no files have arrived for volume " + name);
         }
         if (!isEmpty(overwrite)) {
-            Files.move(files, keep ? files.resolveSibling(REPLACED + operationId) : staging().resolve("replaced"),
+            Files.move(files, keep ? files.resolveSibling(own(REPLACED) + operationId) : staging().resolve("replaced"),
                     StandardCopyOption.ATOMIC_MOVE);
         }
         Files.move(incoming(), files, StandardCopyOption.ATOMIC_MOVE);

@@ -8,19 +8,15 @@ import io.grpc.StatusException;
 import io.osmia.proxy.internal.NodeEngine;
 import io.osmia.transport.StandingCall;
 import io.osmia.transport.StandingCall.Pauses;
-import io.osmia.wire.Times;
-import io.osmia.wire.osmia.NodeVolume;
 import io.osmia.wire.osmia.NodeVolumeList;
 import io.osmia.wire.osmia.VolumeOrder;
 import io.osmia.wire.osmia.VolumeOrder.Action;
 import io.osmia.wire.osmia.VolumeOrdersGrpc;
 import io.osmia.wire.osmia.VolumeReport;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
@@ -39,17 +35,19 @@ public final class VolumeReports extends StandingCall.Call<VolumeReport, VolumeO
 
     private final Channel manager;
     private final NodeEngine engine;
+    private final NodeData data;
     private final Map<String, Thread> threads = new ConcurrentHashMap<>();
 
-    private VolumeReports(Channel manager, NodeEngine engine) {
+    private VolumeReports(Channel manager, NodeEngine engine, NodeData data) {
+        this.data = data;
         this.manager = manager;
         this.engine = engine;
     }
 
-    public static StandingCall begin(Channel manager, NodeEngine engine) {
+    public static StandingCall begin(Channel manager, NodeEngine engine, NodeData data) {
         return StandingCall.begin("volume-calls", Pauses.doubling(Duration.ofMillis(500), Duration.ofSeconds(15)),
                 () -> {
-                    VolumeReports call = new VolumeReports(manager, engine);
+                    VolumeReports call = new VolumeReports(manager, engine, data);
                     VolumeOrdersGrpc.newStub(manager).attend(call);
                     return call;
                 });
@@ -73,17 +71,17 @@ public final class VolumeReports extends StandingCall.Call<VolumeReport, VolumeO
     }
 
     private void report() {
-        Map<String, NodeVolume> known = new TreeMap<>();
+        VolumeSurvey survey = new VolumeSurvey();
+        NodeVolumeList sent = null;
         int polls = 0;
         while (!Thread.currentThread().isInterrupted()) {
             try {
-                Map<String, Path> found = new EngineVolumes(engine.current().engine()).list();
-                if (polls++ % REPETITION == 0 || !found.keySet().equals(known.keySet())) {
-                    known.keySet().retainAll(found.keySet());
-                    found.forEach((name, files) -> known.computeIfAbsent(name,
-                            _ -> NodeVolume.newBuilder().setName(name).setUsed(Times.of(VolumeFiles.lastChange(files)))
-                                    .build()));
-                    send(VolumeReport.newBuilder().setList(NodeVolumeList.newBuilder().addAllVolumes(known.values())));
+                boolean repeats = polls++ % REPETITION == 0;
+                NodeVolumeList found =
+                        survey.take(new EngineVolumes(engine.current().engine()), data.folders(), repeats);
+                if (repeats || !found.equals(sent)) {
+                    sent = found;
+                    send(VolumeReport.newBuilder().setList(found));
                 }
             } catch (IOException | StatusException | RuntimeException e) {
                 LOG.trace("the volumes of the engine are not known: {}", e.toString());
@@ -95,7 +93,12 @@ public final class VolumeReports extends StandingCall.Call<VolumeReport, VolumeO
     private void carryOut(VolumeOrder order) {
         VolumeReport.Builder report = VolumeReport.newBuilder().setOrderId(order.getId());
         try {
-            report.setOutput(new OrderRun(order, engine.current(), manager).run());
+            if (order.getAction() == Action.MARK) {
+                data.told(order.getCopiesList());
+                LockSupport.unpark(threads.get("")); // for a report with the new marks
+            } else {
+                report.setOutput(new OrderRun(order, engine.current(), manager).run());
+            }
         } catch (IOException | StatusException | InterruptedException | RuntimeException e) {
             report.setError(Ascii.truncate(
                     Strings.isNullOrEmpty(e.getMessage()) ? e.toString() : String.valueOf(e.getMessage()),

@@ -1,0 +1,82 @@
+package io.osmia.settings;
+
+import io.osmia.model.DataClaims;
+import io.osmia.model.DataCopy;
+import io.osmia.model.TaskFacts;
+import io.osmia.wire.osmia.DataClaim;
+import io.osmia.wire.osmia.DataMark;
+import io.osmia.wire.osmia.LocalData;
+import io.osmia.wire.swarmkit.Task;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+/** The node's checks of the copies in a task's claim (rule 4.9.7), apart from the way to its disk. Thread-safe. */
+public final class DataChecks {
+
+    /** The volumes and folders of one machine, by name. */
+    public interface Disk {
+        DataCopy read(LocalData record);
+
+        void mark(LocalData record, DataMark mark);
+    }
+
+    /** The missing copies that an engine is about to create anew. */
+    private final Set<String> lost = ConcurrentHashMap.newKeySet();
+
+    /** Why the task has to wait. */
+    public Optional<String> obstacle(Task task, Disk disk) {
+        DataClaim claim = DataClaims.of(task);
+        for (LocalData record : claim.getCopiesList()) {
+            DataCopy copy = disk.read(record);
+            String data = NamedVolumes.text(List.of(record.getName()));
+            String slot = task.hasJobIteration() || !NamedVolumes.anyWritten(task.getSpec(), true) ? "WRITER"
+                    : TaskFacts.name(task, "");
+            if (copy.isOutdated(record)) {
+                return Optional
+                        .of(("%s on its node is an outdated copy; 'osmia volume restore %2$s' fetches a backup, and"
+                                + " 'osmia volume release %2$s NODE' starts it on the files of that node")
+                                .formatted(data, slot));
+            }
+            if (copy.isMissing(record) && claim.getStay()) {
+                return Optional
+                        .of(("its node has lost the files of %s; 'osmia volume restore %2$s' fetches a backup, and"
+                                + " 'osmia volume release %2$s' lets it start without them").formatted(data, slot));
+            }
+            if (copy.isMissing(record)) {
+                lost.add(key(record));
+            }
+        }
+        return Optional.empty();
+    }
+
+    public void starting(Task task, Disk disk) {
+        DataClaims.of(task).getCopiesList()
+                .forEach(record -> update(disk, record, copy -> copy.started(record, lost.remove(key(record)))));
+    }
+
+    /** Notes whether the copies have files, for a workload that uses them or has just ended. */
+    public void used(List<LocalData> records, Disk disk) {
+        records.forEach(record -> update(disk, record, DataCopy::ended));
+    }
+
+    /** Takes over the leader's records. */
+    public void told(Collection<LocalData> records, Disk disk) {
+        records.forEach(record -> update(disk, record, copy -> copy.told(record)));
+    }
+
+    private synchronized void update(Disk disk, LocalData record, Function<DataCopy, DataMark> change) {
+        DataCopy copy = disk.read(record);
+        DataMark mark = copy.exists() ? change.apply(copy) : copy.mark();
+        if (!mark.equals(copy.mark())) {
+            disk.mark(record, mark);
+        }
+    }
+
+    private static String key(LocalData record) {
+        return record.getId() + " " + record.getGeneration() + " " + record.getName();
+    }
+}

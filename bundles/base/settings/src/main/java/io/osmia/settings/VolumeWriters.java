@@ -1,0 +1,96 @@
+package io.osmia.settings;
+
+import io.osmia.wire.swarmkit.Cluster;
+import io.osmia.wire.swarmkit.ContainerSpec;
+import io.osmia.wire.swarmkit.ServiceSpec;
+import io.osmia.wire.swarmkit.UpdateConfig.UpdateOrder;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The local data of a service to which the cluster adds no second writer by itself (rule 4.9.6).
+ *
+ * @param names with their templates; none if the service allows several writers
+ */
+public record VolumeWriters(ServiceSpec spec, List<String> names) {
+
+    /** The end of each message about a second writer. */
+    public static final String REMEDY = "if several writers are fine, set the label osmia.volumes.writers=several";
+
+    /** Asks for the cluster only if the service has such mounts. */
+    public static VolumeWriters of(ServiceSpec spec, Supplier<List<Cluster>> clusters) {
+        if (!NamedVolumes.anyMounted(spec.getTask()) || areSeveral(spec)) {
+            return new VolumeWriters(spec, List.of());
+        }
+        VolumePolicy policy = VolumePolicy.of(spec, clusters);
+        return new VolumeWriters(spec, policy == VolumePolicy.DISPOSABLE ? List.of()
+                : written(spec.getTask().getContainer(), policy == VolumePolicy.STAY));
+    }
+
+    public static boolean areSeveral(ServiceSpec spec) {
+        return ServiceSettings.VOLUME_WRITERS.of(spec).equals("several");
+    }
+
+    /** The data that the container writes, and that another one could write too. */
+    public static List<String> written(ContainerSpec container, boolean folders) {
+        return NamedVolumes.names(container.getMountsList().stream()
+                .filter(mount -> !mount.getReadonly() && NamedVolumes.outlivesTask(mount, folders)));
+    }
+
+    /** Whether updates and rollbacks stop a task first, whatever their order. Any replica may be alone on its node. */
+    public boolean stopsFirst() {
+        return !names.isEmpty();
+    }
+
+    /** As {@link MinRunning#of}, but the order start-first implies no minimum for the only writer of a volume. */
+    public OptionalLong minRunning() {
+        return sharedByReplicas().size() < names.size() && !ServiceSettings.MIN_RUNNING.isSet(spec)
+                ? OptionalLong.empty()
+                : MinRunning.of(spec);
+    }
+
+    private List<String> sharedByReplicas() {
+        long replicas = Autoscale.of(spec).map(Autoscale::max).orElse(spec.getReplicated().getReplicas());
+        return names.stream().filter(name -> replicas > 1 && !NamedVolumes.dependsOn(name, ".Task.Slot")).toList();
+    }
+
+    /** The line for a service whose order start-first does not apply. */
+    public Optional<String> orderNote() {
+        return stopsFirst() && !StagingLabels.isBlueGreen(spec)
+                && Stream.of(spec.getUpdate(), spec.getRollback())
+                        .anyMatch(config -> config.getOrder() == UpdateOrder.START_FIRST)
+                                ? Optional.of("a task of " + spec.getAnnotations().getName()
+                                        + " stops before its successor starts, despite"
+                                        + " start-first, because it writes " + NamedVolumes.text(names) + "; " + REMEDY)
+                                : Optional.empty();
+    }
+
+    /**
+     * The warning for a change that asks for two writers.
+     *
+     * @param before the default instance for a new service
+     */
+    public Optional<String> secondWriter(ServiceSpec before) {
+        if (stopsFirst() && StagingLabels.isStaged(spec)
+                && !(StagingLabels.isStaged(before) && before.getTask().equals(spec.getTask()))) {
+            return warning(
+                    StagingLabels.isBlueGreen(spec) ? "both sets of a blue-green update" : "a canary and the old task",
+                    names);
+        }
+        List<String> known = new VolumeWriters(before, written(before.getTask().getContainer(), true)).sharedOnNode();
+        return known.containsAll(sharedOnNode()) ? Optional.empty()
+                : warning("on one node, the replicas", sharedOnNode());
+    }
+
+    private List<String> sharedOnNode() {
+        return spec.getTask().getPlacement().getMaxReplicas() == 1 ? List.of() : sharedByReplicas();
+    }
+
+    private Optional<String> warning(String writers, List<String> shared) {
+        return Optional.of(writers + " of " + spec.getAnnotations().getName() + " write " + NamedVolumes.text(shared)
+                + " at the same time, which destroys a database; " + REMEDY);
+    }
+}

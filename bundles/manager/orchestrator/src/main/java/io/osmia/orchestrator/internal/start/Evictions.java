@@ -1,0 +1,99 @@
+package io.osmia.orchestrator.internal.start;
+
+import io.osmia.model.DataClaims;
+import io.osmia.model.TaskFacts;
+import io.osmia.orchestrator.internal.task.Jobs;
+import io.osmia.orchestrator.internal.task.NewTaskSpecs;
+import io.osmia.orchestrator.internal.task.SlotKey;
+import io.osmia.orchestrator.internal.task.SlotTasks;
+import io.osmia.orchestrator.internal.task.TaskEdits;
+import io.osmia.orchestrator.internal.task.TaskFactory;
+import io.osmia.orchestrator.internal.task.TaskSet;
+import io.osmia.orchestrator.internal.task.TaskStates;
+import io.osmia.settings.NamedVolumes;
+import io.osmia.store.By;
+import io.osmia.store.DataUse;
+import io.osmia.store.SlotHomes;
+import io.osmia.store.Table;
+import io.osmia.store.View;
+import io.osmia.store.loop.Edit;
+import io.osmia.wire.swarmkit.Resource;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/** Replaces the tasks whose local data are moved, saved, restored or released, whatever their restart policy (rule 4.9.5). */
+public final class Evictions {
+
+    private final TaskFactory tasks;
+    private final NewTaskSpecs versions;
+    private final DelayedStarts starts;
+    private final SortedSet<String> due = new TreeSet<>();
+
+    public Evictions(TaskFactory tasks, NewTaskSpecs versions, DelayedStarts starts) {
+        this.tasks = tasks;
+        this.versions = versions;
+        this.starts = starts;
+    }
+
+    /** Notes the tasks that this object, changed or found by a new leader, may have evicted. */
+    public void touched(View view, Object object) {
+        switch (object) {
+            case Resource resource when SlotHomes.RECORDS.key(resource).isPresent() -> readRequests(view);
+            case Service service when NamedVolumes.anyMounted(service.getSpec().getTask()) ->
+                view.find(Table.TASKS, By.service(service.getId())).forEach(task -> touched(view, task));
+            case Task task when hasStaleClaim(view, task) -> due.add(task.getId());
+            default -> {}
+        }
+    }
+
+    public void readRequests(View view) {
+        SlotHomes.evicting(view).forEach(slot -> due.addAll(slot.getEvictedTaskIdsList()));
+    }
+
+    /** Ids of the tasks for which {@link #evict} is due; the caller empties the set. */
+    public SortedSet<String> due() {
+        return due;
+    }
+
+    /** Whether the task's node holds it back by a rule that its service has dropped since. */
+    private static boolean hasStaleClaim(View view, Task task) {
+        return !task.getStatus().getErr().isEmpty() && TaskStates.observed(task) < TaskState.RUNNING_VALUE
+                && DataClaims.of(task).getExclusive() && !DataUse.of(view, task).isExclusive();
+    }
+
+    /** @param owned whether the caller is responsible for the service with this id */
+    public List<Edit> evict(View view, String taskId, Predicate<String> owned, Instant now) {
+        if (!(view.get(Table.TASKS, taskId) instanceof Task task) || !owned.test(task.getServiceId())
+                || !(view.get(Table.SERVICES, task.getServiceId()) instanceof Service service)) {
+            return List.of();
+        }
+        List<Edit> edits = new ArrayList<>();
+        TaskSet.of(view, service, task).filter(_ -> TaskFacts.isAlive(task))
+                .ifPresent(set -> edits.add(replace(set.view(), set.service(), task, now)));
+        if (SlotHomes.evicting(view).stream().anyMatch(slot -> slot.getLostTaskIdsList().contains(task.getId()))) {
+            edits.add(TaskEdits.orphan(task.getId(), "given up with its volumes"));
+        }
+        return edits;
+    }
+
+    /** The slot's oldest task comes back, since the new task of an update may never find a node or its image. */
+    private Edit replace(View view, Service service, Task old, Instant now) {
+        SlotKey key = SlotKey.of(service, old);
+        List<Task> wanted = SlotTasks.tasks(view, key).stream().filter(TaskStates::runnable)
+                .sorted(TaskStates.BY_CREATION).toList();
+        if (Jobs.is(service) || !wanted.getFirst().getId().equals(old.getId())) {
+            return TaskEdits.desire(old.getId(), TaskState.SHUTDOWN);
+        }
+        Task replacement = tasks.make(view, versions.inPlaceOf(view, service, old), key, TaskState.READY);
+        starts.add(replacement, SlotTasks.alive(view, key), Duration.ZERO, now);
+        return TaskEdits.replace(wanted.stream().map(Task::getId).toList(), replacement);
+    }
+}

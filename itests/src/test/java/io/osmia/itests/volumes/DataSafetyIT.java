@@ -1,0 +1,166 @@
+package io.osmia.itests.volumes;
+
+import static io.osmia.itests.network.HostCluster.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.engines.PrivateDocker;
+import io.osmia.engines.PrivateEngine;
+import io.osmia.itests.LongTest;
+import io.osmia.itests.harness.NodeLogs;
+import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.Wanted;
+import io.osmia.itests.network.HostCluster;
+import io.osmia.model.TaskFacts;
+import io.osmia.wire.osmia.ListSlotVolumesRequest;
+import io.osmia.wire.osmia.LocalData;
+import io.osmia.wire.osmia.LocalData.Evidence;
+import io.osmia.wire.osmia.LocalVolumesGrpc;
+import io.osmia.wire.swarmkit.ListTasksRequest;
+import io.osmia.wire.swarmkit.Task;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Data have one writer and one place, on two machines with Docker and one with Podman. */
+@LongTest
+@ExtendWith(NodeLogs.class)
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
+class DataSafetyIT {
+
+    private static final String WRITER =
+            "trap 'sleep 1; echo end >> /data/log; exit' TERM; echo begin >> /data/log; sleep 9999 & wait";
+    private static final String IDLE = "trap exit TERM; sleep 9999 & wait";
+    private static final String STAY = "--volume-policy stay ";
+
+    @TempDir(factory = OnDisk.class)
+    private static Path dir;
+    private static VolumeHosts hosts;
+    private static HostCluster cluster;
+
+    @BeforeAll
+    static void threeMachines() throws Exception {
+        Wanted.command("rsync", "rsync");
+        Wanted.command("restic", "restic");
+        Wanted.command("age-keygen", "age");
+        hosts = new VolumeHosts(dir, 3);
+        cluster = hosts.start();
+    }
+
+    @AfterAll
+    static void end() {
+        hosts.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void aTaskWaitsForOtherWritersAndForLostFiles(int host) throws Exception {
+        String name = "db" + host;
+        PrivateEngine engine = hosts.engine(host);
+        engine.post("/containers/create?name=foreign", """
+                {"Image": "%s", "Cmd": ["sleep", "9999"], "HostConfig": {"NetworkMode": "none", "Binds": ["%s:/data"]}}
+                """.formatted(engine.image(), name));
+        engine.post("/containers/foreign/start", "");
+        assertThat(hosts.create(name,
+                STAY + "--update-order start-first --constraint node.hostname==n" + host + " --volume " + name
+                        + ":/data",
+                WRITER))
+                .contains("stops before its successor starts", "volume " + name);
+        awaitReason("container foreign has stopped, which writes volume " + name);
+        engine.delete("/containers/foreign?force=1");
+        Task first = hosts.task(name);
+
+        hosts.osmia("service update --env-add A=b " + name);
+        hosts.task(name, first);
+        await("one writer after the other", () -> hosts.in(host, name, "cat log").equals("begin\nend\nbegin"));
+
+        hosts.osmia("service scale " + name + "=0");
+        await("the containers are gone", () -> !engine.get("/containers/json?all=1").contains(name + ".1"));
+        engine.delete("/volumes/" + name);
+        hosts.osmia("service scale " + name + "=1");
+        awaitReason("lost the files of volume " + name);
+        hosts.osmia("volume release " + name + ".1");
+        hosts.task(name);
+    }
+
+    @Test
+    void theUsersOfAVolumeArePlacedAndMovedTogether() throws Exception {
+        hosts.create("reader", STAY + "--constraint node.hostname!=n3 --volume uploads:/data:ro", IDLE);
+        hosts.create("app", STAY + "--volume uploads:/data", WRITER);
+        Task reader = hosts.task("reader");
+        Task app = hosts.task("app");
+        assertThat(app.getNodeId()).isEqualTo(reader.getNodeId());
+        assertThat(cluster.manager().cli("service", "scale", "--plan", "app=2").out())
+                .contains("write volume uploads at the same time");
+
+        int source = cluster.hostOf(app);
+        assertThat(hosts.refusal("volume move app.1 n3")).contains("for reader.1, which shares its data");
+        hosts.osmia("service update --constraint-rm node.hostname!=n3 reader");
+        hosts.osmia("volume move app.1 n3");
+        assertThat(cluster.hostOf(hosts.task("reader", reader))).isEqualTo(3);
+        assertThat(hosts.in(3, "uploads", "cat log")).startsWith("begin\nend");
+        await("both nodes have marked their copies",
+                () -> records("uploads").filter(data -> data.getEvidence() == Evidence.MARKED).count() == 2);
+        hosts.osmia("volume discard app.1");
+        assertThat(hosts.engine(source).get("/volumes")).doesNotContain("uploads");
+    }
+
+    @Test
+    void aFolderIsSavedAndRestored() throws Exception {
+        Path folder = Files.createDirectory(dir.resolve("folder"));
+        Path variables = Files.writeString(dir.resolve("restic.env"),
+                "RESTIC_REPOSITORY=" + Files.createDirectory(dir.resolve("repository"))
+                        + "\nRESTIC_PASSWORD=test\nRESTIC_CACHE_DIR=" + dir.resolve("cache") + "\n");
+        hosts.osmia("secret create backups " + variables);
+        hosts.osmia("cluster update --backup-restic backups --backup-age "
+                + cluster.hosts().sh(1, "age-keygen 2>/dev/null | age-keygen -y").strip());
+        hosts.create("site",
+                STAY + "--bind " + folder + ":/data --bind " + Files.createFile(dir.resolve("single")) + ":/single",
+                WRITER);
+        Task first = hosts.task("site");
+        hosts.osmia("volume backup site.1");
+        assertThat(hosts.task("site", first).getNodeId()).isEqualTo(first.getNodeId());
+
+        hosts.osmia("service scale site=0");
+        await("the task is gone", () -> tasks().noneMatch(task -> task.getServiceId().equals(first.getServiceId())));
+        Files.delete(folder.resolve("log"));
+        hosts.osmia("service scale site=1");
+        awaitReason("lost the files of folder " + folder);
+        hosts.osmia("volume restore site.1");
+        assertThat(folder.resolve("log")).content().startsWith("begin\nend");
+    }
+
+    @Test
+    void filesInAVolumeOfTheImageAreAProblem() throws Exception {
+        hosts.engine(1).post("/containers/create?name=model",
+                "{\"Image\": \"" + PrivateDocker.IMAGE + "\", \"Cmd\": [\"sh\"]}");
+        hosts.engine(1).post("/commit?container=model&repo=localhost/extra&changes=VOLUME%20/extra", "{}");
+        cluster.osmia("service", "create", "--no-resolve-image", "--name", "extra", "--volume-policy", "stay",
+                "--constraint",
+                "node.hostname==n1", "localhost/extra", "sh", "-c", "touch /extra/rows; " + IDLE);
+        hosts.task("extra");
+        await("the problem", () -> cluster.manager().cli("problem", "ls").out().contains("extra has files in /extra"));
+    }
+
+    private static Stream<LocalData> records(String name) {
+        return LocalVolumesGrpc.newBlockingStub(cluster.manager().channel())
+                .listSlotVolumes(ListSlotVolumesRequest.getDefaultInstance())
+                .getDataList().stream().filter(data -> data.getName().equals(name));
+    }
+
+    private static Stream<Task> tasks() {
+        return cluster.manager().control().listTasks(ListTasksRequest.getDefaultInstance()).getTasksList().stream();
+    }
+
+    private static void awaitReason(String text) {
+        await(text,
+                () -> tasks().anyMatch(task -> TaskFacts.isAlive(task) && task.getStatus().getErr().contains(text)));
+    }
+}
