@@ -2,6 +2,8 @@ package io.osmia.itests.cluster;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.itests.LongTest;
+import io.osmia.itests.harness.AskingAgain;
 import io.osmia.itests.harness.CfsslServer;
 import io.osmia.itests.harness.Cluster;
 import io.osmia.itests.harness.Node;
@@ -17,6 +19,7 @@ import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.awaitility.Awaitility;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.junit.jupiter.api.DisplayName;
@@ -77,19 +80,75 @@ class RootRotationIT {
         }
     }
 
+    @Test
+    @LongTest
+    void anExpiredClusterReturnsByItselfWithinTheGraceAndByOneFlagAfterIt() throws Exception {
+        try (Cluster cluster = Cluster.inJvm(dir)) {
+            Node first = cluster.found("m1");
+            Pki.Root root = Pki.Root.named("own");
+            rotateTo(first, root);
+            awaitRotated(cluster, root);
+            Node second = cluster.joinManager("m2");
+            Node removed = cluster.joinManager("m3");
+            List<Node> nodes = List.of(cluster.joinWorker("w1"), first, second);
+            removed.terminate();
+            AskingAgain.cli(first, "node", "demote", "m3");
+            Awaitility.await("m3 is removed").atMost(Node.SOON).pollInterval(Duration.ofSeconds(1))
+                    .until(() -> first.cli("node", "rm", "--force", "m3").code() == 0);
+
+            stopAndExpire(nodes, root, Duration.ofDays(3));
+            startAndAwaitRenewal(cluster, nodes);
+
+            stopAndExpire(nodes, root, Duration.ofDays(200));
+            first.launch();
+            assertThat(first.awaitEnd(Node.SOON)).isNotZero();
+            assertThat(first.logText()).contains("all managers with --expired-grace 6960h");
+            List.of(first, second, removed).forEach(manager -> manager.flag("--expired-grace", "6960h"));
+            startAndAwaitRenewal(cluster, nodes);
+
+            expire(removed, root, Duration.ofDays(200));
+            removed.launch();
+            first.awaitLog(removed.id().orElseThrow() + " is no member of the raft group");
+            assertThat(isValid(removed)).isFalse();
+            assertThat(first.logText()).doesNotContain("check the clocks", "empty state directory");
+        }
+    }
+
+    private static void stopAndExpire(List<Node> nodes, Pki.Root root, Duration ago) throws Exception {
+        for (Node node : nodes) {
+            node.terminate();
+            expire(node, root, ago);
+        }
+    }
+
+    private static void startAndAwaitRenewal(Cluster cluster, List<Node> nodes) throws IOException {
+        for (Node node : nodes) {
+            node.launch();
+        }
+        for (Node node : nodes) {
+            Awaitility.await("a new certificate in " + node.stateDir()).atMost(Cluster.BOUND)
+                    .until(() -> isValid(node));
+            cluster.awaitReady(node);
+        }
+    }
+
+    private static boolean isValid(Node node) {
+        return node.certificate().orElseThrow().getNotAfter().toInstant().isAfter(Instant.now());
+    }
+
     private static void anExpiredWorkerRenews(Cluster cluster, Node node, Pki.Root root) throws Exception {
         node.terminate();
-        expire(node, root);
+        expire(node, root, Duration.ofHours(1));
         node.launch();
         Awaitility.await("a new certificate")
                 .atMost(Cluster.BOUND)
-                .until(() -> node.certificate().orElseThrow().getNotAfter().toInstant().isAfter(Instant.now()));
+                .until(() -> isValid(node));
         cluster.awaitReady(node);
     }
 
     private static void anExpiredManagerNeedsToBeTold(Cluster cluster, Node manager, Pki.Root root) throws Exception {
         manager.terminate();
-        expire(manager, root);
+        expire(manager, root, Duration.ofHours(1));
         manager.flag("--expired-grace", "0").launch();
         assertThat(manager.awaitEnd(Cluster.BOUND)).isNotZero();
         assertThat(manager.logText()).contains("expired");
@@ -97,16 +156,16 @@ class RootRotationIT {
         cluster.awaitManager(manager);
         Awaitility.await("a new certificate")
                 .atMost(Cluster.BOUND)
-                .until(() -> manager.certificate().orElseThrow().getNotAfter().toInstant().isAfter(Instant.now()));
+                .until(() -> isValid(manager));
     }
 
     /** Replaces the certificate by an expired one, with the same node id, key and root. */
-    private static void expire(Node node, Pki.Root root) throws IOException {
+    private static void expire(Node node, Pki.Root root, Duration ago) throws IOException {
         X509Certificate former = node.certificate().orElseThrow();
         X509Certificate expired = root.issue(
                 X500Name.getInstance(former.getSubjectX500Principal().getEncoded()),
                 former.getPublicKey(),
-                Instant.now().minus(Duration.ofHours(3)),
+                Instant.now().minus(ago.plusHours(2)),
                 Duration.ofHours(2),
                 "swarm-manager", "swarm-ca", node.id().orElseThrow());
         Files.writeString(node.stateDir().resolve("certificates/swarm-node.crt"), Pki.pem(expired));

@@ -34,6 +34,9 @@ public final class CertificateRenewal implements AutoCloseable {
     /** Longest single wait, so that a change of the system clock is noticed. */
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
 
+    /** A node with an expired certificate is out of service, and may have waited hours for the managers. */
+    private static final Duration LONGEST_PAUSE_WHEN_EXPIRED = Duration.ofSeconds(10);
+
     /** Delays: before a requested renewal, and of the back-off after failures. */
     record Pace(Duration forced, Duration base, Duration factor, Duration most) {
 
@@ -212,6 +215,9 @@ public final class CertificateRenewal implements AutoCloseable {
                 return;
             }
             requests.failed(System.nanoTime());
+            if (certificates.expired()) {
+                requests.retryWithin(LONGEST_PAUSE_WHEN_EXPIRED, System.nanoTime());
+            }
             LOG.warn("the certificate, good until {}, could not be renewed, failure {} in a row: {}",
                     certificates.certificate().getNotAfter().toInstant(), requests.failures(), reason, unexpected);
         } finally {

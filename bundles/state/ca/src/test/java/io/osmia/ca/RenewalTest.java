@@ -294,7 +294,8 @@ class RenewalTest {
                 () -> past);
         ca.clock = Instant::now;
         ca.callers.clear();
-        assertThatThrownBy(() -> late(Duration.ofMinutes(1)))
+        assertThat(late(Duration.ofMinutes(1)).expired()).as("a worker leaves the limit to the managers").isTrue();
+        assertThatThrownBy(() -> late(Duration.ZERO))
                 .hasMessageContaining("not valid after")
                 .hasMessageContaining("--expired-grace");
         NodeCertificates late = late(Duration.ofDays(1));

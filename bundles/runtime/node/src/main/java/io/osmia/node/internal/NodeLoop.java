@@ -119,6 +119,11 @@ final class NodeLoop implements AutoCloseable {
      * because its socket may close during the request. Called on the renewal's thread.
      */
     private Optional<Path> controlSocket() {
+        RaftNode raft = store;
+        if (certificates.expired() && raft != null
+                && raft.leader().filter(leader -> !leader.nodeId().equals(certificates.nodeId())).isPresent()) {
+            return Optional.empty(); // the leader takes no forwarded call from this manager
+        }
         return certificates.role().equals(Credentials.MANAGER_NAME) && asked.role() != NodeRole.WORKER
                 ? Optional.of(settings.path(LISTEN_CONTROL_API))
                 : Optional.empty();
@@ -135,7 +140,8 @@ final class NodeLoop implements AutoCloseable {
         roles.follow(StartFailure.class, failure -> events.add(new NodeEvent.Failed(failure.message())));
         roles.hold(SessionNews.class, message -> events.add(new NodeEvent.Told(message)));
         if (certificates.expired()) {
-            LOG.warn("node: its certificate has ended; until it is renewed no other node talks to this one");
+            LOG.warn("node: its certificate has ended; the managers renew it within their --expired-grace, a week by"
+                    + " default. After that time, start all managers with a longer one");
         }
         // Taking over workloads that are still running does not require a manager.
         roles.hold(WorkerRole.class, new Role(certificates.nodeId(), certificates.clusterId()));
@@ -221,6 +227,12 @@ final class NodeLoop implements AutoCloseable {
     /** Why a node may not use the raft port although it has a manager's certificate; empty when it may. */
     private Optional<String> exclusion(String nodeId, X509Certificate certificate) {
         RaftNode present = store;
+        // The list of removed nodes forgets expired certificates, and may not be applied before there is a leader.
+        if (clock.now().isAfter(certificate.getNotAfter().toInstant())
+                && (present == null
+                        || present.members().stream().noneMatch(member -> member.nodeId().equals(nodeId)))) {
+            return Optional.of("is no member of the raft group, and its certificate has expired");
+        }
         if (present == null) {
             return Optional.empty();
         }

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,9 @@ import java.util.Optional;
 
 /** Loads a node's certificates, checks that they fit together, and completes an interrupted write. */
 public final class CertificateLoader {
+
+    /** The default lifetime: the certificates of other nodes can have ended that much earlier. */
+    private static final Duration SPREAD_OF_ENDS = Duration.ofDays(90);
 
     private final CertificateFiles files;
     private final KeyOptions options;
@@ -46,7 +50,7 @@ public final class CertificateLoader {
     private NodeKey key() {
         byte[] content = files.read(files.key())
                 .orElseThrow(() -> new CaException(files.key() + " is missing, but " + files.certificate()
-                        + " is there: put the key back, or remove both to begin with a new identity"));
+                        + " is there: put the key back, or keep this state directory and begin with a new one"));
         List<Pem> blocks = parse(files.key(), content);
         if (blocks.size() != 1) {
             throw damaged(files.key(), "it must hold one PEM block, and holds " + blocks.size());
@@ -145,7 +149,9 @@ public final class CertificateLoader {
         }
         Instant end = identity.chain().getFirst().getNotAfter().toInstant();
         boolean ended = now.isAfter(end);
-        boolean inGrace = ended && !now.isAfter(end.plus(options.expiredGrace()));
+        // The managers decide on a worker's renewal, so that a longer grace needs no change on the workers.
+        boolean waits = identity.subject().unit().equals(Credentials.WORKER_NAME) && !options.expiredGrace().isZero();
+        boolean inGrace = ended && (waits || !now.isAfter(end.plus(options.expiredGrace())));
         try {
             Chain.check(identity.chain(), identity.roots(), inGrace ? end : now);
         } catch (CaException e) {
@@ -154,18 +160,20 @@ public final class CertificateLoader {
     }
 
     private String wayOut(Identity identity, boolean ended) {
-        String anew = "remove this node from the cluster and let it join anew with an empty state directory";
         if (ended) {
-            return "; start with a longer --expired-grace, or " + anew;
+            Duration late = Duration.between(identity.chain().getFirst().getNotAfter().toInstant(), now);
+            return "; if this time is right, start this node and all managers with --expired-grace "
+                    + late.plus(SPREAD_OF_ENDS).toHours() + "h until all nodes are READY. Keep the state directory";
         }
+        String anew = "keep this state directory, and let the machine join with a new one";
         if (!now.isBefore(identity.chain().getFirst().getNotBefore().toInstant())) {
             return "";
         }
         String ahead =
                 "; check the clock of this machine. If it is right, one ran ahead when the certificate was made: ";
         return identity.subject().unit().equals(Credentials.MANAGER_NAME)
-                ? ahead + "start this manager once with --force-new-cluster, and it gets a new one; or, if other managers"
-                        + " still run, " + anew
+                ? ahead + "if the other managers have a leader, " + anew
+                        + "; if not, start this manager once with --force-new-cluster, and it gets a new certificate"
                 : ahead + anew;
     }
 

@@ -67,7 +67,10 @@ public final class Chain {
 
     /** Why another node's certificate is not valid now, by the clock of this machine; empty if it is valid. */
     static Optional<String> untimely(X509Certificate certificate, Instant now) {
-        return outOfTime(certificate, now).map(why -> why + ": check the clocks of both machines");
+        String advice = now.isAfter(certificate.getNotAfter().toInstant())
+                ? ": it has expired, and is only renewed within the managers' --expired-grace"
+                : ": check the clocks of both machines";
+        return outOfTime(certificate, now).map(why -> why + advice);
     }
 
     /** Why a certificate is not valid now, with its time and the current one; empty if it is valid. */

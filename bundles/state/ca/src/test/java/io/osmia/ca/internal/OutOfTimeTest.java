@@ -32,7 +32,9 @@ class OutOfTimeTest {
             assertThatThrownBy(() -> trust.checkServerTrusted(chain, "ECDHE_ECDSA"))
                     .isInstanceOf(OutOfTimeException.class)
                     .hasMessageMatching("the certificate of node1 is not valid " + when
-                            + " .* UTC, and it is currently .* UTC here: check the clocks of both machines")
+                            + " .* UTC, and it is currently .* UTC here: "
+                            + (by.isNegative() ? "it has expired, .* --expired-grace"
+                                    : "check the clocks of both machines"))
                     .hasCauseInstanceOf(CertPathValidatorException.class);
             assertThatThrownBy(() -> trust.checkClientTrusted(chain, "ECDHE_ECDSA"))
                     .isInstanceOf(OutOfTimeException.class);

@@ -91,6 +91,11 @@ public final class RenewalRequests {
         due = now + backoff.after(failures).toNanos();
     }
 
+    /** Shortens the present back-off to this time at most. */
+    public void retryWithin(Duration most, long now) {
+        due = now + Math.min(due - now, most.toNanos());
+    }
+
     public int failures() {
         return failures;
     }

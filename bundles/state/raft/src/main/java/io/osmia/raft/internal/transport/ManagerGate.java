@@ -5,6 +5,7 @@ import io.osmia.roles.Credentials;
 import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.Optional;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
@@ -13,9 +14,11 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Decides who may use the raft port: the certificate must be good (signed under the cluster's root, not expired), of this
+ * Decides who may use the raft port: the certificate must be good (signed under the cluster's root), of this
  * cluster and of a manager, and its node neither removed nor demoted since. The same holds for both ends of a connection.
  * Names and addresses of the peer's host do not matter.
+ *
+ * <p>An expired certificate counts within the grace period: its renewal needs a leader, whom such managers may have to elect.
  */
 final class ManagerGate extends X509ExtendedTrustManager {
 
@@ -31,14 +34,24 @@ final class ManagerGate extends X509ExtendedTrustManager {
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
-        credentials.trustManager().checkClientTrusted(chain, authType);
+        (hasExpired(chain) ? credentials.renewalTrustManager() : credentials.trustManager()).checkClientTrusted(chain,
+                authType);
         requireManager(chain[0]);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
-        credentials.trustManager().checkServerTrusted(chain, authType);
+        if (hasExpired(chain)) {
+            // The grace only applies to clients, and a manager's certificate is for both uses.
+            credentials.renewalTrustManager().checkClientTrusted(chain, authType);
+        } else {
+            credentials.trustManager().checkServerTrusted(chain, authType);
+        }
         requireManager(chain[0]);
+    }
+
+    private static boolean hasExpired(X509Certificate[] chain) {
+        return chain.length > 0 && Instant.now().isAfter(chain[0].getNotAfter().toInstant());
     }
 
     /**

@@ -5,6 +5,9 @@ import io.osmia.wire.RefusalCode;
 import io.osmia.wire.RefusalReason;
 import java.io.Serial;
 import java.security.GeneralSecurityException;
+import java.security.cert.CertificateExpiredException;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The session is over; a new one has to be opened. */
@@ -69,6 +72,10 @@ final class SessionEndedException extends Exception {
      */
     @Nullable
     String distrust() {
+        if (Stream.iterate(getCause(), Objects::nonNull, Throwable::getCause)
+                .anyMatch(CertificateExpiredException.class::isInstance)) {
+            return null; // a manager of this cluster, which renews its certificate once there is a leader
+        }
         for (Throwable cause = getCause(); cause != null; cause = cause.getCause()) {
             if (cause instanceof GeneralSecurityException) {
                 return cause.getMessage() == null ? cause.toString() : cause.getMessage();

@@ -247,7 +247,7 @@ final class Sessions implements ExecutorRegistry.Listener, AutoCloseable {
             receivers.untrusted().accept("node " + nodeId + " does not trust the manager at " + remote.address() + ": "
                     + distrust
                     + "; check the address and the token to join with; if this node is in another cluster, it has to"
-                    + " leave that first ('osmia node leave --force')");
+                    + " leave that first ('osmia node leave')");
         }
         if (e.removed()) {
             if (said.add(REMOVED)) {

@@ -419,7 +419,7 @@ class SessionsTest {
         assertThat(untrusted.getFirst())
                 .isEqualTo("node me does not trust the manager at 192.0.2.1:4242: unknown authority; check the address"
                         + " and the token to join with; if this node is in another cluster, it has to leave that first"
-                        + " ('osmia node leave --force')");
+                        + " ('osmia node leave')");
     }
 
     @Test // rule 6.11.13
