@@ -60,9 +60,8 @@ public final class OnDisk {
         Path home = Path.of(System.getProperty("osmia.home", "."));
         switch (command) {
             case OfflineCommand.Leave leave -> new Leave(stateDir, leave.force, out).run();
-            case OfflineCommand.Recover recover when !recover.dryRun -> throw new UsageException(
-                    "needs --dry-run; to recover, run 'osmia node --state-dir DIR --force-new-cluster'");
-            case OfflineCommand.Recover recover -> new Recover(stateDir, unlockKey(recover.unlockKey, env), out).run();
+            case OfflineCommand.Recover recover ->
+                new Recover(stateDir, unlockKey(recover.unlockKey, env), out).run(recover.dryRun);
             case OfflineCommand.Restore restore ->
                 new Restore(stateDir, restore, unlockKey(restore.unlockKey, env), out)
                         .run();

@@ -2,15 +2,18 @@ package io.osmia.launcher;
 
 import io.osmia.ca.OfflineKeys;
 import io.osmia.embed.flags.CertificateFolder;
+import io.osmia.embed.flags.UsageException;
 import io.osmia.raft.OfflineRecovery;
 import io.osmia.raft.OfflineState;
+import io.osmia.roles.LogKeys;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
- * {@code osmia cluster recover --dry-run}: shows the data with which a stopped manager would continue alone; changes
- * nothing.
+ * {@code osmia cluster recover}: repairs the vote and the members of a stopped manager. A dry run changes nothing, and also shows
+ * the data with which the manager would continue alone.
  */
 final class Recover {
 
@@ -24,9 +27,21 @@ final class Recover {
         this.out = out;
     }
 
-    void run() {
-        OfflineState state = OfflineRecovery.inspect(
-                stateDir, OfflineKeys.read(CertificateFolder.of(stateDir).folder(), unlockKey).orElse(null));
+    void run(boolean dryRun) throws UsageException {
+        LogKeys keys = OfflineKeys.read(CertificateFolder.of(stateDir).folder(), unlockKey).orElse(null);
+        List<String> repairs = OfflineRecovery.mend(stateDir, keys, dryRun);
+        repairs.forEach(repair -> out.println((dryRun ? "the next start repairs " : "repaired ") + repair));
+        if (dryRun) {
+            print(OfflineRecovery.inspect(stateDir, keys));
+        } else if (repairs.isEmpty()) {
+            throw new UsageException(
+                    "found nothing to repair; it needs --dry-run to tell what --force-new-cluster would keep");
+        } else {
+            out.println("start the node as usual");
+        }
+    }
+
+    private void print(OfflineState state) {
         out.println("node " + state.identity().nodeId() + ", cluster " + state.identity().clusterId());
         state.consequences().forEach(out::println);
         state.objects().forEach((kind, count) -> {

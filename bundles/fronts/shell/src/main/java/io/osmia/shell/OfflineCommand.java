@@ -65,10 +65,10 @@ public abstract sealed class OfflineCommand implements Callable<Integer> {
         public @Nullable String unlockKey;
     }
 
-    @Command(name = "recover", description = "Tell what a stopped manager would keep and lose as a cluster of its own.", footer = {
-        "", "'osmia node --state-dir DIR --force-new-cluster' then does it."})
+    @Command(name = "recover", description = "Repair a stopped manager after a full disk, or tell what it would keep alone.", footer = {
+        "", "'osmia node --state-dir DIR --force-new-cluster' makes it the only manager."})
     public static final class Recover extends OfflineCommand {
-        @Option(names = "--dry-run", description = "Only report, change nothing. Required.")
+        @Option(names = "--dry-run", description = "Change nothing; tell what it would keep and lose as the only manager.")
         public boolean dryRun;
 
         @Option(names = "--unlock-key", paramLabel = "KEY|@FILE", description = "Opens a locked manager; better in OSMIA_UNLOCK_KEY.")

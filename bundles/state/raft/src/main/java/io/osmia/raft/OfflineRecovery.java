@@ -4,6 +4,7 @@ import io.osmia.raft.internal.recovery.OfflineGroup;
 import io.osmia.raft.internal.recovery.RestoredGroup;
 import io.osmia.roles.LogKeys;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Inspects and restores the raft state of a node that does not run. */
@@ -24,6 +25,13 @@ public final class OfflineRecovery {
         }
     }
 
+    /** Repairs a lost vote and lost members, as a start does, and returns a line for each repair. Fails like {@link #inspect}. */
+    public static List<String> mend(Path stateDir, @Nullable LogKeys keys, boolean dryRun) {
+        try (StateDirectory held = hold(stateDir)) {
+            return new OfflineGroup(held.path(), keys).mend(dryRun);
+        }
+    }
+
     private static StateDirectory hold(Path stateDir) {
         if (RaftState.identity(stateDir).isEmpty()) {
             throw new StateException(stateDir, "holds no raft state");
@@ -40,7 +48,8 @@ public final class OfflineRecovery {
      */
     public static void restore(Path stateDir, Backup whole, String nodeId, boolean rehearsal) {
         if (RaftState.identity(stateDir).isPresent()) {
-            throw new StateException(stateDir, "has raft state already; restore into an empty state directory");
+            throw new StateException(stateDir,
+                    "has raft state already; keep it, and restore into a new state directory");
         }
         try (StateDirectory held = StateDirectory.open(stateDir)) {
             RaftIdentity identity = new RaftIdentity(whole.clusterId(), RaftState.newRaftId(), nodeId);

@@ -8,8 +8,9 @@ public class StateException extends RuntimeException {
 
     /** The end of a message about missing raft state: the remedies that an operator has. */
     public static final String WAYS_BACK =
-            "copy the whole state directory again while its node is stopped, or restore a backup into an empty one ('osmia"
-                    + " cluster restore'), or, if other managers run, leave and join anew ('osmia node leave --force')";
+            "keep this directory, whose backups/ may be the last ones. With a new one, join anew if the other managers have a"
+                    + " leader; otherwise copy the whole state directory again while its node is stopped, or restore a backup ('osmia"
+                    + " cluster restore')";
 
     @Serial
     private static final long serialVersionUID = 1L;

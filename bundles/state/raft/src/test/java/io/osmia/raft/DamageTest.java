@@ -19,6 +19,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** With damaged or foreign files on disk the node does not start, names the file and the cause, and changes nothing. */
 @Tag("slow")
@@ -253,6 +255,23 @@ class DamageTest {
         Path meta = Fixture.group(stateDir).resolve("current/raft-meta");
         Files.writeString(meta, "garbage");
         assertRefused(meta, "is damaged");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"raft-meta", "raft-meta.conf"})
+    void aFileThatAFullDiskHasEmptiedIsRepaired(String name) throws Exception {
+        Path file = Files.write(Fixture.group(stateDir).resolve("current").resolve(name), new byte[0]);
+
+        assertThat(OfflineRecovery.inspect(stateDir, null).members()).hasSize(1);
+        assertThat(OfflineRecovery.mend(stateDir, null, true)).singleElement().asString().startsWith(file + ":");
+        assertThat(file).isEmptyFile();
+        assertThat(OfflineRecovery.mend(stateDir, null, false)).hasSize(1);
+        assertThat(OfflineRecovery.mend(stateDir, null, false)).isEmpty();
+
+        Files.write(file, new byte[0]);
+        try (Fixture node = Fixture.open(stateDir)) {
+            assertThat(node.raft.view().count(Table.NODES)).isEqualTo(120);
+        }
     }
 
     @Test

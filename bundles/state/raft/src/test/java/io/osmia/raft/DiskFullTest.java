@@ -130,6 +130,29 @@ class DiskFullTest {
         }
     }
 
+    @Test
+    @Timeout(60)
+    void aStartOnAFullDiskKeepsTheVoteAndLeadsWhenThereIsSpace() throws Exception {
+        Path stateDir = mountPoint.resolve("state");
+        RaftLimits limits = Fixture.LIMITS.withReservedBytes(0);
+        try (Fixture node = Fixture.open(stateDir, limits)) {
+            node.createMany("before", 20);
+        }
+        Path vote = Fixture.group(stateDir).resolve("current/raft-meta");
+        String before = Files.readString(vote);
+        // Leaves one page, which the lock file of Ratis takes.
+        Files.deleteIfExists(Fixture.group(stateDir).resolve("in_use.lock"));
+        Path ballast = fillUpTo(4096);
+
+        try (RaftNode node = RaftNode.open(Fixture.config(stateDir, limits))) {
+            TestCluster.soon().until(() -> node.trouble().orElse("").contains("the raft log failed: No space"));
+            assertThat(vote).hasContent(before);
+            Files.delete(ballast);
+            TestCluster.soon().until(() -> node.trouble().isEmpty());
+            assertThat(node.view().count(Table.NODES)).isEqualTo(20);
+        }
+    }
+
     /**
      * Writes until Ratis itself finds the disk full; this node keeps no reserve. The same happens when another program
      * fills the disk between two checks of the free space. The writes are large, since a megabyte of the log is always

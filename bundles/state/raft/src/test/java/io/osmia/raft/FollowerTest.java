@@ -2,6 +2,7 @@ package io.osmia.raft;
 
 import static io.osmia.raft.internal.transport.RaftRequests.at;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.osmia.raft.RaftConfig.Start;
 import io.osmia.raft.internal.check.GroupFiles;
 import io.osmia.raft.internal.check.SnapshotMembers;
@@ -134,6 +135,47 @@ class FollowerTest {
         disk.close();
 
         assertThat(waiting.join().getResult()).isEqualTo(AppendResult.NOT_LEADER);
+    }
+
+    @Test
+    void aRequestForAnotherMemberIsRefused() {
+        store(leader.append(0, 0));
+        RaftRequests astray = new RaftRequests(leader.group(), RaftRequests.RIVAL, RaftRequests.LEADER, 2);
+
+        assertThatThrownBy(() -> port.send(astray.vote(at(1, 0)))).hasMessageContaining("this is not a.leader");
+        assertThatThrownBy(port.send(astray.heartbeat())::join).hasMessageContaining("this is not a.leader");
+        assertThat(follower.term()).isEqualTo(1);
+    }
+
+    @Test
+    void noEntryIsTakenInATermThatCouldNotBeWritten() throws IOException {
+        store(leader.append(0, 0));
+        Files.createDirectories(files.log().resolve("raft-meta.tmp/obstacle"));
+
+        for (int attempt = 0; attempt < 2; attempt++) {
+            assertThatThrownBy(port.send(successor.append(1, 1).setPreviousLog(at(1, 0)))::join);
+        }
+
+        assertThat(log()).containsExactly("1:0");
+        assertThat(files.vote()).content().contains("term=1\n");
+    }
+
+    @Test
+    void aMemberThatLostItsVoteAndItsMembersDoesNotVoteTwice() throws Exception {
+        store(leader.append(0, 1));
+        assertThat(port.send(leader.of(RaftRequests.LEADER, 7).vote(at(1, 1))).getServerReply().getSuccess()).isTrue();
+        cluster.stop(NAME);
+        port.close();
+        Files.write(files.vote(), new byte[0]);
+        Files.write(files.members(), new byte[0]);
+
+        start(Start.RECOVER);
+
+        assertThat(follower.members()).hasSize(3);
+        assertThat(port.send(leader.of(RaftRequests.RIVAL, 7).vote(at(1, 1))).getServerReply().getSuccess()).isFalse();
+        assertThat(port.send(leader.of(RaftRequests.RIVAL, follower.term() + 1).vote(at(1, 1))).getServerReply()
+                .getSuccess())
+                .isTrue();
     }
 
     @Test

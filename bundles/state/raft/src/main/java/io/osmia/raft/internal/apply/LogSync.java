@@ -40,11 +40,6 @@ final class LogSync implements Closeable {
         DurableFiles.sync(group.group().resolveSibling(""));
     }
 
-    /** Syncs the name of the file with the term and the vote, which Ratis replaces by a rename. */
-    void vote() throws IOException {
-        DurableFiles.sync(group.log());
-    }
-
     /** Called before each sync of entries. Costs one look at the open segment, unless that is another file by now. */
     synchronized void beforeEntries() throws IOException {
         if (known != null && known.key().equals(key(known.name()))) {

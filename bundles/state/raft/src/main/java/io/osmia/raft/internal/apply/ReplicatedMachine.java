@@ -51,6 +51,7 @@ public final class ReplicatedMachine extends BaseStateMachine {
 
     private final GroupFiles files;
     private final LogSync sync;
+    private final VoteFile vote;
 
     /* Guarded by this. */
     private boolean detached;
@@ -71,6 +72,7 @@ public final class ReplicatedMachine extends BaseStateMachine {
             RaftEvents events) {
         this.files = files;
         this.sync = new LogSync(files);
+        this.vote = new VoteFile(files, events::logFailed);
         this.machine = machine;
         this.progress = progress;
         this.checks = checks;
@@ -83,6 +85,7 @@ public final class ReplicatedMachine extends BaseStateMachine {
     public void initialize(RaftServer raftServer, RaftGroupId groupId, RaftStorage raftStorage) throws IOException {
         super.initialize(raftServer, groupId, raftStorage);
         storage.init(raftStorage);
+        vote.installIn(raftStorage);
         sync.opened();
         getLifeCycle().startAndTransition(this::load, IOException.class);
     }
@@ -269,7 +272,7 @@ public final class ReplicatedMachine extends BaseStateMachine {
      * Called under the member's lock. When an election is won while the member closes, Ratis would begin to lead after the
      * close has ended all leading; the exception prevents that.
      *
-     * <p>This comes before the member answers a new leader or acts as one, so its term and its own vote are synced here.
+     * <p>This comes before the member answers a new leader or acts as one, so it fails unless the term is on disk.
      */
     @Override
     public void notifyLeaderChanged(RaftGroupMemberId member, @Nullable RaftPeerId leader) {
@@ -277,7 +280,7 @@ public final class ReplicatedMachine extends BaseStateMachine {
             throw new IllegalStateException("this member closes, and does not lead any more");
         }
         try {
-            sync.vote();
+            vote.getMetadata();
         } catch (IOException e) {
             throw failed(e);
         }

@@ -1,7 +1,9 @@
 package io.osmia.raft.internal.check;
 
 import io.osmia.raft.StateException;
+import io.osmia.roles.DurableFiles;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,6 +48,17 @@ public record GroupFiles(Path group) {
         return log().resolve("raft-meta");
     }
 
+    /** Replaces {@link #vote}, or leaves it unchanged. Ratis deletes a temporary file of this name at its start. */
+    public void writeVote(long term, String votedFor) throws IOException {
+        DurableFiles.write(vote(), "raft-meta.tmp",
+                ("term=" + term + "\nvotedFor=" + votedFor + "\n").getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Whether the file exists without content. Ratis gives a temporary file its final name even if the disk was full. */
+    static boolean isEmptied(Path file) {
+        return Files.isRegularFile(file) && file.toFile().length() == 0;
+    }
+
     /** The file with the configuration that was applied last: a log entry without its frame. */
     public Path members() {
         return log().resolve("raft-meta.conf");
@@ -60,9 +73,9 @@ public record GroupFiles(Path group) {
         return group.resolve("snapshot-members." + index);
     }
 
-    /** The entry in a file of members; empty without the file. Ratis would ignore a damaged file. */
+    /** The entry in a file of members; empty without the file or its content. Ratis would ignore a damaged file. */
     public static Optional<LogEntryProto> readMembers(Path file) {
-        if (!Files.exists(file)) {
+        if (!Files.exists(file) || isEmptied(file)) {
             return Optional.empty();
         }
         try {

@@ -39,10 +39,16 @@ public final class LogCheck {
      * @throws StateException which file is damaged, and how
      */
     public List<Repair> run() {
-        if (GroupFiles.files(group.log(), name -> true).stream().allMatch(LogCheck::temporary)) {
+        List<Path> found =
+                GroupFiles.files(group.log(), name -> true).stream().filter(file -> !temporary(file)).toList();
+        if (found.isEmpty()) {
             return List.of();
         }
-        long term = term();
+        boolean voteLost = GroupFiles.isEmptied(group.vote());
+        if (voteLost && found.size() == 1 && group.snapshots().isEmpty()) {
+            return List.of(new Repair.Obsolete(group.vote(), "a full disk has interrupted the creation of the log"));
+        }
+        long term = voteLost ? -1 : term();
         TermIndex snapshot = new SnapshotCheck(group, sealed).run();
         return Stream.concat(SnapshotMembers.check(group, snapshot.getIndex()).stream(),
                 checkSegments(segments(), snapshot, term).stream()).toList();
@@ -89,19 +95,16 @@ public final class LogCheck {
                 repairs.add(new Repair.Misnamed(segment.file(), "log_" + segment.first() + "-" + (next - 1)));
             }
         }
-        if (term > lastTerm) {
-            throw new StateException(
-                    group.vote(),
-                    "says term " + lastTerm + ", but the log has entries of term " + term);
-        }
         boolean behind = next <= snapshot.getIndex() || term < snapshot.getTerm();
         last = behind ? snapshot.getIndex() : next - 1;
-        List<Repair> replaced = all.stream()
-                .limit(behind ? all.size() : all.size() - segments.size())
-                .<Repair>map(segment -> new Repair.Obsolete(segment.file(),
-                        "a snapshot has replaced this segment before a crash"))
-                .toList();
-        return behind ? replaced : Stream.concat(replaced.stream(), repairs.stream()).toList();
+        List<Repair> needed = new ArrayList<>();
+        if (term > lastTerm) {
+            needed.add(new Repair.LostVote(group, Math.max(term, snapshot.getTerm())));
+        }
+        all.stream().limit(behind ? all.size() : all.size() - segments.size()).forEach(segment -> needed
+                .add(new Repair.Obsolete(segment.file(), "a snapshot has replaced this segment before a crash")));
+        needed.addAll(behind ? List.of() : repairs);
+        return needed;
     }
 
     /** The segments after the last gap that the snapshot covers; all of them when there is no such gap. */

@@ -1,12 +1,14 @@
 package io.osmia.raft.internal.check;
 
+import io.osmia.raft.StateException;
 import io.osmia.roles.DurableFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 
-/** The completion of a change to the log that a crash has interrupted. No acknowledged entry is lost by it. */
-public sealed interface Repair permits TornTail, Repair.Obsolete, Repair.FormerMembers, Repair.Misnamed {
+/** The completion of a change to the log that a crash or a full disk has interrupted. No acknowledged entry is lost by it. */
+public sealed interface Repair
+        permits TornTail, Repair.Obsolete, Repair.FormerMembers, Repair.Misnamed, Repair.LostVote {
 
     Path file();
 
@@ -15,16 +17,56 @@ public sealed interface Repair permits TornTail, Repair.Obsolete, Repair.FormerM
 
     void apply() throws IOException;
 
-    /** Ratis's file of members, when it is older than the newest snapshot. */
-    record FormerMembers(Path file, Path copy) implements Repair {
+    /** @throws StateException when the repair fails */
+    default void carryOut() {
+        try {
+            apply();
+        } catch (IOException e) {
+            throw new StateException(file(), "cannot be repaired: " + e.getMessage(), e);
+        }
+    }
+
+    /** Ratis's file of members, when it is empty or older than the newest snapshot. */
+    record FormerMembers(Path file, LogEntryProto members) implements Repair {
+
         @Override
         public String description() {
-            return "its members are older than the snapshot; they are replaced";
+            return "its members are lost or outdated; they are replaced by those of entry " + members.getIndex();
         }
 
         @Override
         public void apply() throws IOException {
-            DurableFiles.write(file, Files.readAllBytes(copy));
+            DurableFiles.write(file, members.toByteArray());
+        }
+    }
+
+    /**
+     * The term and the vote, after a failed write of a build up to feature level 4. The member may have voted in later terms than its
+     * log knows, so it skips more terms than elections can have used.
+     *
+     * @param logTerm the term of the last entry
+     */
+    record LostVote(GroupFiles group, long logTerm) implements Repair {
+
+        /**
+         * A term without an entry is a failed election after a successful pre-vote; so many would take a day. The versions of log
+         * keys leave room for 4 million terms.
+         */
+        private static final long SKIPPED_TERMS = 100_000;
+
+        @Override
+        public Path file() {
+            return group.vote();
+        }
+
+        @Override
+        public String description() {
+            return "a failed write has lost the vote; this manager skips all terms in which it may have voted";
+        }
+
+        @Override
+        public void apply() throws IOException {
+            group.writeVote(logTerm + SKIPPED_TERMS, "nobody");
         }
     }
 

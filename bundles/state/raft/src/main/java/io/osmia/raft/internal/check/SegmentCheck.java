@@ -108,6 +108,6 @@ final class SegmentCheck {
     }
 
     StateException damage(String why) {
-        return new StateException(name.file(), why + "; restore the state directory from a backup, or join anew");
+        return new StateException(name.file(), why + "; " + StateException.WAYS_BACK);
     }
 }

@@ -1,5 +1,7 @@
 package io.osmia.raft.internal.check;
 
+import io.osmia.raft.StateException;
+import io.osmia.raft.internal.disk.ReachedFile;
 import io.osmia.roles.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -7,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 
 /**
@@ -35,11 +38,32 @@ public final class SnapshotMembers {
         }
     }
 
-    /** The file with the newest members that were applied: Ratis's own, or a copy that the snapshot covers. */
-    public static Path newest(GroupFiles group, long snapshot) {
-        long known = index(group.members());
+    /** The newest members that were applied: those of Ratis's own file, or of a copy that the snapshot covers. */
+    public static Optional<LogEntryProto> newest(GroupFiles group, long snapshot) {
+        Optional<LogEntryProto> own =
+                GroupFiles.isEmptied(group.members()) ? committedInLog(group) : GroupFiles.readMembers(group.members());
+        long known = own.map(LogEntryProto::getIndex).orElse(-1L);
         return covered(group, snapshot).reversed().stream().filter(copy -> index(copy) > known).findFirst()
-                .orElse(group.members());
+                .flatMap(GroupFiles::readMembers).or(() -> own);
+    }
+
+    /** Without a copy, the first members in the log count as committed, since Ratis only writes members that it applies. */
+    private static Optional<LogEntryProto> committedInLog(GroupFiles group) {
+        List<LogEntryProto> all = new ArrayList<>();
+        for (Path segment : group.segments()) {
+            try {
+                GroupFiles.entries(segment).stream().filter(LogEntryProto::hasConfigurationEntry).forEach(all::add);
+            } catch (IOException e) {
+                throw new StateException(segment, "cannot be read: " + e.getMessage(), e);
+            }
+        }
+        long reached = ReachedFile.beside(group.group()).read();
+        long snapshot = group.newestSnapshot().map(GroupFiles::index).orElse(-1L);
+        // Entries before a received snapshot can be the uncommitted remains of a former log.
+        boolean copied = !covered(group, snapshot).isEmpty();
+        return all.reversed().stream()
+                .filter(entry -> entry.getIndex() <= reached && !(copied && entry.getIndex() <= snapshot))
+                .findFirst().or(() -> copied ? Optional.empty() : all.stream().findFirst());
     }
 
     /** @param snapshot index of the last entry in the newest snapshot */
@@ -47,10 +71,13 @@ public final class SnapshotMembers {
         List<Repair> repairs = new ArrayList<>();
         group.snapshotMembers().stream().filter(copy -> index(copy) > snapshot)
                 .forEach(copy -> repairs.add(new Repair.Obsolete(copy, "a crash has interrupted its snapshot")));
-        Path newest = newest(group, snapshot);
-        if (!newest.equals(group.members())) {
-            repairs.add(new Repair.FormerMembers(group.members(), newest));
+        Optional<LogEntryProto> newest = newest(group, snapshot);
+        if (newest.isEmpty() && GroupFiles.isEmptied(group.members())) {
+            throw new StateException(group.members(),
+                    "is empty, and the log names no members; " + StateException.WAYS_BACK);
         }
+        newest.filter(members -> members.getIndex() > index(group.members()))
+                .ifPresent(members -> repairs.add(new Repair.FormerMembers(group.members(), members)));
         return repairs;
     }
 

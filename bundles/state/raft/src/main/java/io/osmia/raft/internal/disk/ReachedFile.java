@@ -40,6 +40,11 @@ public final class ReachedFile {
         return new ReachedFile(RaftFolder.of(stateDir).resolve("reached"));
     }
 
+    /** @param group the folder of the raft group */
+    public static ReachedFile beside(Path group) {
+        return new ReachedFile(group.resolveSibling("reached"));
+    }
+
     /** @throws StateException when the file cannot be understood */
     public long read() {
         if (!Files.exists(file)) {

@@ -84,6 +84,8 @@ public final class RatisLifecycle {
 
     /** Checks the state on disk, starts Ratis for the first time, and starts the lifecycle thread. */
     public void start() {
+        // On a full disk this releases the reserve: a start writes the vote and a new segment.
+        space.roomForRemovals();
         directory.prepare();
         boolean forced = config.start() == RaftConfig.Start.FORCE_NEW;
         port.use(!forced && directory.hasOthers() ? RaftPort.Use.WITH_OTHERS : RaftPort.Use.NONE);

@@ -1,5 +1,6 @@
 package io.osmia.raft.internal.ratis;
 
+import io.osmia.raft.internal.disk.RatisField;
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.locks.Condition;

@@ -1,5 +1,6 @@
 package io.osmia.raft.internal.ratis;
 
+import io.osmia.raft.internal.disk.RatisField;
 import io.osmia.text.HostPort;
 import java.io.Closeable;
 import java.io.IOException;

@@ -78,7 +78,7 @@ public final class GroupStorage {
         }
         if (config.start() != Start.FOUND && config.start() != Start.JOIN) {
             throw new StateException(raft, "holds no raft state, but node "
-                    + config.identity().nodeId() + " is a manager already; restore it from a backup, or join anew");
+                    + config.identity().nodeId() + " is a manager already; " + StateException.WAYS_BACK);
         }
         try {
             DurableFiles.createDirectories(
@@ -161,11 +161,7 @@ public final class GroupStorage {
         requireWhole(log.last());
         for (Repair repair : repairs) {
             LOG.warn("raft: {}: {}", repair.file(), repair.description());
-            try {
-                repair.apply();
-            } catch (IOException e) {
-                throw new StateException(repair.file(), "cannot be repaired: " + e.getMessage(), e);
-            }
+            repair.carryOut();
         }
     }
 

@@ -6,6 +6,7 @@ import io.osmia.raft.RaftIdentity;
 import io.osmia.raft.StateException;
 import io.osmia.raft.internal.check.GroupFiles;
 import io.osmia.raft.internal.check.LogCheck;
+import io.osmia.raft.internal.check.Repair;
 import io.osmia.raft.internal.check.SnapshotMembers;
 import io.osmia.raft.internal.disk.GroupIds;
 import io.osmia.raft.internal.disk.IdentityFile;
@@ -30,7 +31,7 @@ import java.util.TreeMap;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the files of a raft group while Ratis is closed, and changes nothing. */
+/** Reads the files of a raft group while Ratis is closed. */
 public final class OfflineGroup {
 
     private final RaftIdentity identity;
@@ -53,12 +54,23 @@ public final class OfflineGroup {
         this.keys = keys;
     }
 
+    /** Repairs the files of the vote and the members, and returns a line for each. The log stays as it is. */
+    public List<String> mend(boolean dryRun) {
+        List<Repair> repairs = new LogCheck(group, keys != null).run().stream()
+                .filter(repair -> List.of(files.vote(), files.members()).contains(repair.file())).toList();
+        if (!dryRun) {
+            repairs.forEach(Repair::carryOut);
+        }
+        return repairs.stream().map(repair -> repair.file() + ": " + repair.description()).toList();
+    }
+
+    /** Changes nothing. */
     public OfflineState inspect() {
         new LogCheck(group, keys != null).run();
         try (Sealer sealer = new Sealer(identity.clusterId(), keys, MissingKey.NOBODY)) {
             requireKeys();
             restore(sealer);
-            GroupFiles.readMembers(SnapshotMembers.newest(files, snapshot)).ifPresent(this::members);
+            SnapshotMembers.newest(files, snapshot).ifPresent(this::members);
             for (Path segment : files.segments()) {
                 for (LogEntryProto entry : GroupFiles.entries(segment)) {
                     apply(entry, sealer);

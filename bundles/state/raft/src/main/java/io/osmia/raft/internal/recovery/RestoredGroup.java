@@ -51,7 +51,7 @@ public final class RestoredGroup {
             Path snapshot = group.snapshot(BEGIN, BEGIN);
             snapshot(backup, rehearsal, snapshot);
             MD5FileUtil.saveMD5File(snapshot.toFile(), MD5FileUtil.computeMd5ForFile(snapshot.toFile()));
-            DurableFiles.write(group.vote(), "term=" + BEGIN + "\nvotedFor=\n");
+            group.writeVote(BEGIN, "");
         } catch (IOException e) {
             throw new StateException(raft, "cannot be written: " + e.getMessage(), e);
         }

@@ -22,7 +22,7 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 public final class KeyCheck {
 
     private static final String WAYS_BACK = "put back the certificates/swarm-node.key that belongs to this raft log, or"
-            + " restore a backup into an empty state directory ('osmia cluster restore')";
+            + " keep this state directory and restore a backup into a new one ('osmia cluster restore')";
 
     private final Path group;
     private final RaftConfig config;

@@ -138,7 +138,7 @@ public final class StateComparison {
         }
         copy.diverged("this manager's copy of the state at version " + version + " is not what the majority of the"
                 + " managers have; it stops. Remove it from the cluster (osmia node demote, node rm), and join it anew"
-                + " with an empty state directory");
+                + " with a new state directory; keep this one");
     }
 
     /** The digest of another member's copy at a version. That member may be behind, so it is asked more than once. */

@@ -3,7 +3,6 @@ package io.osmia.raft.internal.transport;
 import io.osmia.raft.internal.apply.ReceivedSnapshots;
 import io.osmia.raft.internal.check.GroupFiles;
 import io.osmia.raft.internal.check.SnapshotMembers;
-import io.osmia.roles.DurableFiles;
 import io.osmia.roles.LogTimings;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
@@ -12,6 +11,7 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -37,7 +37,8 @@ import org.slf4j.LoggerFactory;
  *
  * <ul>
  * <li>A request is checked and its entries enter the log in one step, so that no vote or snapshot comes between the two.
- * <li>Entries are acknowledged only when the log has them and is synced that far; a vote only when its folder is synced.
+ * <li>Entries are acknowledged only when the log has them and is synced that far.
+ * <li>No request is answered after a failed write of the term, or before replaced entries are cut off on disk.
  * <li>A request for another member is refused. After a wrong address, Ratis would count a vote twice, or follow itself.
  * <li>A repeated or late request changes nothing.
  * <li>A snapshot replaces the whole log, unless the log has the snapshot's last entry. The members change only with it.
@@ -56,17 +57,26 @@ final class MemberRequests {
 
     private final RaftServer server;
     private final LogTimings metrics;
+    private final Duration patience;
     /** Taken before any lock of Ratis. */
     private final Object entry = new Object();
 
-    private MemberRequests(RaftServer server, LogTimings metrics) {
+    /** The newest truncation of the log. Until it is done, Ratis counts the new entries as synced. Guarded by entry. */
+    private CompletableFuture<?> truncation = CompletableFuture.completedFuture(null);
+
+    private MemberRequests(RaftServer server, LogTimings metrics, Duration patience) {
+        this.patience = patience;
         this.server = server;
         this.metrics = metrics;
     }
 
     /** The server for the raft port: requests of other members pass this class, and all other calls go straight to Ratis. */
     static RaftServer before(RaftServer server, LogTimings metrics) {
-        MemberRequests requests = new MemberRequests(server, metrics);
+        return before(server, metrics, PATIENCE);
+    }
+
+    static RaftServer before(RaftServer server, LogTimings metrics, Duration patience) {
+        MemberRequests requests = new MemberRequests(server, metrics, patience);
         return (RaftServer) Proxy.newProxyInstance(
                 RaftServer.class.getClassLoader(),
                 new Class<?>[] {RaftServer.class},
@@ -88,20 +98,29 @@ final class MemberRequests {
 
     private RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
         RaftServer.Division member = member(request.getServerRequest());
-        RequestVoteReplyProto reply;
         synchronized (entry) {
-            reply = server.requestVote(request);
+            awaitDisk(member);
+            return server.requestVote(request);
         }
-        if (reply.getServerReply().getSuccess() && !request.getPreVote()) {
-            DurableFiles.sync(files(member).log());
+    }
+
+    /** Fails unless the disk has the term and the last truncation, which can outlast the request that began it. */
+    private void awaitDisk(RaftServer.Division member) throws IOException {
+        member.getRaftStorage().getMetadataFile().getMetadata();
+        await(member.getRaftLog(), truncation::isDone);
+        try {
+            truncation.join();
+        } catch (CompletionException e) {
+            member.getStateMachine().event().notifyLogFailed(e, null);
+            throw new IOException("the log could not be truncated", e);
         }
-        return reply;
     }
 
     private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException {
         RaftServer.Division member = member(request.getServerRequest());
         if (request.getEntriesCount() == 0) {
             synchronized (entry) {
+                awaitDisk(member);
                 return server.appendEntriesAsync(request);
             }
         }
@@ -110,13 +129,14 @@ final class MemberRequests {
         boolean repeated;
         CompletableFuture<AppendEntriesReplyProto> reply;
         synchronized (entry) {
+            awaitDisk(member);
             repeated = request.getEntries(0).getIndex() > log.getLastCommittedIndex() && log.contains(last);
             boolean replaces = !repeated && replacesEntries(request, log);
             // For a repetition Ratis would forget the later changes of members, and reply before the first copy is synced.
             reply = server.appendEntriesAsync(repeated ? heartbeatAfter(last, request) : commitUpTo(last, request));
             if (replaces) {
-                // Until the replaced entries are cut off on disk, Ratis counts their successors as synced.
-                await(log, reply::isDone);
+                truncation = reply;
+                awaitDisk(member);
             }
         }
         if (repeated) {
@@ -184,6 +204,7 @@ final class MemberRequests {
         SnapshotChunkProto chunk = request.getSnapshotChunk();
         long last = chunk.getTermIndex().getIndex();
         synchronized (entry) {
+            awaitDisk(member);
             if (heartbeat(request) != AppendResult.NOT_LEADER) {
                 // With a snapshot Ratis drops the writes that still wait for the disk, and never answers their requests.
                 await(log, () -> log.getFlushIndex() >= log.getNextIndex() - 1);
@@ -198,9 +219,8 @@ final class MemberRequests {
             }
             if (log.getNextIndex() > last) {
                 // A log that is longer than the snapshot would stay, with entries that were never committed.
-                CompletableFuture<Long> cut = log.truncate(last);
-                await(log, cut::isDone);
-                cut.join();
+                truncation = log.truncate(last);
+                awaitDisk(member);
             }
             InstallSnapshotRequestProto whole = withMembersAt(last, request);
             SnapshotMembers.write(files(member), whole.getLastRaftConfigurationLogEntryProto());
@@ -234,11 +254,11 @@ final class MemberRequests {
     }
 
     /** Polls, because Ratis tells nobody of a sync. Only rare requests wait here. */
-    private static void await(RaftLog log, BooleanSupplier done) throws IOException {
+    private void await(RaftLog log, BooleanSupplier done) throws IOException {
         long begun = System.nanoTime();
         while (!done.getAsBoolean()) {
-            if (!log.isOpened() || System.nanoTime() - begun > PATIENCE.toNanos()) {
-                throw new IOException("the log is closed, or its disk needs more than " + PATIENCE.toSeconds() + " s");
+            if (!log.isOpened() || System.nanoTime() - begun > patience.toNanos()) {
+                throw new IOException("the log is closed, or its disk needs more than " + patience.toSeconds() + " s");
             }
             LockSupport.parkNanos(LOOK_EVERY.toNanos());
         }

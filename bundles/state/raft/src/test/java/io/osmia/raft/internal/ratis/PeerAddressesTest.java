@@ -16,6 +16,8 @@ import java.util.List;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.util.PeerProxyMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PeerAddressesTest {
 
@@ -42,6 +44,14 @@ class PeerAddressesTest {
         assertThat(founder("0.0.0.0:5743", "10.0.0.1:7000").getAddress()).isEqualTo("10.0.0.1:7000");
         assertThat(founder("0.0.0.0:5743", "10.0.0.1:0").getAddress()).isEqualTo("10.0.0.1:5743");
         assertThat(founder("0.0.0.0:5743", "").getClientAddress()).isEqualTo("127.0.0.1:5742");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.0.0.0:4243, 10.0.5.1:4243", "[::]:7000, 10.0.5.1:7000", "10.1.0.1:4243, 10.1.0.1:4243"})
+    void aStoredWildcardIsDialedAtTheHostOfTheRemoteApi(String stored, String dialed) {
+        RaftPeer member = RaftPeer.newBuilder(peer("1.n1", stored)).setClientAddress("10.0.5.1:4242").build();
+
+        assertThat(PeerAddresses.usable(member).getAddress()).isEqualTo(dialed);
     }
 
     @Test

@@ -1,8 +1,12 @@
 package io.osmia.raft.internal.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 import io.osmia.roles.LogTimings;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.ratis.RaftConfigKeys;
@@ -27,18 +31,9 @@ class RatisFaultsTest {
     void ratisAcknowledgesALongerRepetitionWithoutWritingItAndTheCheckRefusesThat(@TempDir Path directory)
             throws Exception {
         RaftRequests leader = new RaftRequests(RaftGroupId.randomId(), RaftRequests.LEADER, FOLLOWER, 1);
-        RaftProperties properties = new RaftProperties();
-        RaftConfigKeys.Rpc.setType(properties, new NoTransport());
-        RaftServerConfigKeys.setStorageDir(properties, List.of(directory.toFile()));
         AtomicInteger counted = new AtomicInteger();
         StalledLog disk = new StalledLog(FOLLOWER);
-        try (RaftServer ratis = RaftServer.newBuilder()
-                .setServerId(RaftPeerId.valueOf(FOLLOWER))
-                .setGroup(RaftGroup.valueOf(leader.group()))
-                .setOption(RaftStorage.StartupOption.FORMAT)
-                .setStateMachine(new BaseStateMachine())
-                .setProperties(properties)
-                .build(); disk) {
+        try (RaftServer ratis = server(directory, leader, true); disk) {
             ratis.start();
             RaftServer checked = MemberRequests.before(ratis, new LogTimings() {
                 @Override
@@ -59,5 +54,43 @@ class RatisFaultsTest {
             assertThat(refused.join().getNextIndex()).isZero();
             assertThat(counted).hasValue(1);
         }
+    }
+
+    @Test
+    void aRepetitionIsNotAcknowledgedWhileATruncationOutlastsItsRequest(@TempDir Path directory) throws Exception {
+        RaftRequests leader = new RaftRequests(RaftGroupId.randomId(), RaftRequests.LEADER, FOLLOWER, 1);
+        try (RaftServer ratis = server(directory, leader, false)) {
+            ratis.start();
+            ratis.appendEntries(leader.append(0, 3).build());
+        }
+        var replacing = leader.of(RaftRequests.RIVAL, 2).append(1, 1).setPreviousLog(RaftRequests.at(1, 0)).build();
+        StalledLog disk = new StalledLog(FOLLOWER);
+        try (RaftServer ratis = server(directory, leader, false); disk) {
+            ratis.start();
+            RaftServer checked = MemberRequests.before(ratis, LogTimings.NOBODY, Duration.ofMillis(10));
+
+            for (int attempt = 0; attempt < 2; attempt++) {
+                assertThatThrownBy(() -> checked.appendEntriesAsync(replacing))
+                        .hasMessageContaining("its disk needs more");
+            }
+            disk.close();
+
+            await().ignoreException(IOException.class)
+                    .until(() -> checked.appendEntriesAsync(replacing).join().getResult() == AppendResult.SUCCESS);
+        }
+    }
+
+    private static RaftServer server(Path directory, RaftRequests leader, boolean composesAppends) throws IOException {
+        RaftProperties properties = new RaftProperties();
+        RaftConfigKeys.Rpc.setType(properties, new NoTransport());
+        RaftServerConfigKeys.setStorageDir(properties, List.of(directory.toFile()));
+        RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, composesAppends);
+        return RaftServer.newBuilder()
+                .setServerId(RaftPeerId.valueOf(FOLLOWER))
+                .setGroup(RaftGroup.valueOf(leader.group()))
+                .setOption(RaftStorage.StartupOption.RECOVER)
+                .setStateMachine(new BaseStateMachine())
+                .setProperties(properties)
+                .build();
     }
 }

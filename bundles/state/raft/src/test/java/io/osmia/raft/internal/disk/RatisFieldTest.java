@@ -1,4 +1,4 @@
-package io.osmia.raft.internal.ratis;
+package io.osmia.raft.internal.disk;
 
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

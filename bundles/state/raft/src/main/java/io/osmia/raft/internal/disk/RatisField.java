@@ -1,8 +1,9 @@
-package io.osmia.raft.internal.ratis;
+package io.osmia.raft.internal.disk;
 
 import java.lang.reflect.Field;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import org.apache.ratis.protocol.RaftPeer;
@@ -12,7 +13,7 @@ import org.apache.ratis.server.RaftServer;
  * The private fields of Ratis that this bundle reads by reflection, because Ratis has no interface for them. A test fails when
  * another version of Ratis renames one or changes its type.
  */
-enum RatisField {
+public enum RatisField {
     // Needed to end the log's writer thread without waiting for its next poll: see LogWriter.
     LOG_WORKER("server.raftlog.segmented.SegmentedRaftLog", "fileLogWorker", Object.class),
     WORKER_THREAD("server.raftlog.segmented.SegmentedRaftLogWorker", "workerThreadExecutor", ExecutorService.class),
@@ -20,6 +21,10 @@ enum RatisField {
     WORKER_QUEUE("server.raftlog.segmented.SegmentedRaftLogWorker", "queue", Object.class),
     QUEUE_LOCK("util.DataBlockingQueue", "lock", Lock.class),
     QUEUE_NOT_EMPTY("util.DataBlockingQueue", "notEmpty", Condition.class),
+
+    // Needed to write the term and the vote safely: see VoteFile.
+    VOTE_HOLDER("server.storage.RaftStorageImpl", "metaFile", Object.class),
+    VOTE_FILE("server.storage.RaftStorageImpl$MetaFile", "ref", AtomicReference.class),
 
     // Needed to replace the connection to a member whose address has changed: see PeerAddresses.
     CONNECTIONS("util.PeerProxyMap", "peers", Map.class),
@@ -37,7 +42,7 @@ enum RatisField {
     }
 
     /** @throws ReflectiveOperationException when this version of Ratis has no such field, or the object is of another class */
-    Object read(Object of) throws ReflectiveOperationException {
+    public Object read(Object of) throws ReflectiveOperationException {
         Field field = field();
         if (!field.getDeclaringClass().isInstance(of)) {
             throw new NoSuchFieldException(of.getClass().getName() + " has no field " + fieldName);
