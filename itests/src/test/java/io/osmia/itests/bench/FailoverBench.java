@@ -1,8 +1,9 @@
 package io.osmia.itests.bench;
 
 import io.grpc.StatusRuntimeException;
-import io.osmia.itests.harness.Cluster;
 import io.osmia.itests.harness.Node;
+import io.osmia.itests.network.DefaultManagers;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +13,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** The time from the end of the leader until a create call through another manager succeeds. */
+/** The time from the end of the leader until a create call through another manager succeeds, on three machines. */
 final class FailoverBench {
 
     private static final int KILLS = 10;
@@ -26,10 +27,8 @@ final class FailoverBench {
     }
 
     static void run(Path dir) throws Exception {
-        try (Cluster cluster = Cluster.in(dir)) {
-            cluster.found("m1");
-            cluster.joinManager("m2");
-            cluster.joinManager("m3");
+        try (DefaultManagers cluster = new DefaultManagers(Files.createDirectories(dir))) {
+            cluster.start();
             Figures.print("kill -9 of the leader until a create", rounds(cluster, KILLS, Node::kill), "ms");
             Figures.print(
                     "planned stop of the leader until a create",
@@ -38,12 +37,12 @@ final class FailoverBench {
         }
     }
 
-    private static List<Double> rounds(Cluster cluster, int count, End end) throws Exception {
+    private static List<Double> rounds(DefaultManagers cluster, int count, End end) throws Exception {
         List<Double> millis = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             Node leader = cluster.leader();
             List<Node> others =
-                    cluster.managers().stream().filter(node -> node != leader).toList();
+                    cluster.running().stream().filter(node -> node != leader).toList();
             others.forEach(node -> Secrets.create(node.control()));
             long begin = System.nanoTime();
             end.of(leader);
@@ -51,7 +50,7 @@ final class FailoverBench {
             millis.add(Figures.millisSince(begin));
             leader.process().waitFor();
             leader.launch();
-            cluster.awaitManager(leader);
+            cluster.awaitManagers();
         }
         return millis;
     }

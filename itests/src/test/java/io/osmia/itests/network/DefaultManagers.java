@@ -77,17 +77,18 @@ public final class DefaultManagers implements AutoCloseable {
         return node.managerStatus().getMember().getLeader();
     }
 
-    /** Waits until each running node has caught up, and lists them all as ready managers. */
+    /** Waits until the leader lists all running nodes as ready managers, and they have its log. */
     public void awaitManagers() {
-        for (Node node : running()) {
-            HostCluster.await(node.stateDir().getFileName() + " lists the managers", () -> {
-                node.channel().resetConnectBackoff();
-                return node.linearizable().listNodes(ListNodesRequest.getDefaultInstance()).getNodesList().stream()
-                        .filter(one -> one.getStatus().getState() == NodeStatus.State.READY)
-                        .filter(one -> one.getManagerStatus().getReachability() == Reachability.REACHABLE)
-                        .count() >= running().size();
-            });
-        }
+        HostCluster.await("all running nodes are managers", () -> {
+            running().forEach(node -> node.channel().resetConnectBackoff());
+            Node leader = leader();
+            long applied = leader.managerStatus().getAppliedIndex();
+            return running().stream().allMatch(node -> node.managerStatus().getAppliedIndex() >= applied)
+                    && leader.linearizable().listNodes(ListNodesRequest.getDefaultInstance()).getNodesList().stream()
+                            .filter(one -> one.getStatus().getState() == NodeStatus.State.READY)
+                            .filter(one -> one.getManagerStatus().getReachability() == Reachability.REACHABLE)
+                            .count() >= running().size();
+        });
     }
 
     /** Waits until the file of members on each running node has the raft addresses of the three machines. */
@@ -110,8 +111,11 @@ public final class DefaultManagers implements AutoCloseable {
 
     /** Makes a change through each running manager. */
     void write() {
-        running().forEach(node -> AskingAgain.cli(node, "cluster", "update", "--task-history",
-                Integer.toString(10 + writes++)));
+        running().forEach(this::write);
+    }
+
+    void write(Node through) {
+        AskingAgain.cli(through, "cluster", "update", "--task-history", Integer.toString(10 + writes++));
     }
 
     /** Restarts a node, or starts a dead one, with the present build. */

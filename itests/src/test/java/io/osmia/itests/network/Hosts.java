@@ -39,6 +39,7 @@ public final class Hosts implements AutoCloseable {
 
     private final String prefix = "oi" + ProcessHandle.current().pid() + "-";
     private final int count;
+    private String subnet = "10.0.5.";
     private final List<Process> keepers = new ArrayList<>();
 
     /** @param count number of machines, including the client */
@@ -114,7 +115,16 @@ public final class Hosts implements AutoCloseable {
     }
 
     public String address(int host) {
-        return host == client() ? ROUTER : "10.0.5." + host;
+        return host == client() ? ROUTER : subnet + host;
+    }
+
+    /** Gives all machines but the client new addresses. */
+    void renumber() throws IOException, InterruptedException {
+        subnet = "10.0.6.";
+        for (int host = 1; host < client(); host++) {
+            sh(host, "ip addr flush dev eth0; ip addr add " + address(host) + "/16 dev eth0; ip route add default via "
+                    + ROUTER);
+        }
     }
 
     public int client() {

@@ -98,6 +98,10 @@ class ProductionGuideIT {
                         install(host);
                     } else if (step.equals("systemctl enable --now osmia\n")) {
                         start(host);
+                    } else if (step.equals("systemctl stop osmia\n")) {
+                        assertThat(cluster.on(host).terminate()).isZero();
+                    } else if (step.equals("systemctl start osmia\n")) {
+                        cluster.on(host).launch();
                     } else {
                         assertThat(step).doesNotStartWith("apt ").doesNotStartWith("systemctl ");
                         run(host, localised(host, step));

@@ -15,6 +15,11 @@ public interface Membership {
      */
     Registration onChange(Runnable listener);
 
+    /** The members that have not answered this manager's last call at their raft address, whoever leads. */
+    default List<Member> unreached() {
+        return List.of();
+    }
+
     /** The leader, as far as this manager knows. */
     default Optional<Member> leader() {
         return members().stream().filter(Member::leader).findFirst();

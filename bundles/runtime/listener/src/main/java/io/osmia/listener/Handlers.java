@@ -4,6 +4,7 @@ import io.grpc.HandlerRegistry;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServiceDescriptor;
@@ -16,12 +17,14 @@ import io.osmia.listener.services.LabelWarnings;
 import io.osmia.listener.services.LinearizableReads;
 import io.osmia.listener.services.ListenerKind;
 import io.osmia.listener.services.Services;
+import io.osmia.roles.Membership;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,7 +70,7 @@ final class Handlers extends HandlerRegistry {
         MethodDescriptor<?, ?> method = absent.getMethodDescriptor();
         return switch (known.route().apply(method)) {
             case HERE -> own.orElse(absent);
-            case READ -> services.knowsCluster() ? own.map(this::read).orElse(absent) : absent;
+            case READ -> services.knowsCluster() ? own.map(this::read).orElse(absent) : withoutMajority(absent);
             case LEADER -> {
                 ServerMethodDefinition<?, ?> handler =
                         own.<ServerMethodDefinition<?, ?>>map(LabelWarnings::of).map(forwarding::told).orElse(
@@ -75,6 +78,17 @@ final class Handlers extends HandlerRegistry {
                 yield handler == absent ? absent : FeatureGate.of(handler, method, services);
             }
         };
+    }
+
+    /** Names the missing managers in the refusal, if they are its cause. */
+    private <Q, A> ServerMethodDefinition<Q, A> withoutMajority(ServerMethodDefinition<Q, A> absent) {
+        String missing = services.membership().filter(group -> group.leader().isEmpty()).stream()
+                .flatMap(group -> group.unreached().stream()).map(Membership.Member::raftAddress).sorted()
+                .collect(Collectors.joining(", "));
+        return missing.isEmpty() ? absent
+                : absent.withServerCallHandler(refusing(Status.UNAVAILABLE.withDescription(
+                        "this manager knows no leader, and gets no answer from the managers at " + missing
+                                + "; start them and try again ('osmia status' names the other ways out)")));
     }
 
     private ServerMethodDefinition<?, ?> read(ServerMethodDefinition<?, ?> method) {
@@ -96,10 +110,14 @@ final class Handlers extends HandlerRegistry {
 
     private static <Q, A> void addAbsent(
             ServerServiceDefinition.Builder front, MethodDescriptor<Q, A> method, Status answer) {
-        front.addMethod(method, (call, headers) -> {
+        front.addMethod(method, refusing(answer));
+    }
+
+    private static <Q, A> ServerCallHandler<Q, A> refusing(Status answer) {
+        return (call, headers) -> {
             call.close(answer, new Metadata());
             return new ServerCall.Listener<>() {};
-        });
+        };
     }
 
     /** All callable services, for reflection. */

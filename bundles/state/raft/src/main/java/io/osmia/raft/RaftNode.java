@@ -235,6 +235,11 @@ public final class RaftNode
         return members.list();
     }
 
+    @Override
+    public List<Member> unreached() {
+        return members.unreached();
+    }
+
     private Member self() {
         return new Member(
                 config.identity().raftId(),

@@ -280,7 +280,7 @@ public final class Overview {
 
     private void judgeCluster() {
         List<Concern> found = new ArrayList<>();
-        ProblemRules.ofManagers(members).map(ProblemMessages::of).ifPresent(found::add);
+        ProblemRules.ofManagers(members, view).map(ProblemMessages::of).ifPresent(found::add);
         if (activeNodes.isEmpty() && view.count(Table.NODES) > 0) {
             found.add(ProblemMessages.of(ProblemRules.NO_ACTIVE_NODE));
         }

@@ -3,12 +3,15 @@ package io.osmia.overview.internal;
 import io.osmia.api.notification.Problem;
 import io.osmia.model.ExecutorClaims;
 import io.osmia.roles.Membership;
+import io.osmia.store.Table;
+import io.osmia.store.View;
 import io.osmia.wire.osmia.NodeSummary;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeSpec;
 import io.osmia.wire.swarmkit.NodeStatus;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The problems of managers and nodes, with their texts. */
 public final class ProblemRules {
@@ -35,11 +38,11 @@ public final class ProblemRules {
     private ProblemRules() {}
 
     /** A single manager has no reserve either, but its owner knows that. */
-    static Optional<Problem> ofManagers(List<Membership.Member> members) {
+    static Optional<Problem> ofManagers(List<Membership.Member> members, View view) {
         long reachable = members.stream().filter(Membership.Member::reachable).count();
         int quorum = members.size() / 2 + 1;
         if (members.stream().noneMatch(Membership.Member::leader) || reachable < quorum) {
-            return Optional.of(noLeader(members.size()));
+            return Optional.of(noLeader(members, view));
         }
         if (reachable > quorum || members.size() == 1) {
             return Optional.empty();
@@ -50,11 +53,26 @@ public final class ProblemRules {
                         : "Promote another node to manager.", "osmia cluster status"));
     }
 
-    public static Problem noLeader(int managers) {
-        return Problem.critical(NO_LEADER, "cluster", "", "managers",
-                "There is no leader: nothing can be changed, and this state may be old. Tasks keep running.")
-                .next("Start managers until " + (managers / 2 + 1) + " of " + managers + " reach each other.",
-                        "osmia cluster status");
+    public static Problem noLeader(List<Membership.Member> members, View view) {
+        String missing = members.stream().filter(member -> !member.reachable())
+                .map(member -> host(member, member.raftAddress(), view)).sorted().collect(Collectors.joining(", "));
+        Problem problem = Problem.critical(NO_LEADER, "cluster", "", "managers",
+                "There is no leader: nothing can be changed, and this state may be old. Tasks keep running."
+                        + (missing.isEmpty() ? "" : " No answer from " + missing + "."));
+        int quorum = members.size() / 2 + 1;
+        if (members.stream().filter(Membership.Member::reachable).count() >= quorum) {
+            return problem.next("If no election follows, read the logs of the managers.", "journalctl -u osmia");
+        }
+        return problem.next(
+                "Start managers until " + quorum + " of " + members.size() + " reach each other. If they are lost for"
+                        + " good or have new addresses, stop this node and see what it would keep as the only manager.",
+                "osmia cluster recover --dry-run");
+    }
+
+    /** A manager that has started without a leader may not know the host names: it has only applied its snapshot. */
+    static String host(Membership.Member member, String address, View view) {
+        return view.get(Table.NODES, member.nodeId()) instanceof Node node ? Texts.name(node) + " (" + address + ")"
+                : address;
     }
 
     static Optional<Problem> ofNode(NodeSummary node, boolean member) {

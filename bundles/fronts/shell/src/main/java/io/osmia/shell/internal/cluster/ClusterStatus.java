@@ -51,7 +51,8 @@ final class ClusterStatus extends ListCommand<ManagerStatus> {
                             .build())
                     .getStatus();
             return told.getMember().getNodeId().equals(manager.getId())
-                    ? told.toBuilder().setMember(known).build()
+                    ? told.toBuilder().setMember(known.toBuilder().setRaftAddress(told.getMember().getRaftAddress()))
+                            .build()
                     : silent(known, "it was not asked: the manager that answers cannot ask others");
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
@@ -77,14 +78,14 @@ final class ClusterStatus extends ListCommand<ManagerStatus> {
     @Override
     protected void print(List<ManagerStatus> all) {
         NodeNames names = NodeNames.ask(session);
-        boolean troubled = all.stream().anyMatch(status -> !status.getTrouble().isEmpty());
+        boolean troubled = all.stream().anyMatch(status -> !trouble(status).isEmpty());
         TextTable table = new TextTable(columns(
                 troubled, "Trouble", "Manager", "Address", "Role", "Term", "Applied", "Version", "Digest", "Log Key"));
         for (ManagerStatus status : all) {
             ManagerMember member = status.getMember();
             table.row(columns(
                     troubled,
-                    VisibleText.message(status.getTrouble()),
+                    VisibleText.message(trouble(status)),
                     names.get(member.getNodeId()),
                     member.getAddress(),
                     role(member),
@@ -95,6 +96,12 @@ final class ClusterStatus extends ListCommand<ManagerStatus> {
                     number(Integer.toUnsignedLong(status.getLogKeyVersion()))));
         }
         table.print(session.out());
+    }
+
+    private static String trouble(ManagerStatus status) {
+        return status.getTrouble().isEmpty() && status.getUnreachedCount() > 0
+                ? "it does not reach " + String.join(", ", status.getUnreachedList())
+                : status.getTrouble();
     }
 
     /** The cells of a row, with the optional last column. */

@@ -1,5 +1,6 @@
 package io.osmia.shell.internal.cluster;
 
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.osmia.client.NodeName;
 import io.osmia.model.TaskFacts;
@@ -98,8 +99,29 @@ public final class StatusCommand extends SessionCommand {
                         .strip());
     }
 
+    /** A manager that has had no leader since its start refuses reads, but knows the missing managers. */
+    private List<Node> listNodes() {
+        try {
+            return session.control().listNodes(ListNodesRequest.getDefaultInstance()).getNodesList();
+        } catch (StatusRuntimeException e) {
+            Optional<Concern> cause =
+                    e.getStatus().getCode() == Status.Code.UNAVAILABLE ? noLeader() : Optional.empty();
+            print(List.of(lines(cause.orElseThrow(() -> e))));
+            throw Failure.unreachable("this manager shows nodes and services once it has a leader; try again");
+        }
+    }
+
+    private Optional<Concern> noLeader() {
+        try {
+            return session.problems().listProblems(ListProblemsRequest.getDefaultInstance()).getProblemsList().stream()
+                    .filter(problem -> problem.getCode().equals("no-leader")).findFirst();
+        } catch (StatusRuntimeException e) {
+            return Optional.empty();
+        }
+    }
+
     private void show() {
-        List<Node> nodes = session.control().listNodes(ListNodesRequest.getDefaultInstance()).getNodesList().stream()
+        List<Node> nodes = listNodes().stream()
                 .sorted(Comparator.comparing(NodeName::of))
                 .toList();
         List<Service> services = session.control().listServices(ListServicesRequest.getDefaultInstance())

@@ -88,9 +88,9 @@ public final class Couriers {
         run(alerts);
         if (membership.leader().isPresent()) {
             noLeader = List.of();
-        } else if (noLeader.isEmpty()) {
-            noLeader = List.of(ProblemMessages.of(ProblemRules.noLeader(membership.members().size())).toBuilder()
-                    .setSince(Times.of(clock.now())).build());
+        } else {
+            noLeader = List.of(ProblemMessages.of(ProblemRules.noLeader(membership.members(), store.view())).toBuilder()
+                    .setSince(noLeader.isEmpty() ? Times.of(clock.now()) : noLeader.getFirst().getSince()).build());
         }
         ProblemKeeper leader = keeper;
         ticksAsLeader = leader == null ? 0 : ticksAsLeader + 1;

@@ -52,6 +52,9 @@ final class LogMonitor {
         space.keepReserve();
         reached.note(onDisk());
         RatisServer now = instances.current();
+        if (now != null) {
+            now.probe();
+        }
         if (ended.look(now != null && !now.alive())) {
             return Finding.ENDED;
         }

@@ -2,6 +2,7 @@ package io.osmia.raft.internal.members;
 
 import io.osmia.raft.internal.disk.PeerName;
 import io.osmia.raft.internal.lifecycle.ManagedLog;
+import io.osmia.raft.internal.ratis.MemberProbes;
 import io.osmia.raft.internal.ratis.PeerAddresses;
 import io.osmia.raft.internal.ratis.RatisGroup;
 import io.osmia.raft.internal.ratis.RatisServer;
@@ -37,17 +38,19 @@ public final class Members {
             return List.of(self.get());
         }
         try {
-            return of(server.members());
+            return of(server.members(), server.probes());
         } catch (IOException e) {
             return List.of(self.get());
         }
     }
 
-    private List<Member> of(RatisGroup group) throws IOException {
+    private List<Member> of(RatisGroup group, MemberProbes probes) throws IOException {
         @Nullable RaftPeerId leader = group.leader();
         Map<RaftPeerId, Long> silence = group.silence();
         return group.peers().stream()
-                .map(peer -> member(peer, peer.getId().equals(leader), reachable(peer.getId(), leader, silence)))
+                .map(peer -> member(peer, peer.getId().equals(leader),
+                        leader == null ? probes.answered(peer.getId()).orElse(false)
+                                : reachable(peer.getId(), leader, silence)))
                 .sorted(Comparator.comparingLong(Member::raftId))
                 .toList();
     }
@@ -56,8 +59,8 @@ public final class Members {
      * Only the leader hears from all members. A follower hears from the leader alone, so it reports the other followers
      * as reachable exactly when the leader is.
      */
-    private static boolean reachable(RaftPeerId peer, @Nullable RaftPeerId leader, Map<RaftPeerId, Long> silence) {
-        RaftPeerId heard = silence.containsKey(peer) || leader == null ? peer : leader;
+    private static boolean reachable(RaftPeerId peer, RaftPeerId leader, Map<RaftPeerId, Long> silence) {
+        RaftPeerId heard = silence.containsKey(peer) ? peer : leader;
         return silence.getOrDefault(heard, Long.MAX_VALUE) <= SILENCE_MILLIS;
     }
 
@@ -78,6 +81,14 @@ public final class Members {
 
     private static String text(@Nullable String address) {
         return address == null ? "" : address;
+    }
+
+    /** The members that have not answered this manager's last call at their raft address. */
+    public List<Member> unreached() {
+        RatisServer server = log.server();
+        return server == null ? List.of()
+                : list().stream().filter(member -> !server.probes().answered(PeerName.of(member).peerId()).orElse(true))
+                        .toList();
     }
 
     /** Whether the configuration has an address that {@link PeerAddresses#usable} corrects. */

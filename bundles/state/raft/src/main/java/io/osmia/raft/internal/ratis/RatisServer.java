@@ -62,6 +62,7 @@ public final class RatisServer {
     private final @Nullable Peers peers;
     private final RatisGroup members;
     private final PeerAddresses addresses;
+    private final MemberProbes probes = new MemberProbes(this::termOf);
     private volatile boolean closed;
 
     private RatisServer(
@@ -224,16 +225,28 @@ public final class RatisServer {
     public CompletableFuture<Long> highestTerm() {
         try {
             RaftServer.Division division = server.getDivision(group);
-            Peers others = peers;
-            return TermPoll.of(
-                    division.getRaftConf(),
-                    self,
-                    division.getInfo().getCurrentTerm(),
-                    peer -> others == null ? CompletableFuture.failedFuture(ALONE)
-                            : others.term(PeerAddresses.usable(peer)));
+            return TermPoll.of(division.getRaftConf(), self, division.getInfo().getCurrentTerm(), this::termOf);
         } catch (IOException e) {
             return CompletableFuture.failedFuture(e);
         }
+    }
+
+    private CompletableFuture<Long> termOf(RaftPeer peer) {
+        return peers == null ? CompletableFuture.failedFuture(ALONE) : peers.term(PeerAddresses.usable(peer));
+    }
+
+    /** One round of the {@link MemberProbes}; call it once a second. */
+    public void probe() {
+        try {
+            probes.round(members.peers().stream().filter(peer -> !peer.getId().equals(self)).toList(),
+                    members.leader() != null);
+        } catch (IOException e) {
+            LOG.debug("raft: there are no members to probe", e);
+        }
+    }
+
+    public MemberProbes probes() {
+        return probes;
     }
 
     /** Asks the leader for its read index; fails when this member knows of no other that leads. */

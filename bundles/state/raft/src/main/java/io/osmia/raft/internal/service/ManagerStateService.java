@@ -151,6 +151,7 @@ public final class ManagerStateService extends ManagerStateGrpc.ManagerStateImpl
                 .setDigest(view.digest().hex())
                 .setLogKeyVersion(keys.current())
                 .setTrouble(readiness.trouble().orElse(""))
+                .addAllUnreached(membership.unreached().stream().map(Member::raftAddress).toList())
                 .addAllChecks(copy.checks());
         membership.members().stream()
                 .filter(member -> member.nodeId().equals(role.nodeId()))
