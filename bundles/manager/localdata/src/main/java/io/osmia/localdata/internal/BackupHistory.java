@@ -105,10 +105,10 @@ record BackupHistory(BackupOrigin origin, List<VolumeBackup> all) {
     }
 
     private static Optional<String> loss(VolumeBackup good, VolumeBackup made, double share) {
-        return made.getBytesMap().keySet().stream().sorted()
-                .filter(volume -> made.getBytesOrThrow(volume) < share * good.getBytesOrDefault(volume, 0)).findFirst()
+        return good.getBytesMap().keySet().stream().sorted()
+                .filter(volume -> made.getBytesOrDefault(volume, 0) < share * good.getBytesOrThrow(volume)).findFirst()
                 .map(volume -> String.format(Locale.ROOT, "volume %s has shrunk from %,d to %,d bytes", volume,
-                        good.getBytesOrThrow(volume), made.getBytesOrThrow(volume)));
+                        good.getBytesOrThrow(volume), made.getBytesOrDefault(volume, 0)));
     }
 
     /** The cluster's own backups that the new one displaces. Only good backups displace a good one. */

@@ -79,6 +79,13 @@ class BackupHistoryTest {
     }
 
     @Test
+    void aRenamedVolumeDoesNotStandInForTheFormerOne() {
+        save("prod", "a", 1000);
+        VolumeBackup renamed = backup("prod", "b", 0).clearBytes().putBytes("typo", 1000).build();
+        assertThat(history("prod").doubt(renamed, false, good -> good)).contains(VOLUME, "to 0 bytes");
+    }
+
+    @Test
     void aClusterTrimsOnlyItsOwnBackupsAndRestoresForeignOnesOnlyById() {
         save("prod", "p", 1000);
         snapshot(BackupTags.ofVolume("prod", "unfinished", VOLUME));
