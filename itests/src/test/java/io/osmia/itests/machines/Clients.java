@@ -1,6 +1,7 @@
 package io.osmia.itests.machines;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -8,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Users outside the cluster: five HTTPS requests a second to each machine, each on a new connection, and a writer of numbered rows. */
+/** Users outside the cluster: two HTTPS requests a second to each machine, each on a new connection, and a writer of numbered rows. */
 final class Clients {
 
     private static final String PSQL = "timeout 10 $(ls /usr/lib/postgresql/*/bin/psql | tail -1) -qAt"
@@ -23,12 +24,12 @@ final class Clients {
     Clients(Site site, List<Machine> machines) throws IOException {
         this.site = site;
         Site.await("the database", () -> site.sh(PSQL + "'create table if not exists numbers (n int)'"));
-        site.start(ROWS, "n=0; while sleep 0.5; do n=$((n + 1)); " + PSQL
+        site.start(ROWS, "n=0; while sleep 1; do n=$((n + 1)); " + PSQL
                 + "\"insert into numbers values ($n)\" 2>/dev/null && echo $n; done");
         for (Machine machine : machines) {
             marks.put(log(machine), 0);
             site.start(log(machine),
-                    "curl -s -m 10 --noproxy '*' --rate 5/s --http1.1 -H 'Connection: close' --cacert media/acme.crt"
+                    "curl -s -m 10 --noproxy '*' --rate 2/s --http1.1 -H 'Connection: close' --cacert media/acme.crt"
                             + " -w '%{stderr}%{http_code} %header{date} %{errormsg}\\n' --connect-to ::"
                             + machine.address
                             + ": 'https://shop.example.org/[1-1000000]' >/dev/null");

@@ -2,6 +2,10 @@ package io.osmia.itests.machines;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
 /** Things that happen to machines. An event removes its fault before it returns; the test then waits for a whole cluster. */
 enum Event {
 
@@ -123,6 +127,31 @@ enum Event {
             cluster.awaitWhole();
             assertThat(machine.sh("docker ps -q")).isEqualTo(containers);
             cluster.clients.assertNoRequestFailed(cluster.machines);
+        }
+    },
+
+    /** Its stack file has the guide's order start-first, which must not put two servers on one volume. */
+    UPDATE_DATABASE(false) {
+        @Override
+        void happen(GuideCluster cluster, Machine machine) throws Exception {
+            long since = Instant.now().getEpochSecond();
+            machine.sh("VERSION=2 osmia stack deploy -c /media/data.yml --wait data");
+            List<String> actions = new ArrayList<>();
+            for (Machine each : cluster.machines) {
+                each.sh("docker events -f image=postgres -f event=start -f event=die --format {{.Action}} --until 0s --since " + since)
+                        .lines().forEach(actions::add);
+            }
+            assertThat(actions).containsExactly("die", "start");
+        }
+    },
+
+    /** The task runs most of the time. */
+    CRASH_LOOP(false) {
+        @Override
+        void happen(GuideCluster cluster, Machine machine) throws Exception {
+            machine.sh("osmia service create --name leaky nginx:alpine sh -c 'sleep 30; exit 1'");
+            Site.await("an alert", () -> assertThat(cluster.hasAlerted("tasks-failing of service leaky")).isTrue());
+            machine.sh("osmia service rm leaky");
         }
     },
 
