@@ -9,14 +9,16 @@ import java.util.List;
 /** Things that happen to machines. An event removes its fault before it returns; the test then waits for a whole cluster. */
 enum Event {
 
-    /** From the last release. It comes first, since the other events need this build. */
+    /** From the last release. It comes first, since the other events need this build. The leader is last, as upgrades.md advises. */
     UPGRADE(true) {
         @Override
         void happen(GuideCluster cluster, Machine machine) throws Exception {
+            Machine founder = cluster.machines.getFirst();
+            founder.sh(cluster.commands("Upgrade", 0) + "rm before-upgrade.backup");
             // upgrades.md has this step for nodes of level 4, which cannot ask for time.
-            machine.sh("osmia cluster update --heartbeat-period 40s");
+            founder.sh("osmia cluster update --heartbeat-period 40s");
             String containers = machine.sh("docker ps -q");
-            machine.sh(cluster.commands("Upgrade", 0) + "ln -sf /media/osmia.deb .\n" + cluster.commands("Upgrade", 1));
+            machine.sh("ln -sf /media/osmia.deb .\n" + cluster.commands("Upgrade", 1));
             machine.sh("osmia cluster update --heartbeat-period 5s");
             cluster.awaitWhole();
             assertThat(machine.sh("docker ps -q")).isEqualTo(containers);

@@ -1,6 +1,7 @@
 package io.osmia.itests.machines;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.itests.volumes.PostgresImage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,10 +46,13 @@ final class GuideCluster {
         }
         Machine first = machines.getFirst();
         follow("Install");
+        // With default flags the followers of the last release never catch up for reads, so the wait would not end on them.
+        String join = firstPackage.equals(MachinesIT.PACKAGE) ? commands("Join", 0) : commands("Join", 0).replaceFirst("until .*", "");
         for (Machine machine : beside(first)) {
-            machine.sh("echo " + first.sh("cat token") + " >token");
+            machine.sh("echo " + first.sh("cat token") + " >token\n" + join);
         }
-        for (String section : List.of("Join", "Deploy", "HTTPS", "Alerts", "Backups")) {
+        Site.await("three managers", this::assertThreeManagers);
+        for (String section : List.of("Deploy", "HTTPS", "Alerts", "Backups")) {
             follow(section);
         }
         first.sh("osmia stack deploy -c /media/data.yml --wait data");
@@ -118,13 +122,17 @@ final class GuideCluster {
         });
     }
 
+    private void assertThreeManagers() throws IOException, InterruptedException {
+        assertThat(machines.getFirst().sh("osmia node ls").lines()).filteredOn(line -> line.matches(".*READY.* REACHABLE.*"))
+                    .hasSize(3);
+    }
+
     void awaitWhole() {
         Machine first = machines.getFirst();
         Site.await("a whole cluster", () -> {
             clients.assertSiteAnswers(machines);
             clients.assertDatabaseWrites();
-            assertThat(first.sh("osmia node ls").lines()).filteredOn(line -> line.matches(".*READY.* REACHABLE.*"))
-                    .hasSize(3);
+            assertThreeManagers();
             assertThat(first.sh("osmia service ls").lines().skip(2)).isNotEmpty()
                     .allMatch(
                             line -> line.matches(line.contains("global") ? ".*\\b3/3\\b.*" : ".*\\b([1-9])/\\1\\b.*"));

@@ -1,6 +1,7 @@
 package io.osmia.itests.machines;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.OnDisk;
 import java.nio.file.Files;
@@ -89,6 +90,7 @@ class MachinesIT {
         }
         Collections.shuffle(steps, random);
         steps.sort(Comparator.comparing((Step step) -> step.event() != Event.UPGRADE)
+                .thenComparing(step -> step.equals(new Step(Event.UPGRADE, 1)))
                 .thenComparing(step -> step.event() == Event.ALL_OFF));
         Pattern selected = Pattern.compile(System.getProperty("osmia.events", ""));
         steps.removeIf(step -> !selected.matcher(step.toString()).find());
