@@ -1,9 +1,9 @@
 package io.osmia.itests.machines;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /** Things that happen to machines. An event removes its fault before it returns; the test then waits for a whole cluster. */
@@ -136,14 +136,16 @@ enum Event {
     UPDATE_DATABASE(false) {
         @Override
         void happen(GuideCluster cluster, Machine machine) throws Exception {
-            long since = Instant.now().getEpochSecond();
             machine.sh("VERSION=2 osmia stack deploy -c /media/data.yml --wait data");
-            List<String> actions = new ArrayList<>();
+            List<Instant> times = new ArrayList<>();
             for (Machine each : cluster.machines) {
-                each.sh("docker events -f image=postgres -f event=start -f event=die --format {{.Action}} --until 0s --since " + since)
-                        .lines().forEach(actions::add);
+                each.sh("""
+                        docker ps -aq -f ancestor=postgres |
+                            xargs -r docker inspect -f '{{if .State.Running}}{{.State.StartedAt}}{{else}}{{.State.FinishedAt}}{{end}}'
+                        """).lines().map(Instant::parse).forEach(times::add);
             }
-            assertThat(actions).containsExactly("die", "start");
+            assertThat(times).as("the start of the new server, and the ends of the former ones").hasSizeGreaterThan(1)
+                    .startsWith(Collections.max(times));
         }
     },
 

@@ -1,7 +1,6 @@
 package io.osmia.itests.machines;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.itests.volumes.PostgresImage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,7 +46,8 @@ final class GuideCluster {
         Machine first = machines.getFirst();
         follow("Install");
         // With default flags the followers of the last release never catch up for reads, so the wait would not end on them.
-        String join = firstPackage.equals(MachinesIT.PACKAGE) ? commands("Join", 0) : commands("Join", 0).replaceFirst("until .*", "");
+        String join = firstPackage.equals(MachinesIT.PACKAGE) ? commands("Join", 0)
+                : commands("Join", 0).replaceFirst("until .*", "");
         for (Machine machine : beside(first)) {
             machine.sh("echo " + first.sh("cat token") + " >token\n" + join);
         }
@@ -123,8 +123,9 @@ final class GuideCluster {
     }
 
     private void assertThreeManagers() throws IOException, InterruptedException {
-        assertThat(machines.getFirst().sh("osmia node ls").lines()).filteredOn(line -> line.matches(".*READY.* REACHABLE.*"))
-                    .hasSize(3);
+        assertThat(machines.getFirst().sh("osmia node ls").lines())
+                .filteredOn(line -> line.matches(".*READY.* REACHABLE.*"))
+                .hasSize(3);
     }
 
     void awaitWhole() {
