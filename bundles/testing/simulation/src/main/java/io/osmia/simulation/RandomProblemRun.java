@@ -1,15 +1,18 @@
 package io.osmia.simulation;
 
 import static io.osmia.simulation.Rules.require;
+
 import io.osmia.model.TaskFacts;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.wire.osmia.Concern;
 import io.osmia.wire.swarmkit.NodeSpec;
 import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -40,7 +43,8 @@ final class RandomProblemRun extends SeededRun {
     /** By service, when it last had all its workloads; for the job, when it last had no old one. */
     private final Map<String, Instant> whole = new HashMap<>();
 
-    private final Set<String> listedAtLastLook = new HashSet<>();
+    /** By service, when it last had a problem. */
+private final Map<String, Instant> listed = new HashMap<>();
 
     /** The services that a fault may have hit. */
     private final Set<String> hit = new HashSet<>();
@@ -86,7 +90,7 @@ final class RandomProblemRun extends SeededRun {
     @Override
     void step() {
         Agent machine = cluster.agent(chance.of(FaultInjector.NODES));
-        switch (chance.below(12)) {
+        switch (chance.below(14)) {
             case 0 -> {
                 replicas = 1 + chance.below(4);
                 users.set("web", "replicas=" + replicas);
@@ -102,6 +106,8 @@ final class RandomProblemRun extends SeededRun {
             case 8 -> breakMachine(machine, "fails", Agent::killMachine);
             case 9 -> breakMachine(machine, "is drained",
                     _ -> users.change(machine.id(), spec -> spec.setAvailability(NodeSpec.Availability.DRAIN)));
+            case 10 -> breakMachine(machine, "has a frozen engine", Agent::freezeEngine);
+case 11 -> breakMachine(machine, "loses its engine", Agent::stopEngine);
             default -> restore(machine);
         }
     }
@@ -121,6 +127,7 @@ final class RandomProblemRun extends SeededRun {
     private void restore(Agent machine) {
         cluster.history().add("%s is restored", machine.id());
         machine.start();
+        machine.startEngine();
         users.change(machine.id(), spec -> spec.setAvailability(NodeSpec.Availability.ACTIVE));
     }
 
@@ -167,14 +174,12 @@ final class RandomProblemRun extends SeededRun {
         Instant now = cluster.now();
         Instant since = isWhole ? now : whole.getOrDefault(service, now);
         whole.put(service, since);
-        // A problem may end while the workload that caused it is still stopping.
-        boolean listed = listedAtLastLook.remove(service);
-        if (hasProblem(service)) {
-            listedAtLastLook.add(service);
-        } else {
-            require(listed || since.plus(allowed).plus(PATIENCE).plus(SLACK).isAfter(now),
-                    "a lasting difference is a problem", service);
-        }
+        if (hasProblem(service) || hasTaskOnListedEngine(service)) {
+listed.put(service, now);
+}
+// A problem may end with its cause, while workloads still stop and start.
+Instant due = Collections.max(List.of(since.plus(allowed).plus(PATIENCE), listed.getOrDefault(service, since)));
+require(due.plus(SLACK).isAfter(now), "a lasting difference is a problem", service);
         require(hit.contains(service) || !hasProblem(service), "a healthy service has no problem", list.problems());
     }
 
@@ -193,6 +198,12 @@ final class RandomProblemRun extends SeededRun {
     private Stream<Task> workloads(String service) {
         return cluster.agents().stream().flatMap(agent -> agent.workloads().stream())
                 .filter(task -> task.getServiceId().equals(service));
+    }
+
+    private boolean hasTaskOnListedEngine(String service) {
+        return list.problems().stream().filter(problem -> problem.getCode().equals("engine-down"))
+                .flatMap(problem -> cluster.view().find(Table.TASKS, By.node(problem.getId())).stream())
+                .anyMatch(task -> task.getServiceId().equals(service) && task.getStatus().getState() == TaskState.RUNNING);
     }
 
     private boolean hasProblem(String id) {

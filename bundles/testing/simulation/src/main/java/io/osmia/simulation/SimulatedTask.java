@@ -103,7 +103,7 @@ final class SimulatedTask {
     }
 
     void goOn() {
-        if (underWay != Step.REST) {
+        if (underWay != Step.REST || agent.isEngineFrozen()) {
             return;
         }
         Step next = TaskMachine.next(status.getState(), desired());

@@ -44,8 +44,9 @@ public final class Overview {
     static final int MOST_PROBLEMS = 50;
     private static final Duration REVIEW = Duration.ofSeconds(3);
 
-    /** A review may read all tasks, so each task makes reviews this much rarer. */
+    /** Each task and each unsettled service makes reviews this much rarer, which bounds their share of the time. */
     private static final Duration REVIEW_PER_TASK = Duration.ofNanos(200_000);
+    private static final Duration REVIEW_PER_SERVICE = Duration.ofMillis(30);
 
     /**
      * One state, with the differences from the last round.
@@ -247,7 +248,9 @@ public final class Overview {
     private void judgeServices(Instant now) {
         Set<String> due = new HashSet<>(services);
         boolean first = reviewed.equals(Instant.EPOCH);
-        if (Ticker.hasPassed(REVIEW.plus(REVIEW_PER_TASK.multipliedBy(view.count(Table.TASKS))), reviewed, now)) {
+        Duration pause = REVIEW.plus(REVIEW_PER_TASK.multipliedBy(view.count(Table.TASKS)))
+                .plus(REVIEW_PER_SERVICE.multipliedBy(unsettled.size()));
+        if (Ticker.hasPassed(pause, reviewed, now)) {
             suitableNodes.clear();
             reviewed = now;
             due.addAll(unsettled);
