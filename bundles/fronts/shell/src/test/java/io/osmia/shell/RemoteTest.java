@@ -44,10 +44,17 @@ class RemoteTest {
 
     @BeforeAll
     static void makeKeys() throws IOException, InterruptedException, GeneralSecurityException {
-        Path store = folder.resolve("keys");
+        KeyStore valid = keys("+0d");
+        key = (PrivateKey) valid.getKey("node", "secret".toCharArray());
+        certificate = (X509Certificate) valid.getCertificate("node");
+    }
+
+    private static KeyStore keys(String start) throws IOException, InterruptedException, GeneralSecurityException {
+        Path store = folder.resolve("keys" + start);
         Process keytool = new ProcessBuilder(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
-                "-genkeypair", "-alias", "node", "-keyalg", "EC", "-dname", "CN=node,OU=swarm-manager,O=cluster",
+                "-genkeypair", "-startdate", start, "-alias", "node", "-keyalg", "EC", "-dname",
+                "CN=node,OU=swarm-manager,O=cluster",
                 "-ext", "san=dns:swarm-manager", "-storetype", "PKCS12", "-storepass", "secret", "-keystore",
                 store.toString()))
                 .redirectErrorStream(true)
@@ -58,8 +65,7 @@ class RemoteTest {
         try (InputStream in = Files.newInputStream(store)) {
             loaded.load(in, "secret".toCharArray());
         }
-        key = (PrivateKey) loaded.getKey("node", "secret".toCharArray());
-        certificate = (X509Certificate) loaded.getCertificate("node");
+        return loaded;
     }
 
     @BeforeEach
@@ -106,6 +112,16 @@ class RemoteTest {
         Cli.Result result = nodes();
         assertThat(result.err()).isEmpty();
         assertThat(result.out()).isEqualTo("node1id\n");
+    }
+
+    @Test
+    void anExpiredCertificateIsNamedWithItsDate() throws Exception {
+        KeyStore old = keys("-1y");
+        X509Certificate expired = (X509Certificate) old.getCertificate("node");
+        write("swarm-node.crt", "CERTIFICATE", "", expired.getEncoded());
+        write("swarm-node.key", "PRIVATE KEY", "", old.getKey("node", "secret".toCharArray()).getEncoded());
+
+        assertThat(nodes().err()).contains("has expired at " + expired.getNotAfter().toInstant());
     }
 
     @Test
