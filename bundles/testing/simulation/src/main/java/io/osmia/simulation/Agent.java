@@ -195,34 +195,34 @@ final class Agent {
         jobs.values().forEach(SimulatedTask::machineEnds);
     }
 
-/** The engine stops, and its workloads end with 0. */
-void stopEngine() {
-describeLostEngine();
-List.copyOf(jobs.values()).forEach(SimulatedTask::engineEnds);
-}
+    /** The engine stops, and its workloads end with 0. */
+    void stopEngine() {
+        describeLostEngine();
+        List.copyOf(jobs.values()).forEach(SimulatedTask::engineEnds);
+    }
 
-/** The workloads end unseen: their tasks keep their states until the engine is back. */
-void freezeEngine() {
-engineFrozen = true;
-describeLostEngine();
-jobs.values().forEach(SimulatedTask::machineEnds);
-}
+    /** The workloads end unseen: their tasks keep their states until the engine is back. */
+    void freezeEngine() {
+        engineFrozen = true;
+        describeLostEngine();
+        jobs.values().forEach(SimulatedTask::machineEnds);
+    }
 
-private void describeLostEngine() {
-describe(node -> node
-.setEngine(ENGINE.toBuilder().removePlugins(0).putAllLabels(ExecutorClaims.off(KIND, "stopped"))));
-}
+    private void describeLostEngine() {
+        describe(node -> node
+                .setEngine(ENGINE.toBuilder().removePlugins(0).putAllLabels(ExecutorClaims.off(KIND, "stopped"))));
+    }
 
-boolean isEngineFrozen() {
-return engineFrozen;
-}
+    boolean isEngineFrozen() {
+        return engineFrozen;
+    }
 
-void startEngine() {
-if (engineFrozen) {
-engineFrozen = false;
-List.copyOf(jobs.values()).forEach(job -> job.recover(job.status()));
-}
-describe(node -> node.setEngine(ENGINE));
+    void startEngine() {
+        if (engineFrozen) {
+            engineFrozen = false;
+            List.copyOf(jobs.values()).forEach(job -> job.recover(job.status()));
+        }
+        describe(node -> node.setEngine(ENGINE));
     }
 
     /** Kills one of the workloads. */

@@ -1,7 +1,6 @@
 package io.osmia.simulation;
 
 import static io.osmia.simulation.Rules.require;
-
 import io.osmia.model.TaskFacts;
 import io.osmia.store.By;
 import io.osmia.store.Table;
@@ -44,7 +43,7 @@ final class RandomProblemRun extends SeededRun {
     private final Map<String, Instant> whole = new HashMap<>();
 
     /** By service, when it last had a problem. */
-private final Map<String, Instant> listed = new HashMap<>();
+    private final Map<String, Instant> listed = new HashMap<>();
 
     /** The services that a fault may have hit. */
     private final Set<String> hit = new HashSet<>();
@@ -107,7 +106,7 @@ private final Map<String, Instant> listed = new HashMap<>();
             case 9 -> breakMachine(machine, "is drained",
                     _ -> users.change(machine.id(), spec -> spec.setAvailability(NodeSpec.Availability.DRAIN)));
             case 10 -> breakMachine(machine, "has a frozen engine", Agent::freezeEngine);
-case 11 -> breakMachine(machine, "loses its engine", Agent::stopEngine);
+            case 11 -> breakMachine(machine, "loses its engine", Agent::stopEngine);
             default -> restore(machine);
         }
     }
@@ -175,11 +174,11 @@ case 11 -> breakMachine(machine, "loses its engine", Agent::stopEngine);
         Instant since = isWhole ? now : whole.getOrDefault(service, now);
         whole.put(service, since);
         if (hasProblem(service) || hasTaskOnListedEngine(service)) {
-listed.put(service, now);
-}
-// A problem may end with its cause, while workloads still stop and start.
-Instant due = Collections.max(List.of(since.plus(allowed).plus(PATIENCE), listed.getOrDefault(service, since)));
-require(due.plus(SLACK).isAfter(now), "a lasting difference is a problem", service);
+            listed.put(service, now);
+        }
+        // A problem may end with its cause, while workloads still stop and start.
+        Instant due = Collections.max(List.of(since.plus(allowed).plus(PATIENCE), listed.getOrDefault(service, since)));
+        require(due.plus(SLACK).isAfter(now), "a lasting difference is a problem", service);
         require(hit.contains(service) || !hasProblem(service), "a healthy service has no problem", list.problems());
     }
 
@@ -203,7 +202,8 @@ require(due.plus(SLACK).isAfter(now), "a lasting difference is a problem", servi
     private boolean hasTaskOnListedEngine(String service) {
         return list.problems().stream().filter(problem -> problem.getCode().equals("engine-down"))
                 .flatMap(problem -> cluster.view().find(Table.TASKS, By.node(problem.getId())).stream())
-                .anyMatch(task -> task.getServiceId().equals(service) && task.getStatus().getState() == TaskState.RUNNING);
+                .anyMatch(task -> task.getServiceId().equals(service)
+                        && task.getStatus().getState() == TaskState.RUNNING);
     }
 
     private boolean hasProblem(String id) {
