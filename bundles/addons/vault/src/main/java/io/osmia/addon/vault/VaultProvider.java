@@ -82,15 +82,16 @@ public final class VaultProvider implements SecretProvider {
     }
 
     private JsonObject fields(VaultOptions options) throws IOException, InterruptedException {
-        VaultServer.Reply reply = server.send(options.resource(), login.token(), null);
+        String token = login.token();
+        VaultServer.Reply reply = server.send(options.resource(), token, null);
         if (reply.status() == 200 && reply.member("data", "data").orElse(null) instanceof JsonObject fields) {
             return fields;
         }
         if (reply.status() == 403) {
-            login.refused();
+            login.denied(token, reply);
         }
         throw new IOException(switch (reply.status()) {
-            case 403 -> "permission denied; check the setting token and its policy";
+            case 403 -> "permission denied; check the path, the setting token and its policy";
             case 404 -> "it does not exist or is deleted, or its mount is no key-value engine of version 2";
             case 503 -> "the server is sealed or not ready";
             default -> "the server's answer (HTTP " + reply.status() + ") is no secret of a key-value engine";

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /** The HTTP API of Vault and OpenBao. The messages of exceptions are for users, and quote no token and no answer. Thread-safe. */
 final class VaultServer implements AutoCloseable {
 
-    /** A value needs at most two requests, and the leader allows 15 s. */
+    /** The leader allows 15 s for a value, in which a login and the read may each take this long. */
     private static final Duration TIME_LIMIT = Duration.ofSeconds(6);
 
     /** @param body without members if it is no JSON object */

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,5 +82,41 @@ class VaultProviderTest extends SecretProviderTck {
     void aMalformedTokenIsNotQuoted() throws Exception {
         assertThat(new VaultProvider(server, "", "hunter2\nhunter2").get(available()).reason().orElseThrow())
                 .contains("one line").doesNotContain("hunter2");
+    }
+
+    private AtomicInteger answer(String path, int code) {
+        AtomicInteger calls = new AtomicInteger();
+        http.createContext("/v1/" + path, exchange -> {
+            calls.incrementAndGet();
+            exchange.sendResponseHeaders(code, -1);
+            exchange.close();
+        });
+        return calls;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"200", "403"})
+    void aDeniedPathCausesNoLogin(int lookUp) throws Exception {
+        answer("secret/data/typo", 403);
+        answer("auth/token/lookup-self", lookUp);
+        SecretProvider provider = new VaultProvider(server, "role", "id");
+        for (int i = 0; i < 3; i++) {
+            assertThat(provider.get(new SecretRequest("a", "vault", Map.of("path", "typo"))).reason()).isPresent();
+            assertThat(provider.get(available()).reason()).isEmpty();
+        }
+        assertThat(asked).containsOnlyOnce("/v1/auth/approle/login ");
+    }
+
+    @Test
+    void aRevokedTokenCausesOneLoginWhoseRefusalAllSecretsShare() throws Exception {
+        SecretProvider provider = new VaultProvider(server, "role", "id");
+        assertThat(provider.get(available()).reason()).isEmpty();
+        status = 403;
+        AtomicInteger logins = answer("auth/approle/login", 400);
+        assertThat(provider.get(available()).reason()).isPresent();
+        for (int i = 0; i < 6; i++) {
+            assertThat(provider.get(available()).reason().orElseThrow()).contains("HTTP 400", "used up");
+        }
+        assertThat(logins).hasValue(1);
     }
 }
