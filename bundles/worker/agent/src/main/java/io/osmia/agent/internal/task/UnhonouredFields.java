@@ -43,8 +43,12 @@ final class UnhonouredFields {
         // The node resolves the names and publishes the ports of a task with a network.
         boolean connected = NodeNetworks.needed(task);
         String predefined = PredefinedNetworks.only(task);
+        ContainerSpec.Builder forExecutor = container.toBuilder();
+        // Osmia's own settings are not for the workload, and have checks of their own.
+        container.getLabelsMap().keySet().stream().filter(key -> key.startsWith("osmia."))
+                .forEach(forExecutor::removeLabels);
         return files(task, container)
-                .or(() -> firstOf(connected ? container.toBuilder().clearDnsConfig().build() : container, "", honours))
+                .or(() -> firstOf((connected ? forExecutor.clearDnsConfig() : forExecutor).build(), "", honours))
                 .or(() -> resources(task.getSpec().getResources(), honours))
                 .or(() -> logDriver(task, honours))
                 .or(() -> connected || predefined.equals(PredefinedNetworks.HOST) ? Optional.empty()

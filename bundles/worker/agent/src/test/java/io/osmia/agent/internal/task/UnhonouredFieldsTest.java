@@ -32,6 +32,7 @@ class UnhonouredFieldsTest {
         "init {}",
         "init { value: false }",
         "dns_config {}",
+        "labels { key: 'osmia.on-secret-renewal' value: 'restart' }",
         "pull_options {}",
         "pull_options { registry_auth: 'e30=' }",
         "privileges { seccomp {} apparmor {} selinux_context {} }",
