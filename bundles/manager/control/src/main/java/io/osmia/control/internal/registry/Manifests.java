@@ -22,10 +22,19 @@ final class Manifests {
 
     private Manifests() {}
 
+    /** Docker Hub counts each GET of a manifest as a pull, but no HEAD. */
+    static boolean hasDigest(RegistrySession registry, ImageReference image, String digest) throws RegistryException {
+        return registry.digest(path(image), TYPES).equals(digest);
+    }
+
+    private static String path(ImageReference image) {
+        return image.path() + "/manifests/"
+                + (!image.digest().isEmpty() ? image.digest() : image.tag().isEmpty() ? "latest" : image.tag());
+    }
+
     static ResolveImageResponse resolve(RegistrySession registry, ImageReference image) throws RegistryException {
         boolean pinned = !image.digest().isEmpty();
-        String version = pinned ? image.digest() : image.tag().isEmpty() ? "latest" : image.tag();
-        byte[] document = registry.get(image.path() + "/manifests/" + version, TYPES);
+        byte[] document = registry.get(path(image), TYPES);
         JsonObject manifest = Json.object(document, "the manifest of " + image);
         // The digest of a manifest of schema 1 is not the hash of the document.
         if (!Json.text(manifest, "schemaVersion").equals("2")) {

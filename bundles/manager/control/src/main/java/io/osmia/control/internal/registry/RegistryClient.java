@@ -1,5 +1,6 @@
 package io.osmia.control.internal.registry;
 
+import com.google.common.cache.CacheBuilder;
 import io.osmia.model.ImageReference;
 import io.osmia.model.RegistryAuth;
 import io.osmia.wire.osmia.ResolveImageResponse;
@@ -8,6 +9,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -16,14 +18,28 @@ import java.util.Set;
  * @param plainHttp registries that may be used without TLS, beside those on loopback addresses
  * @param certificateFolders folders with a subfolder of CA certificates for each registry
  * @param timeout for all requests of one call together; a connection has to be established in a third of it
+ * @param resolved the last answer for each image
  */
-public record RegistryClient(Set<String> plainHttp, List<Path> certificateFolders, Duration timeout) {
+public record RegistryClient(Set<String> plainHttp, List<Path> certificateFolders, Duration timeout,
+        Map<ImageReference, ResolveImageResponse> resolved) {
+
+    public RegistryClient(Set<String> plainHttp, List<Path> certificateFolders, Duration timeout) {
+        this(plainHttp, certificateFolders, timeout, CacheBuilder.newBuilder().maximumWeight(1 << 20)
+                .weigher((ImageReference _, ResolveImageResponse answer) -> answer.getSerializedSize()).build()
+                .asMap());
+    }
 
     /** The digest and the platforms of an image. */
     public ResolveImageResponse resolve(ImageReference image, RegistryAuth auth) throws RegistryException {
         try (RegistryHttp http = http(image.domain())) {
-            return Manifests.resolve(session(http, image.domain(), auth, "repository:" + image.path() + ":pull"),
-                    image);
+            RegistrySession session = session(http, image.domain(), auth, "repository:" + image.path() + ":pull");
+            if (resolved.get(image) instanceof ResolveImageResponse known
+                    && Manifests.hasDigest(session, image, known.getDigest())) {
+                return known;
+            }
+            ResolveImageResponse answer = Manifests.resolve(session, image);
+            resolved.put(image, answer);
+            return answer;
         } catch (IllegalArgumentException e) {
             throw malformed(image.domain());
         }

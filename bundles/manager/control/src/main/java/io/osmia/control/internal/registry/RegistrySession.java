@@ -103,6 +103,13 @@ final class RegistrySession {
         return body(request(URI.create(api + path), authorization).header("Accept", accept));
     }
 
+    /** Empty if the registry does not tell it, or denies access. */
+    String digest(String path, String accept) throws RegistryException {
+        HttpResponse<byte[]> response =
+                http.send(request(URI.create(api + path), authorization).header("Accept", accept).HEAD());
+        return response.statusCode() == OK ? response.headers().firstValue("Docker-Content-Digest").orElse("") : "";
+    }
+
     private static HttpRequest.Builder request(URI uri, String authorization) {
         HttpRequest.Builder request = HttpRequest.newBuilder(uri);
         return authorization.isEmpty() ? request : request.header(AUTHORIZATION, authorization);

@@ -3,8 +3,10 @@ package io.osmia.control.internal.registry;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
+import com.sun.net.httpserver.HttpHandlers;
 import com.sun.net.httpserver.HttpServer;
 import io.osmia.engines.PrivateRegistry;
 import io.osmia.engines.RegistryImages;
@@ -22,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -166,5 +169,29 @@ class RegistryClientTest {
             exchange.sendResponseHeaders(status, body.length());
             exchange.getResponseBody().write(body.getBytes(UTF_8));
         }
+    }
+
+    @Test
+    void anUnchangedManifestIsFetchedOnce() throws Exception {
+        List<String> methods = new CopyOnWriteArrayList<>();
+        AtomicReference<String> digest = new AtomicReference<>("");
+        HttpServer server = HttpServer.create(new InetSocketAddress(LOOPBACK, 0), 0, "/v2/app", exchange -> {
+            methods.add(exchange.getRequestMethod());
+            HttpHandlers
+                    .of(200, Headers.of("Docker-Content-Digest", digest.get()),
+                            "{\"schemaVersion\": 2, \"manifests\": []}")
+                    .handle(exchange);
+        });
+        servers.add(server);
+        server.start();
+        RegistryClient client = client();
+        ImageReference image =
+                ImageReference.parse("127.0.0.1:" + server.getAddress().getPort() + "/app").orElseThrow();
+
+        digest.set(client.resolve(image, RegistryAuth.NONE).getDigest());
+        assertThat(client.resolve(image, RegistryAuth.NONE).getDigest()).isEqualTo(digest.getAndSet("sha256:moved"));
+        client.resolve(image, RegistryAuth.NONE);
+
+        assertThat(methods).containsExactly("GET", "HEAD", "HEAD", "GET");
     }
 }
