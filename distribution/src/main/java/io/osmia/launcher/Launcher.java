@@ -11,7 +11,9 @@ import io.osmia.embed.flags.UsageException;
 import io.osmia.roles.StopReason;
 import io.osmia.settings.node.NodeSetting;
 import io.osmia.shell.Pages;
+import io.osmia.transport.HttpsProxy;
 import java.io.PrintStream;
+import java.net.ProxySelector;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -66,8 +68,11 @@ public final class Launcher {
         try {
             Map<NodeSetting, String> flags = new EnumMap<>(line.values());
             UnlockPrompt.complete(flags, stateDir, System.console());
+
             Logging.configure(flags.getOrDefault(NodeSetting.LOG_LEVEL, NodeSetting.LOG_LEVEL.fallback()));
+            ProxySelector.setDefault(HttpsProxy.of(System.getenv()));
             NodeBuilder builder = Osmia.node().installation(Path.of(System.getProperty("osmia.home", ".")));
+
             flags.forEach((flag, value) -> builder.flag(flag.flag(), value));
             EmbeddedNode node = builder.stateDir(stateDir).launch();
             stopOnSignal(node);

@@ -25,6 +25,7 @@ import io.osmia.itests.harness.OnDisk;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateFactory;
@@ -63,7 +64,8 @@ class LoginIT {
         server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         issuer = "http://127.0.0.1:" + server.getAddress().getPort();
         server.createContext("/.well-known/openid-configuration", HttpHandlers.of(200, Headers.of(),
-                JSONObjectUtils.toJSONString(Map.of("issuer", issuer, "jwks_uri", issuer + "/keys"))));
+                JSONObjectUtils.toJSONString(Map.of("issuer", issuer, "jwks_uri", issuer + "/keys",
+                        "device_authorization_endpoint", issuer + "/device", "token_endpoint", issuer + "/token"))));
         server.createContext("/keys", HttpHandlers.of(200, Headers.of(), new JWKSet(key).toString()));
         server.start();
         cluster = Cluster.inJvm(dir);
@@ -148,6 +150,43 @@ class LoginIT {
                 .contains("as viewer of shop");
         assertThat(login(signed(claims().audience("people").claim("groups", List.of("a", "ops")))).out())
                 .contains("as operator");
+    }
+
+    @Test
+    void nestedClaimsCountAndRemovedTeamsDoNot() throws Exception {
+        administer("team create old");
+        String entry = issuer + " --audience realm --role deployer --claim realm_access.roles=";
+        administer("issuer set left " + entry + "* --team old");
+        administer("issuer set living " + entry + "shop --team shop");
+        administer("team rm old");
+        JWTClaimsSet.Builder anna = claims().audience("realm").subject("anna");
+
+        assertThat(login(signed(anna.claim("realm_access", Map.of("roles", List.of("old"))))).err())
+                .contains("give no role");
+        assertThat(login(signed(anna.claim("realm_access", Map.of("roles", List.of("a", "shop"))))).out())
+                .contains("as deployer of shop");
+        assertThat(administer("audit")).containsPattern("anna\\..*ExchangeToken");
+    }
+
+    @Test
+    void theDeviceFlowWorksWithGooglesNamesAndAClientSecret() throws Exception {
+        String token = signed(claims().audience("tv"));
+        server.createContext("/device", HttpHandlers.of(200, Headers.of(), JSONObjectUtils.toJSONString(
+                Map.of("verification_url", issuer, "user_code", "U", "device_code", "D", "expires_in", 60, "interval",
+                        1))));
+        server.createContext("/token", exchange -> {
+            boolean known = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8)
+                    .contains("client_secret=open");
+            HttpHandlers
+                    .of(200, Headers.of(), JSONObjectUtils.toJSONString(known ? Map.of("id_token", token) : Map.of()))
+                    .handle(exchange);
+        });
+        administer("issuer set tv " + issuer + " --audience tv --claim sub=* --device --client-secret open");
+
+        Distribution.Result result = called.cli(asUser("login", "--ca", root(), "--issuer", "tv"));
+        administer("issuer rm tv");
+
+        assertThat(result.out()).as(result.err()).contains("as viewer");
     }
 
     @Test

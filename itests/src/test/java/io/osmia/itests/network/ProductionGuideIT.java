@@ -168,7 +168,7 @@ class ProductionGuideIT {
         RSAKey key = new RSAKeyGenerator(2048).generate();
         SignedJWT token = new SignedJWT(new JWSHeader(JWSAlgorithm.RS256),
                 new JWTClaimsSet.Builder().issuer(SERVER).audience("osmia").subject("job")
-                        .claim("repository", "acme/shop").claim("ref", "refs/heads/main")
+                        .claim("repository_id", "123456").claim("ref", "refs/heads/main")
                         .expirationTime(Date.from(Instant.now().plusSeconds(3600))).build());
         token.sign(new RSASSASigner(key));
         Files.writeString(dir.resolve("id-token"), token.serialize());

@@ -46,7 +46,8 @@ public final class DeviceGrant implements AutoCloseable {
         }
     }
 
-    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1)
+            .proxy(HttpsProxy.of(System.getenv())).build();
     private final TrustedIssuer issuer;
 
     public DeviceGrant(TrustedIssuer issuer) {
@@ -55,8 +56,9 @@ public final class DeviceGrant implements AutoCloseable {
 
     public Code begin(String scope) throws IssuerException, InterruptedException {
         JsonObject code = post("device_authorization_endpoint", Map.of("scope", scope));
-        String page = required(code,
-                text(code, "verification_uri_complete").isPresent() ? "verification_uri_complete" : "verification_uri");
+        // Google has the second name.
+        String page = required(code, Stream.of("verification_uri_complete", "verification_url")
+                .filter(key -> text(code, key).isPresent()).findFirst().orElse("verification_uri"));
         try {
             return new Code(IssuerUrls.safe(page).toString(), required(code, "user_code"),
                     required(code, "device_code"),
@@ -91,7 +93,9 @@ public final class DeviceGrant implements AutoCloseable {
                 .header("Content-Type", "application/x-www-form-urlencoded")
                 .POST(HttpRequest.BodyPublishers.ofString(
                         Stream.concat(fields.entrySet().stream(),
-                                Stream.of(Map.entry("client_id", issuer.getAudience())))
+                                Stream.of(Map.entry("client_id", issuer.getAudience()),
+                                        Map.entry("client_secret", issuer.getClientSecret())))
+                                .filter(field -> !field.getValue().isEmpty())
                                 .map(field -> field.getKey() + "="
                                         + URLEncoder.encode(field.getValue(), StandardCharsets.UTF_8))
                                 .collect(Collectors.joining("&"))));

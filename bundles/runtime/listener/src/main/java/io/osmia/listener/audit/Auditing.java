@@ -20,6 +20,9 @@ import io.osmia.roles.Credentials;
 import io.osmia.transport.Caller;
 import io.osmia.wire.MethodEffects;
 import io.osmia.wire.osmia.AuditRecord;
+import io.osmia.wire.osmia.ExchangeTokenResponse;
+import io.osmia.wire.osmia.IssuedCertificate;
+import io.osmia.wire.osmia.LoginsGrpc;
 import io.osmia.wire.osmia.PluginOrder;
 import java.io.ByteArrayInputStream;
 import java.util.Objects;
@@ -124,6 +127,21 @@ public final class Auditing implements ServerInterceptor {
             } catch (StatusRuntimeException unreadable) {
                 return Optional.empty();
             }
+        }
+
+        /** The caller of a login has a name only in the answer. */
+        @Override
+        public void sendMessage(A message) {
+            if (getMethodDescriptor().getFullMethodName().equals(LoginsGrpc.SERVICE_NAME + "/ExchangeToken")) {
+                loggedIn((message instanceof byte[] raw
+                        ? LoginsGrpc.getExchangeTokenMethod().parseResponse(new ByteArrayInputStream(raw))
+                        : (ExchangeTokenResponse) message).getHolder());
+            }
+            super.sendMessage(message);
+        }
+
+        private synchronized void loggedIn(IssuedCertificate holder) {
+            record.setName(holder.getName());
         }
 
         /** Writes the record before the status, so that a caller who has the answer finds the record. */

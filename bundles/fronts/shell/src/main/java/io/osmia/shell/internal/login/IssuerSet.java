@@ -38,6 +38,9 @@ final class IssuerSet extends SessionCommand {
     @Option(names = "--device", description = "Let people log in with a browser.")
     private boolean device;
 
+    @Option(names = "--client-secret", paramLabel = "TEXT", description = "For a device flow that demands one, as Google's. Anybody can read it.")
+    private String clientSecret = "";
+
     IssuerSet(NodeConnection session) {
         super(session);
     }
@@ -45,7 +48,8 @@ final class IssuerSet extends SessionCommand {
     @Override
     protected void run() {
         TrustedIssuer.Builder issuer = TrustedIssuer.newBuilder().setName(name).setUrl(url).setAudience(audience)
-                .setRole(role.word()).addAllTeams(teams).setNameClaim(nameClaim).setDevice(device);
+                .setRole(role.word()).addAllTeams(teams).setNameClaim(nameClaim).setDevice(device)
+                .setClientSecret(clientSecret);
         for (String claim : claims) {
             String[] pair = claim.split("=", 2);
             if (pair.length < 2 || issuer.containsClaims(pair[0])) {

@@ -37,9 +37,21 @@ record Grant(String name, ClientRole role, List<String> teams) {
     private static boolean matches(TrustedIssuer issuer, Map<String, Object> claims) {
         return issuer.getUrl().equals(claims.get("iss"))
                 && values(claims.get("aud")).anyMatch(issuer.getAudience()::equals)
-                && claims.get(issuer.getNameClaim()) instanceof String
+                && claim(claims, issuer.getNameClaim()) instanceof String
                 && issuer.getClaimsMap().entrySet().stream()
-                        .allMatch(wanted -> values(claims.get(wanted.getKey())).anyMatch(pattern(wanted.getValue())));
+                        .allMatch(
+                                wanted -> values(claim(claims, wanted.getKey())).anyMatch(pattern(wanted.getValue())));
+    }
+
+    /** Dots lead into nested claims, as in {@code realm_access.roles}. The name of a claim may have dots too. */
+    private static @Nullable Object claim(Map<?, ?> claims, String path) {
+        Object found = claims.get(path);
+        for (int dot = path.indexOf('.'); found == null && dot >= 0; dot = path.indexOf('.', dot + 1)) {
+            if (claims.get(path.substring(0, dot)) instanceof Map<?, ?> nested) {
+                found = claim(nested, path.substring(dot + 1));
+            }
+        }
+        return found;
     }
 
     private static Stream<String> values(@Nullable Object claim) {
@@ -55,7 +67,7 @@ record Grant(String name, ClientRole role, List<String> teams) {
 
     /** The digest keeps holders apart whose names differ only in the issuer, or in what a certificate cannot have. */
     private static String name(TrustedIssuer issuer, Map<String, Object> claims) {
-        String holder = String.valueOf(claims.get(issuer.getNameClaim()));
+        String holder = String.valueOf(claim(claims, issuer.getNameClaim()));
         String readable = holder.replaceAll("[^A-Za-z0-9._@-]", "_").replaceFirst("(?i)^(?=swarm-|[._@-]|$)", "x");
         return readable.substring(0, Math.min(readable.length(), READABLE_PART)) + "."
                 + Hashing.sha256().hashString(issuer.getUrl() + " " + holder, StandardCharsets.UTF_8).toString()

@@ -29,6 +29,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -79,6 +80,8 @@ public final class LoginService extends LoginsGrpc.LoginsImplBase {
                 "the audience and the claim for the name must not be empty");
         checkArgument(issuer.getClaimsCount() > 0,
                 "name a claim; without one, every customer of the issuer could log in");
+        checkArgument(issuer.getDevice() || issuer.getClientSecret().isEmpty(),
+                "only the device flow uses a client secret");
         ClientRole role = ClientRole.of(issuer.getRole())
                 .orElseThrow(() -> new IllegalArgumentException("the role is viewer, deployer or operator"));
         checkArgument(role != (issuer.getTeamsCount() == 0 ? ClientRole.DEPLOYER : ClientRole.OPERATOR),
@@ -117,7 +120,8 @@ public final class LoginService extends LoginsGrpc.LoginsImplBase {
     @Override
     public void getDeviceIssuer(IssuerName request, StreamObserver<TrustedIssuer> answer) {
         List<TrustedIssuer> offered = issuers(request.getName()).stream().filter(TrustedIssuer::getDevice)
-                .map(one -> TrustedIssuer.newBuilder().setUrl(one.getUrl()).setAudience(one.getAudience()).build())
+                .map(one -> TrustedIssuer.newBuilder().setUrl(one.getUrl()).setAudience(one.getAudience())
+                        .setClientSecret(one.getClientSecret()).build())
                 .distinct()
                 .toList();
         if (offered.size() != 1) {
@@ -132,8 +136,9 @@ public final class LoginService extends LoginsGrpc.LoginsImplBase {
     public void exchangeToken(ExchangeTokenRequest request, StreamObserver<ExchangeTokenResponse> answer) {
         List<TrustedIssuer> trusted = issuers(request.getName());
         Map<String, Object> claims = verifier().claims(request.getToken(), trusted);
-        Grant grant = Grant.of(claims, trusted).orElseThrow(() -> TokenVerifier.refused(
-                "the claims of " + claims.get("sub") + " give no role; compare them with 'osmia issuer ls'"));
+        Grant grant = Grant.of(claims, trusted.stream().flatMap(this::withExistingTeams).toList())
+                .orElseThrow(() -> TokenVerifier.refused(
+                        "the claims of " + claims.get("sub") + " give no role; compare them with 'osmia issuer ls'"));
         Instant now = clock.now();
         Timestamp expires = Times.of(now.plus(LIFETIME).truncatedTo(ChronoUnit.SECONDS));
         IssueClientCertificateRequest wanted = IssueClientCertificateRequest.newBuilder()
@@ -148,6 +153,14 @@ public final class LoginService extends LoginsGrpc.LoginsImplBase {
                 .setHolder(IssuedCertificate.newBuilder().setName(grant.name()).setRole(grant.role().word())
                         .addAllTeams(grant.teams()).setExpires(expires))
                 .build());
+    }
+
+    /** An entry whose teams were all removed gives nothing: without teams it would give the whole cluster. */
+    private Stream<TrustedIssuer> withExistingTeams(TrustedIssuer issuer) {
+        List<String> teams =
+                issuer.getTeamsList().stream().filter(team -> Teams.named(store.view(), team).isPresent()).toList();
+        return teams.isEmpty() && issuer.getTeamsCount() > 0 ? Stream.empty()
+                : Stream.of(issuer.toBuilder().clearTeams().addAllTeams(teams).build());
     }
 
     private synchronized TokenVerifier verifier() {
