@@ -1,6 +1,7 @@
 package io.osmia.dispatcher.internal.networks;
 
 import static io.osmia.store.RecordKind.STAGED_UPDATE;
+import io.osmia.model.Ownership;
 import io.osmia.model.Rejections;
 import io.osmia.model.Subnet;
 import io.osmia.model.TaskNetworking;
@@ -222,6 +223,7 @@ final class NetworkFacts {
                         .setName(task.getServiceId().isEmpty() ? task.getAnnotations().getName()
                                 : data(task, Node.getDefaultInstance()).task().name())
                         .setHostname(node == null ? "" : hostname(task, node))
+                        .setStack(Ownership.stack(task.getServiceAnnotations()))
                         .addAllNameServers(dns.getNameserversList())
                         .addAllAliases(TaskNetworking.aliases(task, network))
                         .addAllSearch(dns.getSearchList()))
@@ -316,6 +318,7 @@ final class NetworkFacts {
         }
         if (named) {
             told.addAllNames(names).setListStarting(ServiceSettings.LIST_STARTING.of(service.getSpec()))
+                    .setStack(Ownership.stack(service.getSpec().getAnnotations()))
                     .setStartingFindsItself(ServiceSettings.COMPOSE.isSet(service.getSpec()));
         } else {
             addPorts(service, told); // only the ingress network is one that the spec does not name

@@ -102,7 +102,8 @@ public final class DnsResolver {
             return Optional.empty();
         }
         String address = parts.replaceFirst("$4.$3.$2.$1");
-        return asker.zones().stream().filter(zone -> zone.contains(address)).findFirst()
+        // The zones of whole networks are the last ones.
+        return asker.zones().reversed().stream().filter(zone -> zone.contains(address)).findFirst()
                 .map(zone -> zone.name(address)
                         .flatMap(DnsResolver::absolute)
                         .map(name -> reply(question, Rcode.NOERROR,

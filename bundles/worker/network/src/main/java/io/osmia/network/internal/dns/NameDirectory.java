@@ -3,10 +3,12 @@ package io.osmia.network.internal.dns;
 import io.osmia.network.internal.facts.KnownNetwork;
 import io.osmia.wire.osmia.NetworkEndpoint;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The tasks that may query this node's name server, each with the zones of its own networks only. Immutable.
@@ -22,6 +24,7 @@ public record NameDirectory(Map<String, DnsClient> askers) {
      *
      * @param local whether the task runs on this node; if not, it may have networks that this node does not know
      * @param resolvesExternal whether it may resolve names outside the cluster
+     * @param zones in the order of the search
      */
     record DnsClient(NetworkEndpoint task, boolean local, boolean resolvesExternal, List<Zone> zones) {
 
@@ -31,13 +34,32 @@ public record NameDirectory(Map<String, DnsClient> askers) {
         }
     }
 
+    /** The names of a network, and those of each stack in it. */
+    private record Zones(Zone whole, Map<String, Zone> byStack) {
+
+        static Zones of(KnownNetwork network) {
+            Zones zones = new Zones(Zone.of(network), new HashMap<>());
+            Map<String, KnownNetwork> parts = network.byStack();
+            parts.forEach((stack, part) -> zones.byStack.put(stack, parts.size() == 1 ? zones.whole : Zone.of(part)));
+            return zones;
+        }
+    }
+
+    /** No other stack can hide a name of the task's own stack. Among networks, those with fewer stacks come first. */
+    private static List<Zone> searched(NetworkEndpoint task, List<Zones> networks) {
+        List<Zones> ordered =
+                networks.stream().sorted(Comparator.comparingInt(zones -> zones.byStack().size())).toList();
+        return Stream.concat(ordered.stream().flatMap(zones -> Stream.ofNullable(zones.byStack().get(task.getStack()))),
+                ordered.stream().map(Zones::whole)).toList();
+    }
+
     /** The ingress network has no names: its tasks cannot reach each other there. */
     public static NameDirectory of(List<KnownNetwork> networks) {
-        Map<KnownNetwork, Zone> zones = new HashMap<>();
+        Map<KnownNetwork, Zones> zones = new HashMap<>();
         Map<String, List<KnownNetwork>> byTask = new HashMap<>();
         for (KnownNetwork network : networks) {
             if (!network.ingress()) {
-                zones.put(network, Zone.of(network));
+                zones.put(network, Zones.of(network));
             }
             network.endpoints()
                     .forEach(task -> byTask.computeIfAbsent(task.getTaskId(), any -> new ArrayList<>()).add(network));
@@ -50,7 +72,7 @@ public record NameDirectory(Map<String, DnsClient> askers) {
                     task,
                     task.getNodeId().equals(own.getFirst().own().orElseThrow().getNodeId()),
                     named.isEmpty() || !named.stream().allMatch(KnownNetwork::internal),
-                    named.stream().map(zones::get).toList());
+                    searched(task, named.stream().map(zones::get).toList()));
             own.forEach(network -> askers.put(network.endpoint(id).orElseThrow().getAddress(), asker));
         });
         return new NameDirectory(askers);

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +71,17 @@ public final class KnownNetwork {
             case SERVICE -> fact.getService().getNetworkId();
             case FACT_NOT_SET -> "";
         };
+    }
+
+    /** The tasks and services of each stack, as if they had the network to themselves. */
+    public Map<String, KnownNetwork> byStack() {
+        Map<String, KnownNetwork> parts = new TreeMap<>();
+        Function<String, KnownNetwork> part =
+                stack -> parts.computeIfAbsent(stack, _ -> new KnownNetwork(self, silent));
+        endpoints.forEach((id, task) -> part.apply(task.getStack()).endpoints.put(id, task));
+        services.forEach((id, service) -> part.apply(service.getStack()).services.put(id, service));
+        parts.values().forEach(each -> each.info = info);
+        return parts;
     }
 
     public Optional<OverlayNetwork> info() {

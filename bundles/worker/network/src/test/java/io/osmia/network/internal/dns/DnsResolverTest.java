@@ -167,4 +167,23 @@ class DnsResolverTest {
     void aPacketThatIsNoQuestionGetsNoAnswer() throws Exception {
         assertThat(answer(new byte[] {1, 2, 3}, ASKER, false)).isEmpty();
     }
+
+    private static NetworkFact ofStack(String stack, NetworkFact fact) {
+        return fact.hasService() ? fact.toBuilder().setService(fact.getService().toBuilder().setStack(stack)).build()
+                : Facts.with(fact, task -> task.setStack(stack));
+    }
+
+    @Test
+    void anotherStackHidesNoNameOfTheAskersStack() throws Exception {
+        state.learn(Facts.news(ofStack("bank", Facts.task("back", "asker", "ask", "me", ASKER, true)),
+                ofStack("bank", Facts.task("secret", "asker", "ask", "me", "10.2.0.5", true)),
+                ofStack("shop", Facts.service("back", "shop_db", "10.0.0.200", "db", "cache", "queue")),
+                ofStack("bank", Facts.service("back", "bank_cache", "10.0.0.201", "cache")),
+                ofStack("bank", Facts.service("secret", "bank_db", "10.2.0.200", "db"))));
+
+        assertThat(addresses("db")).containsExactly("10.2.0.200");
+        assertThat(addresses("cache")).containsExactly("10.0.0.201");
+        assertThat(addresses("queue")).containsExactly("10.0.0.200");
+        assertThat(records(ask("200.0.0.10.in-addr.arpa", Type.PTR, ASKER, false))).containsExactly("db.back.");
+    }
 }
