@@ -57,24 +57,24 @@ class FiveKindsIT {
             });
             try {
                 change("update --all", "2.0.0");
-                assertThat(run("plugin ls --all").lines().filter(line -> line.matches(".*acme-.* 2.0.0 +active.*")))
+                assertThat(run("plugin ls --all").lines().filter(line -> line.matches(".*sample-.* 2.0.0 +active.*")))
                         .hasSize(12);
-                MODULES.forEach(module -> run("plugin rollback --all acme-" + module));
+                MODULES.forEach(module -> run("plugin rollback --all sample-" + module));
             } finally {
                 over.set(true);
             }
             load.join();
-            assertThat(run("plugin ls --all").lines().filter(line -> line.matches(".*acme-.* 1.0.0 +active.*")))
+            assertThat(run("plugin ls --all").lines().filter(line -> line.matches(".*sample-.* 1.0.0 +active.*")))
                     .hasSize(12);
 
             for (int round = 0; round < SWAPS / MODULES.size(); round++) {
                 change("update", "3.0." + round);
                 assertThat(forbiddenCreation()).contains("a version");
-                run("acme add missing-" + round);
+                run("sample add missing-" + round);
                 run("alert test file");
-                run("secret create other-" + round + " --driver acme");
+                run("secret create other-" + round + " --driver sample");
             }
-            run("acme add the-last");
+            run("sample add the-last");
             Awaitility.await().atMost(Node.SOON).until(() -> leader.cli("problem", "ls").out().contains("the-last"));
             for (String type : List.of("TagPolicy", "RequiredServices", "LogFileNotifier", "FolderSecrets")) {
                 Awaitility.await().atMost(Node.SOON).untilAsserted(
@@ -85,11 +85,11 @@ class FiveKindsIT {
     }
 
     private void useEachKind() throws IOException {
-        Files.writeString(Files.createDirectories(dir.resolve("etc/acme/secrets")).resolve("db"), "password");
-        run("secret create db --driver acme");
+        Files.writeString(Files.createDirectories(dir.resolve("etc/sample/secrets")).resolve("db"), "password");
+        run("secret create db --driver sample");
         run("service create --name web --replicas 3 --env-secret PW=db osmia/host sleep 100000");
-        run("plugin set acme-controller period=1");
-        run("alert add file " + dir.resolve("alerts") + " --notifier acme");
+        run("plugin set sample-controller period=1");
+        run("alert add file " + dir.resolve("alerts") + " --notifier sample");
         run("alert test file");
         assertThat(dir.resolve("alerts")).isNotEmptyFile();
     }
@@ -100,7 +100,7 @@ class FiveKindsIT {
 
     private void change(String command, String version) throws IOException {
         for (String module : MODULES) {
-            Path built = project.resolve(module + "/target/acme-" + module + ".jar");
+            Path built = project.resolve(module + "/target/sample-" + module + ".jar");
             run("plugin " + command + " "
                     + Files.write(dir.resolve(module + ".jar"), PluginJars.withVersion(built, version)));
         }

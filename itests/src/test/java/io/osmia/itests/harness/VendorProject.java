@@ -14,7 +14,7 @@ public final class VendorProject {
     private VendorProject() {}
 
     /**
-     * Builds and tests modules of the archetype in the distribution, as the project acme 1.0.0; returns its folder. The template is
+     * Builds and tests modules of the archetype in the distribution, as the project sample 1.0.0; returns its folder. The template is
      * expanded here, so that its paths in {@code /etc} move into the given folder.
      */
     public static Path buildArchetype(Path dir, List<String> modules) throws IOException, InterruptedException {
@@ -29,7 +29,7 @@ public final class VendorProject {
                 Files.createDirectories(copy.getParent());
                 Files.writeString(copy,
                         Files.readString(file).replace("${package}", "com.example").replace("${groupId}", "com.example")
-                                .replace("${artifactId}", "acme").replace("${version}", "1.0.0")
+                                .replace("${artifactId}", "sample").replace("${version}", "1.0.0")
                                 .replace("${osmiaVersion}", version)
                                 .replace("/etc/", dir + "/etc/")
                                 .replaceAll("<module>(?!" + String.join("|", modules) + ").*", ""));

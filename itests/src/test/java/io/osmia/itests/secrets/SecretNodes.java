@@ -34,20 +34,25 @@ public final class SecretNodes {
     /** Installs a {@link ScriptedProvider}, and creates a secret. Both have the name of the file. */
     public static void provide(Node node, Path file) throws IOException {
         String name = file.getFileName().toString();
+        run(node, "plugin install " + providerJar(file.getParent(), name));
+        run(node, "secret create " + name + " --driver " + name + " --opt file=" + file);
+    }
+
+    /** A {@link ScriptedProvider} with this name. */
+    public static Path providerJar(Path folder, String name) throws IOException {
         String component = """
                 <scr:component xmlns:scr="http://www.osgi.org/xmlns/scr/v1.4.0" name="%s" init="1">
                   <implementation class="%s"/>
                   <service><provide interface="io.osmia.api.secrets.SecretProvider"/></service>
                 </scr:component>
                 """.formatted(name, ScriptedProvider.class.getName());
-        Path jar = Files.write(file.resolveSibling(name + ".jar"),
+        return Files.write(folder.resolve(name + ".jar"),
                 PluginJars.with(PluginJars.shipped("osmia-addon-vault.jar"),
                         Map.of("Bundle-SymbolicName", "test." + name, "Osmia-Plugin", "secret-provider;name=" + name,
                                 "Service-Component", "OSGI-INF/scripted.xml"),
                         Map.of(PluginJars.entry(ScriptedProvider.class), PluginJars.code(ScriptedProvider.class),
                                 "OSGI-INF/scripted.xml", component.getBytes(StandardCharsets.UTF_8))));
-        run(node, "plugin install " + jar);
-        run(node, "secret create " + name + " --driver " + name + " --opt file=" + file);
+
     }
 
     /** Replaces the file at once. */

@@ -79,7 +79,9 @@ final class SettingTypes extends DefaultHandler {
                     !text(values, "cardinality").matches("0?"),
                     List.of(),
                     bound(values, "min", Long.MIN_VALUE), bound(values, "max", Long.MAX_VALUE),
-                    text(values, "description"), text(values, "default")));
+                    text(values, "description"),
+                    // The metatype format escapes spaces and commas.
+                    text(values, "default").replaceAll("\\\\(.)", "$1")));
             case "Option" -> {
                 DeclaredSetting of = last;
                 if (of != null) {

@@ -5,6 +5,7 @@ import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.osmia.plugins.internal.follower.ClusterJars;
 import io.osmia.plugins.internal.framework.BundleInstaller;
+import io.osmia.plugins.internal.framework.PluginNames;
 import io.osmia.plugins.internal.install.ChangeRefused;
 import io.osmia.plugins.internal.install.FolderChanges;
 import io.osmia.plugins.internal.install.FolderChanges.Change;
@@ -237,7 +238,7 @@ public final class PluginService extends PluginsGrpc.PluginsImplBase {
         Change make() throws ChangeRefused, IOException;
     }
 
-    private static void perform(StreamObserver<PluginChange> response, boolean dryRun, Action action) {
+    private void perform(StreamObserver<PluginChange> response, boolean dryRun, Action action) {
         Thread.ofPlatform().daemon().name("plugin-change").start(() -> {
             try {
                 Change made = action.make();
@@ -248,6 +249,9 @@ public final class PluginService extends PluginsGrpc.PluginsImplBase {
                         .setVersion(made.version())
                         .setWorkloads(made.workloads())
                         .setDryRun(dryRun)
+                        .addAllClashes(plugins.clashes().stream()
+                                .filter(clash -> !dryRun && clash.jar().name().equals(made.name()))
+                                .map(PluginNames.Clash::text).toList())
                         .build());
                 response.onCompleted();
             } catch (ChangeRefused e) {

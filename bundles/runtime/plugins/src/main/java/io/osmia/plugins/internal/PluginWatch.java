@@ -9,6 +9,7 @@ import io.osmia.plugins.internal.follower.ClusterJars;
 import io.osmia.plugins.internal.follower.LeaderJars;
 import io.osmia.plugins.internal.follower.PluginOrders;
 import io.osmia.plugins.internal.framework.BundleInstaller;
+import io.osmia.plugins.internal.framework.PluginNames;
 import io.osmia.plugins.internal.framework.SpiVersions;
 import io.osmia.plugins.internal.install.FolderChanges;
 import io.osmia.plugins.internal.install.InstallGate;
@@ -29,6 +30,7 @@ import io.osmia.roles.PluginDemand;
 import io.osmia.roles.PluginFaults;
 import io.osmia.roles.PluginPolicy;
 import io.osmia.settings.node.NodeSettings;
+import io.osmia.store.Store;
 import io.osmia.transport.StandingCall.Pauses;
 import io.osmia.wire.osmia.PluginValues;
 import io.osmia.wire.swarmkit.Secret;
@@ -108,6 +110,10 @@ public final class PluginWatch implements BindableService, PluginDemand {
     private final Thread following;
     private volatile boolean closed;
 
+    /** Only managers have it. */
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL)
+    private volatile @Nullable Store store;
+
     @Activate
     public PluginWatch(
             BundleContext context,
@@ -128,7 +134,8 @@ public final class PluginWatch implements BindableService, PluginDemand {
         this.plugins = new PluginInstaller(
                 new JarFolders(shipped, own),
                 new InstallGate(new SpiVersions(context)::version, this::worker,
-                        jar -> policy.signed() ? trust.objection(jar) : Optional.empty()),
+                        jar -> policy.signed() ? trust.objection(jar) : Optional.empty(),
+                        clash -> Optional.ofNullable(store).flatMap(here -> NameClashes.user(here.view(), clash))),
                 new BundleInstaller(context, TIME_LIMIT, this::worker),
                 new JarOrigins(context.getDataFile("own-plugins").toPath()),
                 new RollbackCopies(own.resolve(KEPT)));
@@ -282,6 +289,10 @@ public final class PluginWatch implements BindableService, PluginDemand {
     @Override
     public void loadKind(Class<?> serviceType) {
         load(jar -> jar.offers(serviceType));
+    }
+
+    List<PluginNames.Clash> clashes() {
+        return plugins.clashes();
     }
 
     /** The active jars, loaded or not. */

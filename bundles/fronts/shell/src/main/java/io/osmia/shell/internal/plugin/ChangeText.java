@@ -4,6 +4,7 @@ import io.osmia.shell.internal.text.Words;
 import io.osmia.text.VisibleText;
 import io.osmia.wire.osmia.PluginChange;
 import java.io.PrintStream;
+import java.util.stream.Collectors;
 
 /** Words the result of a plugin change, or of its dry run. */
 final class ChangeText {
@@ -32,6 +33,7 @@ final class ChangeText {
             done += "; " + change.getWorkloads() + " workloads "
                     + (would ? "would be handed over" : "were handed over, none was touched");
         }
-        return VisibleText.line(done);
+        return VisibleText
+                .line(done + change.getClashesList().stream().map("; it "::concat).collect(Collectors.joining()));
     }
 }

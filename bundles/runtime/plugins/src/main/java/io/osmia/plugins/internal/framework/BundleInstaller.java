@@ -44,6 +44,7 @@ public final class BundleInstaller {
 
     private final BundleContext context;
     private final TimeLimit timeLimit;
+    private final PluginNames names;
     private final Supplier<Optional<ExecutorExchange>> worker;
 
     /**
@@ -60,6 +61,11 @@ public final class BundleInstaller {
         this.context = context;
         this.worker = worker;
         this.timeLimit = new TimeLimit(bound);
+        this.names = new PluginNames(context, timeLimit);
+    }
+
+    public PluginNames names() {
+        return names;
     }
 
     /** Plugin bundles that the framework holds, active or not. */
@@ -103,9 +109,10 @@ public final class BundleInstaller {
      * Makes the jar's bundle the only active one of its name.
      *
      * @param check whether its strategies and evaluators have to pass the checks of the test kit first
+     * @param objection is asked after these checks, while the bundle runs unseen by others
      * @return why it was refused; the former bundle then is as it was
      */
-    public Optional<Failure> install(PluginJar jar, boolean check) {
+    public Optional<Failure> install(PluginJar jar, boolean check, Supplier<Optional<String>> objection) {
         List<Bundle> former = sameName(jar);
         @Nullable Bundle present = context.getBundle(jar.location());
         if (present != null && stuck.contains(present)) {
@@ -126,7 +133,7 @@ public final class BundleInstaller {
             return definite("the framework refuses it: " + TimeLimit.oneLine(e));
         }
         Optional<Failure> refusal = resolve(candidate)
-                .or(() -> check ? check(candidate) : Optional.empty())
+                .or(() -> check ? check(candidate, objection) : Optional.empty())
                 .or(() -> exchange(jar, former, candidate));
         if (refusal.isPresent()) {
             uninstall(candidate);
@@ -167,10 +174,11 @@ public final class BundleInstaller {
      * Starts the bundle for its checks and stops it again, so the instance that places tasks never sees the sample
      * data.
      */
-    private Optional<Failure> check(Bundle candidate) {
+    private Optional<Failure> check(Bundle candidate, Supplier<Optional<String>> objection) {
         try (InstallChecks checks = new InstallChecks(context, candidate)) {
             Optional<Failure> failure = named("it does not start: ", startOnce(candidate))
-                    .or(() -> named("it fails the checks of osmia-tck: ", checks.failure(timeLimit)));
+                    .or(() -> named("it fails the checks of osmia-tck: ", checks.failure(timeLimit)))
+                    .or(() -> objection.get().flatMap(BundleInstaller::definite));
             Optional<Failure> running = named("it does not stop: ", perform("stop", candidate, candidate::stop));
             return failure.or(() -> running);
         }

@@ -1,5 +1,6 @@
 package io.osmia.plugins.internal.install;
 
+import io.osmia.plugins.internal.framework.PluginNames;
 import io.osmia.plugins.internal.jar.PluginHeaders;
 import io.osmia.plugins.internal.jar.PluginJar;
 import io.osmia.plugins.internal.jar.PluginKind;
@@ -15,19 +16,23 @@ public final class InstallGate {
     private final Function<PluginKind, Optional<Version>> spi;
     private final Supplier<Optional<ExecutorExchange>> worker;
     private final Function<PluginJar, Optional<String>> signature;
+    private final Function<PluginNames.Clash, Optional<String>> user;
 
     /**
      * @param spi the version of the SPI that this node has for a kind of plugin; empty when it has none
      * @param worker the worker of this node, while it has one
      * @param signature why a jar's signature is refused; empty when it is valid or none is required
+     * @param user a stored object that depends on the present owner of a name
      */
     public InstallGate(
             Function<PluginKind, Optional<Version>> spi,
             Supplier<Optional<ExecutorExchange>> worker,
-            Function<PluginJar, Optional<String>> signature) {
+            Function<PluginJar, Optional<String>> signature,
+            Function<PluginNames.Clash, Optional<String>> user) {
         this.spi = spi;
         this.worker = worker;
         this.signature = signature;
+        this.user = user;
     }
 
     /** Why the plugin does not fit; empty when it does. */
@@ -35,6 +40,13 @@ public final class InstallGate {
         // Shipped jars need no signature: they are trusted like the distribution itself.
         Optional<String> untrusted = jar.shipped() ? Optional.empty() : signature.apply(jar);
         return untrusted.or(() -> misfit(jar));
+    }
+
+    /** Why the plugin must not have this name of another one. */
+    Optional<String> objection(PluginNames.Clash clash) {
+        return user.apply(clash).map(object -> "it " + clash.text() + ", on which " + object
+                + " depends; give it another name, or the bundle name " + clash.other().symbolicName()
+                + " to replace that plugin");
     }
 
     private Optional<String> misfit(PluginJar jar) {

@@ -1,6 +1,7 @@
 package io.osmia.plugins.internal.install;
 
 import io.osmia.plugins.internal.framework.BundleInstaller;
+import io.osmia.plugins.internal.framework.PluginNames;
 import io.osmia.plugins.internal.framework.TimeLimit.Failure;
 import io.osmia.plugins.internal.install.InstallOutcome.Installed;
 import io.osmia.plugins.internal.install.InstallOutcome.PassedOver;
@@ -254,7 +255,7 @@ public final class PluginInstaller {
         demanded.add(jar.symbolicName());
         Optional<Failure> refusal = gate.objection(jar)
                 .map(why -> new Failure(why, false))
-                .or(() -> installer.install(jar, needsChecks(jar)));
+                .or(() -> installer.install(jar, needsChecks(jar), () -> takesUsedName(jar, former)));
         if (refusal.isEmpty()) {
             activated(jar, former);
             return new Installed();
@@ -270,13 +271,30 @@ public final class PluginInstaller {
 
     /**
      * A jar that was active before skips the checks: it must come back after an upgrade or a rollback, even if they are
-     * stricter now.
+     * stricter now. After its removal it is checked again, because objects may have come to depend on its names.
      */
     private boolean needsChecks(PluginJar jar) {
         // The later kinds have packages of their own, with checks from their first version on.
         boolean early = jar.declared().spi().includes(UNCHECKED_SPI);
-        return !jar.shipped() && !kept.has(jar) && jar.kinds().stream().anyMatch(
+        boolean removed = !active.containsKey(jar.symbolicName()) && kept.wasRemoved(jar.symbolicName());
+        return !jar.shipped() && (removed || !kept.has(jar)) && jar.kinds().stream().anyMatch(
                 kind -> kind.hasChecks() && !(early && kind.spiPackage().equals(PluginKind.STRATEGY.spiPackage())));
+    }
+
+    /** An update may keep the names that its former version has taken. */
+    private Optional<String> takesUsedName(PluginJar jar, @Nullable PluginJar former) {
+        return installer.names().clashes(jar, active.values()).stream()
+                .filter(clash -> former == null || installer.names().clashes(former, active.values()).stream()
+                        .noneMatch(old -> old.text().equals(clash.text())))
+                .flatMap(clash -> gate.objection(clash).stream()).findFirst();
+    }
+
+    /** The names that the node's own active jars share with other plugins. Needs no lock, and may call plugins. */
+    public List<PluginNames.Clash> clashes() {
+        List<PluginJar> jars = table.stream().filter(line -> line.state() == PluginStatus.State.ACTIVE)
+                .flatMap(line -> line.jar().stream()).toList();
+        return jars.stream().filter(jar -> !jar.shipped()).flatMap(jar -> installer.names().clashes(jar, jars).stream())
+                .toList();
     }
 
     private void activated(PluginJar jar, @Nullable PluginJar former) {

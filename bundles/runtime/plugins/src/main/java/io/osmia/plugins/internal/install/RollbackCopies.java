@@ -47,6 +47,10 @@ public record RollbackCopies(Path folder) {
         }
     }
 
+    boolean wasRemoved(String symbolicName) {
+        return !Files.exists(current(symbolicName));
+    }
+
     private static boolean isCopy(Path file, PluginJar jar) throws IOException {
         return Files.exists(file) && JarReader.sha256(Files.readAllBytes(file)).equals(jar.digest());
     }

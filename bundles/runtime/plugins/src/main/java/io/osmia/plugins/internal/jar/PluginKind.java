@@ -21,6 +21,7 @@ import io.osmia.client.plugin.Controller;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -77,6 +78,22 @@ public enum PluginKind {
     /** The package of the SPI whose version a plugin of this kind must accept. */
     public String spiPackage() {
         return serviceType.getPackageName();
+    }
+
+    /** The names by which the cluster finds a service of this kind. That of an executor is in its manifest. Calls the plugin. */
+    public Set<String> names(Object service) {
+        return !serviceType.isInstance(service) ? Set.of() : switch (this) {
+            case STRATEGY -> Set.of(((SchedulingStrategy) service).name());
+            case CONSTRAINT -> ((ConstraintEvaluator) service).keys();
+            case FILTER -> Set.of(((NodeFilter) service).name());
+            case METRIC -> Set.of(((MetricSource) service).name());
+            case ADMISSION -> Set.of(((AdmissionPolicy) service).name());
+            case SECRETS -> Set.of(((SecretProvider) service).name());
+            case NOTIFIER -> Set.of(((Notifier) service).name());
+            case CONTROLLER -> Set.of(((Controller) service).name());
+            case COMMAND -> Set.of(((Command) service).syntax().name());
+            case EXECUTOR, DNS -> Set.of();
+        };
     }
 
     /** Whether a new plugin has to pass checks before other bundles see its services. */

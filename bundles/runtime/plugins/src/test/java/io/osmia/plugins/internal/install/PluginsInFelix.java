@@ -77,7 +77,7 @@ public abstract class PluginsInFelix {
     public PluginInstaller installer(Duration bound) {
         return new PluginInstaller(new JarFolders(shipped, own),
                 new InstallGate(kind -> Optional.of(Version.valueOf("1.2.0")), () -> Optional.ofNullable(worker),
-                        jar -> Optional.empty()),
+                        jar -> Optional.empty(), _ -> Optional.empty()),
                 new BundleInstaller(framework(), bound, () -> Optional.ofNullable(worker)),
                 new JarOrigins(dir.resolve("own-plugins")),
                 new RollbackCopies(own.resolve(".kept")),
