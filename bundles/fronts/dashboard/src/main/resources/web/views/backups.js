@@ -105,7 +105,7 @@ const SLOTS = [
     actions: true,
     width: '6rem',
     cell: ({ id, serviceId, slot }) => html`
-      <${FormAction} forOperators label="Back up" subject=${id} submit=${() => call('LocalVolumes/BackUpVolumes', { serviceId, slot })}
+      <${FormAction} label="Back up" subject=${id} submit=${() => call('LocalVolumes/BackUpVolumes', { serviceId, slot })}
         explanation="The task is stopped meanwhile, unless its service has a backup command." />`,
   },
 ];

@@ -20,7 +20,7 @@ class DashboardRightsIT extends OneManager {
     private static final List<String> FOR_OPERATORS =
             List.of("Containers/RemoveContainer", "Teams/SetTeam", "Teams/RemoveTeam",
                     "Alerts/AddAlert", "Alerts/TestAlert", "Alerts/RemoveAlert", "ClusterBackups/WriteBackups",
-                    "ClusterBackups/VerifyBackups", "LocalVolumes/BackUpVolumes", "Rebalancing/Rebalance",
+                    "ClusterBackups/VerifyBackups", "Rebalancing/Rebalance",
                     "NodePlugins/RollOut");
 
     @BeforeAll
@@ -97,6 +97,8 @@ class DashboardRightsIT extends OneManager {
         {serviceId: '%s', serviceVersion: {index: 1}, spec: {annotations: {name: 'blog_worker'},
           task: {container: {image: 'localhost/web'}}, replicated: {}}}""".formatted(task.getServiceId());
         assertThat(browser.api("api.call('Control/UpdateService', " + update + ")")).startsWith(refusal);
+        assertThat(browser.api("api.call('LocalVolumes/BackUpVolumes', {serviceId: '" + task.getServiceId() + "'})"))
+                .startsWith(refusal);
         assertThat(FOR_OPERATORS).allSatisfy(
                 method -> assertThat(browser.api("api.call('" + method + "')")).startsWith("PERMISSION_DENIED"));
         assertThat(browser.api("api.call('Alerts/AcknowledgeProblem', {name: 'blog_web'})"))

@@ -2,8 +2,10 @@ package io.osmia.localdata.internal;
 
 import static io.osmia.localdata.internal.VolumeNodes.order;
 import io.grpc.BindableService;
+import io.grpc.Context;
 import io.osmia.api.notification.ProblemReports;
 import io.osmia.backups.ClusterRepository;
+import io.osmia.control.Refusal;
 import io.osmia.control.UnaryService;
 import io.osmia.control.calls.StoreAccess;
 import io.osmia.model.TaskFacts;
@@ -43,6 +45,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -79,13 +82,9 @@ public final class LocalVolumeService extends UnaryService {
                 request -> release(slot(request), request.getNodeId()));
         serve(LocalVolumesGrpc.getReturnToVolumesMethod(), request -> goBack(slot(request)));
         serve(LocalVolumesGrpc.getDiscardVolumesMethod(), request -> discard(slot(request)));
-        serve(LocalVolumesGrpc.getBackUpVolumesMethod(), request -> {
-            SlotVolumes begun = beginBackup(slot(request));
-            return start(begun, new BackupRun(orders, begun, request.getAccept(), () -> {})::run);
-        });
+        serve(LocalVolumesGrpc.getBackUpVolumesMethod(), this::backUp);
         serve(LocalVolumesGrpc.getRestoreVolumesMethod(), this::restore);
-        serve(LocalVolumesGrpc.getListVolumeBackupsMethod(), _ -> ListVolumeBackupsResponse.newBuilder()
-                .addAllBackups(BackupRepository.of(access).history().complete()).build());
+        serve(LocalVolumesGrpc.getListVolumeBackupsMethod(), _ -> listBackups());
         VolumeProblems problems = new VolumeProblems(reports);
         BackupTimer timer = new BackupTimer(access.clock(), threads, access.store()::view,
                 (slot, duringCommand) -> {
@@ -156,6 +155,39 @@ public final class LocalVolumeService extends UnaryService {
                 repository.history().toRestore(slot.name(view), record.getVolumesList(), request.getBackupId());
         return start(begin(slot, Kind.RESTORE, target),
                 run -> run.restore(backup, repository, request.getOverwrite()));
+    }
+
+    private SlotVolumes backUp(SlotVolumesRequest request) {
+        if (!access.scope().owns(access.store().view(), Table.SERVICES, request.getServiceId())) {
+            throw Refusal.notFound("service", request.getServiceId()).exception();
+        }
+        return asCluster(() -> {
+            SlotVolumes begun = beginBackup(slot(request));
+            return start(begun, new BackupRun(orders, begun, request.getAccept(), () -> {})::run);
+        });
+    }
+
+    /** A team gets the backups of its present services. */
+    private ListVolumeBackupsResponse listBackups() {
+        View visible = access.view();
+        boolean all = !access.scope().limited();
+        return ListVolumeBackupsResponse.newBuilder()
+                .addAllBackups(asCluster(() -> BackupRepository.of(access).history().complete()).stream()
+                        .filter(backup -> all || (!backup.getForeign()
+                                && !visible.find(Table.SERVICES, By.name(backup.getSlot().split("\\.", 2)[0]))
+                                        .isEmpty()))
+                        .toList())
+                .build();
+    }
+
+    /** The view of a deployer lacks the secret of the repository, and other users of a volume. */
+    private static <T> T asCluster(Supplier<T> work) {
+        Context ofCaller = Context.ROOT.attach();
+        try {
+            return work.get();
+        } finally {
+            Context.ROOT.detach(ofCaller);
+        }
     }
 
     private SlotVolumes beginBackup(VolumeSlot slot) {
